@@ -1,7 +1,7 @@
 /** The public API of the zk-elect library, which offers the main commands as functions. */
 
 import { setErrorFormatter } from "./errors/default-error-formatter.ts";
-import { formatErrorCode } from "./locales/format-error.ts";
+import { formatErrorCode } from "./messages/format-error.ts";
 
 // Make the library's errors show English messages instead of raw error codes.
 setErrorFormatter(formatErrorCode);
@@ -10,7 +10,7 @@ export { builtin, readScenario } from "./app/protocols/parse-scenario-for-any-pr
 export type { RunEvent } from "./app/protocols/trace-event-union-type.ts";
 export { InputError, type Problem } from "./errors/input-error.ts";
 export { TraceError } from "./errors/invalid-trace-error.ts";
-export type { Language } from "./locales/languages.ts";
+export type { Language } from "./messages/languages.ts";
 export { type CheckOptions, check } from "./public-api/check-election-safety.ts";
 export { type CompareOptions, compare } from "./public-api/compare-protocols.ts";
 export {

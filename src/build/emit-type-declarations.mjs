@@ -8,7 +8,7 @@ import { builtProgram, documentSchemas, fail } from "./generate-json-schemas.mjs
 
 const program = builtProgram();
 
-const languages = "src/locales/languages.ts";
+const languages = "src/messages/languages.ts";
 
 /** Returns a .d.ts file that declares only the `Language` type. Library users do not need the rest of languages.ts. */
 function emitLanguageType(source) {

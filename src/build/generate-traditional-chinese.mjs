@@ -1,12 +1,12 @@
 // Generates traditional Chinese from the simplified messages, at build and test time. To get a converted module, write
-// `import … from "./zh-CN/index.ts" with { script: "traditional" }`.
+// `import … from "./NAME.zh-CN.ts" with { script: "traditional" }`.
 import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename } from "node:path";
 import OpenCC from "opencc-js/cn2t";
 import { parse } from "yaml";
 
 const { ConverterFactory, Locale } = OpenCC;
-const terms = Object.entries(parse(readFileSync(new URL("../locales/zh-TW.yaml", import.meta.url), "utf8")));
+const terms = Object.entries(parse(readFileSync(new URL("../messages/zh-TW.yaml", import.meta.url), "utf8")));
 
 /**
  * Returns a private-use character that temporarily replaces a Chinese term.
@@ -37,21 +37,11 @@ export function traditional(text) {
   return convert(text).replace(unspaced, " ");
 }
 
-/**
- * Matches the path of a module of simplified Chinese messages: a file in a `zh-CN` folder, or one named `*.zh-CN.ts`.
- */
-export const isSimplified = /[\\/](?:zh-CN[\\/][\w-]+|[\w-]+\.zh-CN)\.ts$/;
+export const isSimplified = /\.zh-CN\.ts$/;
 
-/**
- * Converts the source code of a message file to traditional Chinese. If the file imports other zh-CN files, those are
- * converted too.
- *
- * @param path the file's path, for resolving its relative imports
- */
-export function traditionalModule(source, path) {
-  return traditional(source).replace(/(?<=from ")([^"]*)"(?=;)/g, (whole, name) =>
-    isSimplified.test(join(dirname(path), name)) ? `${whole} with { script: "traditional" }` : whole,
-  );
+/** Converts the source of a message file, and makes it import other message files in the same script. */
+export function traditionalModule(source) {
+  return traditional(source).replace(/(?<=from "[^"]*\.zh-CN\.ts")(?=;)/g, ' with { script: "traditional" }');
 }
 
 /**
@@ -62,15 +52,23 @@ export function traditionalModule(source, path) {
  */
 const suffix = "?traditional";
 
+/** Lets a file that exports `texts` export them as `traditional` too, for `createMessageLookup`. */
+function withTraditionalExport(source, path) {
+  if (!/^export const texts\b/m.test(source)) return source;
+  return `${source}export { texts as traditional } from "./${basename(path)}" with { script: "traditional" };\n`;
+}
+
+/** Loads a simplified Chinese file for esbuild: converted if the import asks for that, and otherwise through `extend`. */
+export function loadChinese(module, extend = (source) => source) {
+  const source = readFileSync(module.path, "utf8");
+  const isTraditional = module.with.script === "traditional" || module.suffix === suffix;
+  return { contents: isTraditional ? traditionalModule(source) : extend(source, module.path), loader: "ts" };
+}
+
 export const esbuildPlugin = {
   name: "traditional",
   setup({ onLoad }) {
-    onLoad({ filter: isSimplified }, (module) => {
-      const isTraditional = module.with.script === "traditional" || module.suffix === suffix;
-      return isTraditional
-        ? { contents: traditionalModule(readFileSync(module.path, "utf8"), module.path), loader: "ts" }
-        : undefined;
-    });
+    onLoad({ filter: isSimplified }, (module) => loadChinese(module, withTraditionalExport));
   },
 };
 
@@ -78,9 +76,8 @@ export const vitePlugin = {
   name: "traditional",
   enforce: "pre",
   load(id) {
-    if (!id.endsWith(suffix)) return undefined;
-    const path = id.slice(0, -suffix.length);
-    return traditionalModule(readFileSync(path, "utf8"), path);
+    if (id.endsWith(suffix)) return traditionalModule(readFileSync(id.slice(0, -suffix.length), "utf8"));
+    return isSimplified.test(id) ? withTraditionalExport(readFileSync(id, "utf8"), id) : undefined;
   },
   transform: (code) =>
     code.replace(/(?<=from "[^"]*\.ts)" with \{\s*script: "traditional",?\s*\}(?=;$)/gm, `${suffix}"`),

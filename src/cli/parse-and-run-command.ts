@@ -1,7 +1,7 @@
 import { Command } from "commander";
 import manifest from "../../package.json" with { type: "json" };
 import type { Platform, Sink } from "../app/files/io-interface.ts";
-import type { Language } from "../locales/languages.ts";
+import type { Language } from "../messages/languages.ts";
 import type { CommandDefinition } from "./commands/command-interface.ts";
 import { helpCommand } from "./commands/help.ts";
 import { completionCommand } from "./commands/shell-completion.ts";

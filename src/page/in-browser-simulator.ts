@@ -1,17 +1,19 @@
 /** The simulator that runs in the browser: it turns a scenario into an animation. `entry-point.tsx` loads it. */
 
-import { en as electionTable } from "../locales/en/election-table.ts";
-import { zhCN as traditionalElectionTable } from "../locales/zh-CN/election-table.ts" with { script: "traditional" };
-import { zhCN as simplifiedElectionTable } from "../locales/zh-CN/election-table.ts";
+import { texts as electionTable } from "../messages/election-table.en.ts";
+import { texts as traditionalElectionTable } from "../messages/election-table.zh-CN.ts" with { script: "traditional" };
+import { texts as simplifiedElectionTable } from "../messages/election-table.zh-CN.ts";
 import type { Animation } from "../render/animation/animation-types.ts";
 import { symbolsFor } from "../render/colour-width-and-language.ts";
 import { titleOf } from "../render/headings.ts";
 import { encodeLine } from "../trace/format/encode-as-ndjson.ts";
 import { TraceView } from "../trace/query/trace-indexed-by-step-and-type.ts";
-import { en as animation } from "../zookeeper/locales/en/animation.ts";
-import { zhCN as traditionalAnimation } from "../zookeeper/locales/zh-CN/animation.ts" with { script: "traditional" };
-import { zhCN as simplifiedAnimation } from "../zookeeper/locales/zh-CN/animation.ts";
 import { buildElectionAnimation } from "../zookeeper/views/animation/election-animation.ts";
+import { texts as animation } from "../zookeeper/views/animation/messages.en.ts";
+import { texts as traditionalAnimation } from "../zookeeper/views/animation/messages.zh-CN.ts" with {
+  script: "traditional",
+};
+import { texts as simplifiedAnimation } from "../zookeeper/views/animation/messages.zh-CN.ts";
 import type { Change } from "./scenario-edits/edit-types.ts";
 import { clusterToYaml } from "./scenario-edits/export-scenario-yaml.ts";
 import { runScenario } from "./scenario-edits/simulate-edited-scenario.ts";

@@ -1,7 +1,7 @@
 import { plainStyle } from "../app/run/default-output-style.ts";
 import { InputError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote-value-in-error.ts";
-import { languages, parseLanguageName } from "../locales/languages.ts";
+import { languages, parseLanguageName } from "../messages/languages.ts";
 import type { Style } from "../render/colour-width-and-language.ts";
 import type { TextOptions } from "./validate-options.ts";
 

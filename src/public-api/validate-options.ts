@@ -5,7 +5,7 @@
 
 import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { InputError } from "../errors/input-error.ts";
-import type { Language } from "../locales/languages.ts";
+import type { Language } from "../messages/languages.ts";
 import { isMapping } from "../parsers/object-type-guards.ts";
 
 /** Options for text output. */

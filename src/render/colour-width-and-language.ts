@@ -1,5 +1,5 @@
 import type { ChalkInstance } from "chalk";
-import type { TableMessages } from "../locales/index.ts";
+import type { TableMessages } from "../messages/translations.ts";
 
 /** The output style. It holds everything that depends on the user's language and terminal. */
 export interface Style {

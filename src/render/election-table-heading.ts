@@ -1,4 +1,4 @@
-import type { ElectionTableMessages } from "../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../messages/election-table.en.ts";
 import type { Header } from "../trace/format/events.ts";
 import type { Block } from "./document-element-types.ts";
 

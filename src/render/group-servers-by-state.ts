@@ -1,4 +1,4 @@
-import type { ServersByState } from "../locales/en/vote-tables.ts";
+import type { ServersByState } from "../messages/vote-tables.en.ts";
 import type { ServerState } from "../trace/format/events.ts";
 
 /** Groups sids by server state, with leaders first. */

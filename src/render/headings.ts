@@ -1,5 +1,5 @@
 /** Builds scenario titles and step headings for all protocols. */
-import type { TableMessages } from "../locales/index.ts";
+import type { TableMessages } from "../messages/translations.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
 import { supportOf } from "../trace/cluster/count-votes-toward-quorum.ts";
 import type { Header, StepAction, TraceCluster } from "../trace/format/events.ts";

@@ -3,7 +3,7 @@
  * message from the trace. The rows of the election table become notes between the arrows.
  */
 
-import type { ElectionTableMessages } from "../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../messages/election-table.en.ts";
 import type { Party } from "../trace/format/non-zookeeper-event-types.ts";
 import { groupBy } from "../trace/query/group-array-by-key.ts";
 import type { Block } from "./document-element-types.ts";

@@ -1,4 +1,4 @@
-import { compareMessagesOf } from "../locales/index.ts";
+import { compareMessagesOf } from "../messages/translations.ts";
 import type { ProtocolService } from "../protocols/api/protocol-interface.ts";
 import { createMeasuredRuns } from "./api/simulate-for-protocol-comparison.ts";
 import { createTracePrinter } from "./api/trace-printer.ts";

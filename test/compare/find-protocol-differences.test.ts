@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { findDifferences } from "../../src/compare/find-protocol-differences.ts";
 import type { Difference } from "../../src/compare/protocol-difference-types.ts";
 import type { Row } from "../../src/compare/results-per-protocol.ts";
-import { compareMessagesOf } from "../../src/locales/index.ts";
-import { languages } from "../../src/locales/languages.ts";
+import { languages } from "../../src/messages/languages.ts";
+import { compareMessagesOf } from "../../src/messages/translations.ts";
 import { formatDifference } from "../../src/render/compare/comparison-report.ts";
 import { row } from "./rows.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { pageMessagesOf } from "../../src/locales/index.ts";
+import { pageMessagesOf } from "../../src/messages/translations.ts";
 import { createSceneQuestion } from "../../src/page/predict-next-step-quiz.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../cli/fake-io.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { judgeRun } from "../../src/real-server-lab/compare-real-run-with-simulation.ts";
-import { formatVerdict } from "../../src/real-server-lab/locales/format-real-vs-simulated-result.ts";
-import { labMessagesOf } from "../../src/real-server-lab/locales/translations.ts";
+import { formatVerdict } from "../../src/real-server-lab/format-verdict.ts";
+import { labMessagesOf } from "../../src/real-server-lab/translations.ts";
 
 function judge(real: (number | null)[], simulated: (number | null)[], divergences = 0): string[] {
   const verdict = judgeRun(real, simulated, divergences);

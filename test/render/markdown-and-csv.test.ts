@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { readScenario } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
-import { tableMessagesOf } from "../../src/locales/index.ts";
+import { tableMessagesOf } from "../../src/messages/translations.ts";
 import { symbolsFor } from "../../src/render/colour-width-and-language.ts";
 import { blocksToMarkdown } from "../../src/render/markdown.ts";
 import type { TraceEvent } from "../../src/trace/format/events.ts";

@@ -11,9 +11,9 @@ import {
 } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import { protocols } from "../../src/app/protocols/registry.ts";
 import { InputError } from "../../src/errors/input-error.ts";
-import type { TableMessages } from "../../src/locales/index.ts";
-import { compareMessagesOf, protocolMessagesOf, tableMessagesOf } from "../../src/locales/index.ts";
-import type { Language } from "../../src/locales/languages.ts";
+import type { Language } from "../../src/messages/languages.ts";
+import type { TableMessages } from "../../src/messages/translations.ts";
+import { compareMessagesOf, protocolMessagesOf, tableMessagesOf } from "../../src/messages/translations.ts";
 import type { ProtocolModule } from "../../src/protocols/api/define-protocol.ts";
 import { symbolsFor } from "../../src/render/colour-width-and-language.ts";
 import { buildComparisonBlocks } from "../../src/render/compare/comparison-report.ts";

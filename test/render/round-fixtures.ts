@@ -1,7 +1,7 @@
 import { Chalk } from "chalk";
 import { builtin, readScenario } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
-import { tableMessagesOf } from "../../src/locales/index.ts";
-import type { Language } from "../../src/locales/languages.ts";
+import type { Language } from "../../src/messages/languages.ts";
+import { tableMessagesOf } from "../../src/messages/translations.ts";
 import { type Style, symbolsFor } from "../../src/render/colour-width-and-language.ts";
 import { blocksToText } from "../../src/render/terminal-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";

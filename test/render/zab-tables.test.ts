@@ -1,6 +1,6 @@
 /** Tests the tables of discovery, synchronization and broadcast with hand-written traces. */
 import { describe, expect, test } from "vitest";
-import { tableMessagesOf } from "../../src/locales/index.ts";
+import { tableMessagesOf } from "../../src/messages/translations.ts";
 import { symbolsFor } from "../../src/render/colour-width-and-language.ts";
 import { blocksToMarkdown } from "../../src/render/markdown.ts";
 import { widthOf } from "../../src/render/text-width.ts";

@@ -4,10 +4,10 @@ import { takeSnapshot } from "../../ensemble-status/ensemble-to-scenario.ts";
 import { buildEnsembleView, type EnsembleView } from "../../ensemble-status/merge-server-reports.ts";
 import { queryDetails, queryStates } from "../../ensemble-status/query-servers.ts";
 import { renderScenario } from "../../ensemble-status/report/status-as-scenario-yaml.ts";
-import { statusMessagesOf } from "../../ensemble-status/report/translations.ts";
 import { ChangeTracker } from "../../ensemble-status/status-change-tracker.ts";
 import type { StatusDocument } from "../../ensemble-status/status-json-types.ts";
-import type { Language } from "../../locales/languages.ts";
+import { statusMessagesOf } from "../../ensemble-status/translations.ts";
+import type { Language } from "../../messages/languages.ts";
 import type { Io } from "../files/io-interface.ts";
 import type { StatusInput } from "./resolve-server-addresses.ts";
 

@@ -1,9 +1,9 @@
-import { languages } from "../../locales/languages.ts";
-import { glossaryMessagesOf } from "../../zookeeper/locales/translations.ts";
+import { languages } from "../../messages/languages.ts";
+import { findTourStop } from "../../zookeeper/source-tour/stops.ts";
 import { terms } from "../../zookeeper/teaching/content/glossary-terms.ts";
-import { findTourStop } from "../../zookeeper/teaching/content/source-code-tour.ts";
 import { isOtherSystem } from "../../zookeeper/teaching/faq/questions-about-non-zookeeper-systems.ts";
 import { findTermsByName } from "../../zookeeper/teaching/reference-pages/render-glossary-term.ts";
+import { glossaryMessagesOf } from "../../zookeeper/teaching/translations.ts";
 
 /** The names of the terms that `zk-elect rules` explains. */
 export const termNames: readonly string[] = ["epoch", ...Object.keys(terms)];

@@ -1,4 +1,4 @@
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
 
 interface Entry {
   readonly name: string;

@@ -6,7 +6,7 @@ import type { Row } from "../../compare/results-per-protocol.ts";
 import { RunStatistics } from "../../compare/statistics.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { compareMessagesOf } from "../../locales/index.ts";
+import { compareMessagesOf } from "../../messages/translations.ts";
 import type { MeasuredRuns, ProtocolService } from "../../protocols/api/protocol-interface.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";

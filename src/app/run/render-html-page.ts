@@ -1,5 +1,5 @@
-import { pageMessagesOf } from "../../locales/index.ts";
-import { type Language, languages } from "../../locales/languages.ts";
+import { type Language, languages } from "../../messages/languages.ts";
+import { pageMessagesOf } from "../../messages/translations.ts";
 import type { Animation } from "../../render/animation/animation-types.ts";
 import type { PageData } from "../../render/animation/html-page-data.ts";
 import { darkStyle } from "../../render/picture/colours.ts";

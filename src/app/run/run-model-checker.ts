@@ -9,7 +9,6 @@ import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import type { Style } from "../../render/colour-width-and-language.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { defaultNetwork } from "../../scenario/model/defaults.ts";
-import { checkMessagesOf } from "../../zookeeper/locales/translations.ts";
 import { type CheckResult, type CheckSettings, checkElection } from "../../zookeeper/model-checking/check-election.ts";
 import {
   type CheckDocument,
@@ -17,6 +16,7 @@ import {
   propertyNames,
   waitRules,
 } from "../../zookeeper/model-checking/result-types.ts";
+import { checkMessagesOf } from "../../zookeeper/model-checking/translations.ts";
 import { describeCoverage, renderCheckReport } from "../../zookeeper/views/model-checker-report.ts";
 
 export {

@@ -2,7 +2,7 @@
  * Builds the playground: a self-contained HTML page with the lessons and all ZooKeeper scenarios, simulated in the
  * browser.
  */
-import { type Language, languages } from "../../locales/languages.ts";
+import { type Language, languages } from "../../messages/languages.ts";
 import type { PageLesson, PageQuestion } from "../../render/animation/html-page-data.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import { dropShortOnlyRows } from "../../render/election-table/merge-equal-columns.ts";

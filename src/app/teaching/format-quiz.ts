@@ -1,15 +1,16 @@
 /** Formats a quiz for interactive use, as a worksheet, or as JSON. */
-import { electionTableMessagesOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
+
+import type { Language } from "../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import { quizMessagesOf } from "../../zookeeper/locales/translations.ts";
 import {
   renderFeedback,
   renderMarkedAnswers,
   renderQuestion,
   renderQuizSheet,
 } from "../../zookeeper/teaching/quiz/render-quiz-and-answers.ts";
+import { quizMessagesOf } from "../../zookeeper/teaching/translations.ts";
 import type { QuizQuestion } from "./generate-quiz.ts";
 import type { WhatIfQuestion } from "./what-if-quiz-question.ts";
 

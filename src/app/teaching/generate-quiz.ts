@@ -1,17 +1,17 @@
 /** Generates quiz questions from the trace of an election. */
 
 import { InputError } from "../../errors/input-error.ts";
-import { electionTableMessagesOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
 import { symbolsFor } from "../../render/colour-width-and-language.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
 import { TraceView, type WholeTrace } from "../../trace/query/trace-indexed-by-step-and-type.ts";
-import { quizMessagesOf } from "../../zookeeper/locales/translations.ts";
 import { type RenderedQuestion, renderQuestionTexts } from "../../zookeeper/teaching/quiz/question-text.ts";
 import { buildQuestions, type QuestionCounts, selectQuestions } from "../../zookeeper/teaching/quiz-questions/index.ts";
 import type { Mistake, Question } from "../../zookeeper/teaching/quiz-questions/question-types.ts";
+import { quizMessagesOf } from "../../zookeeper/teaching/translations.ts";
 import { normalize } from "../protocols/parse-scenario-for-any-protocol.ts";
 import type { Source } from "../run/explain-trace.ts";
 import { collectTrace, toWholeTrace } from "../run/read-or-simulate-trace.ts";

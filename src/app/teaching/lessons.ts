@@ -1,14 +1,14 @@
 /** Builds the lessons of `zk-elect learn`. Each lesson's election table and questions come from a simulation. */
 
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
 import type { Style } from "../../render/colour-width-and-language.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
-import { lessonMessagesOf } from "../../zookeeper/locales/translations.ts";
 import { getLesson, type LessonId, type LessonQuiz, lessonIds } from "../../zookeeper/teaching/content/lessons.ts";
 import { buildMythQuestion } from "../../zookeeper/teaching/quiz/misconception-question.ts";
+import { lessonMessagesOf } from "../../zookeeper/teaching/translations.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import { builtin, normalize } from "../protocols/parse-scenario-for-any-protocol.ts";
 import type { QuestionDocument } from "./format-quiz.ts";

@@ -1,9 +1,10 @@
 import { omitTypeAndVersion } from "../../errors/quote-value-in-error.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import type { Style } from "../../render/colour-width-and-language.ts";
 import type { Block } from "../../render/document-element-types.ts";
-import { mythMessagesOf, rulesMessagesOf, sourceTourMessagesOf } from "../../zookeeper/locales/translations.ts";
+import { buildSourceTourData, renderSourceTour } from "../../zookeeper/source-tour/render.ts";
+import { sourceTourMessagesOf } from "../../zookeeper/source-tour/translations.ts";
 import { lookUpPage } from "../../zookeeper/teaching/faq/look-up-answer.ts";
 import type { Counted, RelatedEntry } from "../../zookeeper/teaching/faq/render-answer.ts";
 import {
@@ -17,10 +18,7 @@ import {
   type MythEntry,
   renderMyths,
 } from "../../zookeeper/teaching/reference-pages/render-misconceptions.ts";
-import {
-  buildSourceTourData,
-  renderSourceTour,
-} from "../../zookeeper/teaching/reference-pages/render-source-code-tour.ts";
+import { mythMessagesOf, rulesMessagesOf } from "../../zookeeper/teaching/translations.ts";
 
 /**
  * What `zk-elect rules` prints: one term, the overview page, common misunderstandings, or a tour of ZooKeeper's source

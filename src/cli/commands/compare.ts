@@ -10,7 +10,7 @@ import { loadComparison } from "../../app/run/load-protocols-to-compare.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
-import { compareMessagesOf } from "../../locales/index.ts";
+import { compareMessagesOf } from "../../messages/translations.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { setOption } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";

@@ -3,7 +3,7 @@ import { plainStyle } from "../../app/run/default-output-style.ts";
 import type { ExplainOptions } from "../../app/run/explain-trace.ts";
 import { type ExplainResult, explain, type Source } from "../../app/run/explain-trace.ts";
 import { collectTrace } from "../../app/run/read-or-simulate-trace.ts";
-import { languages } from "../../locales/languages.ts";
+import { languages } from "../../messages/languages.ts";
 import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { createPagePrinter } from "../terminal/trace-printer.ts";
 

@@ -2,8 +2,8 @@ import { Command } from "commander";
 import type { Io } from "../../app/files/io-interface.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { helpTopicsOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
+import { helpTopicsOf } from "../../messages/translations.ts";
 import { langOption, resolveLanguage } from "../options/language-option.ts";
 
 /**

@@ -6,13 +6,13 @@ import { readLabLogs } from "../../app/logs/read-logs-of-lab-servers.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any-protocol.ts";
 import { formatProblem } from "../../errors/input-error.ts";
-import { tableMessagesOf } from "../../locales/index.ts";
+import { tableMessagesOf } from "../../messages/translations.ts";
 import { judgeRun } from "../../real-server-lab/compare-real-run-with-simulation.ts";
 import { LabError } from "../../real-server-lab/error-types.ts";
-import { formatVerdict } from "../../real-server-lab/locales/format-real-vs-simulated-result.ts";
-import { labMessagesOf } from "../../real-server-lab/locales/translations.ts";
+import { formatVerdict } from "../../real-server-lab/format-verdict.ts";
 import type { LabRun } from "../../real-server-lab/real-server-run-result.ts";
 import { type Plan, planLab } from "../../real-server-lab/scenario-to-server-actions.ts";
+import { labMessagesOf } from "../../real-server-lab/translations.ts";
 import { serializeStep } from "../../scenario/normalize/cluster-to-scenario-json.ts";
 import { pairZxid } from "../../zxid.ts";
 import {

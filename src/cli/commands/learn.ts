@@ -10,7 +10,7 @@ import {
 } from "../../app/teaching/lessons.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";

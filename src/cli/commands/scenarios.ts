@@ -4,8 +4,8 @@ import { builtin, findMatchingScenarios } from "../../app/protocols/parse-scenar
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
-import { noticeMessagesOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
+import { noticeMessagesOf } from "../../messages/translations.ts";
 import { localizeText } from "../../render/headings.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { serializeCluster } from "../../scenario/normalize/cluster-to-scenario-json.ts";

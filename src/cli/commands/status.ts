@@ -11,7 +11,7 @@ import {
   type StatusInput,
 } from "../../app/ensemble-status/resolve-server-addresses.ts";
 import { renderChanges, renderStatus } from "../../ensemble-status/report/status-as-text.ts";
-import { statusMessagesOf } from "../../ensemble-status/report/translations.ts";
+import { statusMessagesOf } from "../../ensemble-status/translations.ts";
 import { InputError } from "../../errors/input-error.ts";
 import {
   addTextOptions,

@@ -4,7 +4,7 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
-import { type Language, languageOfLocale, languages, parseLanguageName } from "../../locales/languages.ts";
+import { type Language, languageOfLocale, languages, parseLanguageName } from "../../messages/languages.ts";
 
 /** Informal language names that `--lang` accepts, in addition to locale names. */
 const informalNames: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 import type { Io } from "../../app/files/io-interface.ts";
 import type { Context } from "../../app/input/caller-context-type.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
 import { resolveLanguage } from "../options/language-option.ts";
 import { trackFreeRows } from "./free-rows.ts";
 import { formatNotice } from "./print-warnings.ts";

@@ -1,6 +1,6 @@
 import type { Io } from "../../app/files/io-interface.ts";
-import { noticeMessagesOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
+import { noticeMessagesOf } from "../../messages/translations.ts";
 import { heightOf } from "../../render/text-width.ts";
 
 /** A prompt takes two lines: an empty one, and the one on which the user types. */

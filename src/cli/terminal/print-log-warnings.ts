@@ -3,11 +3,11 @@ import type { LogContext, LogListener, LogNotice } from "../../app/logs/warnings
 import type { NoElection } from "../../app/run/logs-to-trace.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";
-import type { LogMessages } from "../../locales/en/log-warnings-and-election-list.ts";
-import { logMessagesOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
 import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
+import type { Language } from "../../messages/languages.ts";
+import type { LogMessages } from "../../messages/logs.en.ts";
+import { logMessagesOf } from "../../messages/translations.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { CommandContext } from "./context-passed-to-commands.ts";

@@ -1,6 +1,6 @@
 import type { Io } from "../../app/files/io-interface.ts";
-import { noticeMessagesOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
+import { noticeMessagesOf } from "../../messages/translations.ts";
 import { Screen } from "./pager.ts";
 
 /** The parts of a rendered election table. Each part ends with a newline. */

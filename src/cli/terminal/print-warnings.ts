@@ -2,9 +2,9 @@ import type { Notice } from "../../app/input/caller-context-type.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
-import { formatErrorCode } from "../../locales/format-error.ts";
-import { compareMessagesOf, errorMessagesOf, noticeMessagesOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
+import { formatErrorCode } from "../../messages/format-error.ts";
+import type { Language } from "../../messages/languages.ts";
+import { compareMessagesOf, errorMessagesOf, noticeMessagesOf } from "../../messages/translations.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { shortZxid } from "../../zxid.ts";
 

@@ -4,7 +4,7 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { maskFault } from "../../errors/mask-secrets-in-errors.ts";
 import { summarizeErrors } from "../../errors/summarize-errors.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
 import { translateCommanderError } from "../usage/commander-errors.ts";
 import { formatLocatedError } from "./print-warnings.ts";
 

@@ -3,10 +3,10 @@
  * terminal, and only as many as fit on the screen below the answer.
  */
 
-import type { Example } from "../../locales/en/help.ts";
-import type { NoticeMessages } from "../../locales/en/warnings-and-notes.ts";
-import { noticeMessagesOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Example } from "../../messages/help.en.ts";
+import type { Language } from "../../messages/languages.ts";
+import type { NoticeMessages } from "../../messages/notes.en.ts";
+import { noticeMessagesOf } from "../../messages/translations.ts";
 import { heightOf } from "../../render/text-width.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { flagsFromCluster } from "../../scenario/flags/scenario-to-cli-flags.ts";

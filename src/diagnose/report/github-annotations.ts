@@ -1,7 +1,7 @@
 import { replaceIdsWithNames } from "../ensemble-state/server-display-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
-import type { DiagnoseMessages } from "./en/index.ts";
+import type { DiagnoseMessages } from "./messages.en.ts";
 import { describeFinding, sanitizeDeep } from "./render-report.ts";
 import { replaceSettingsWithVariables } from "./zoo-cfg-keys-to-env-variables.ts";
 

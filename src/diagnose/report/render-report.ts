@@ -5,7 +5,7 @@ import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { unknownSid } from "../model/placeholder-for-unknown-server-id.ts";
 import { rules } from "../rules/index.ts";
-import type { DiagnoseMessages } from "./en/index.ts";
+import type { DiagnoseMessages } from "./messages.en.ts";
 import { replaceSettingsWithVariables } from "./zoo-cfg-keys-to-env-variables.ts";
 
 /** Builds the headings and paragraphs of a report. If there are several ensembles, each gets a title. */

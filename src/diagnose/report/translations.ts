@@ -1,6 +1,6 @@
-import { createMessageLookup } from "../../locales/languages.ts";
-import * as en from "./en/index.ts";
-import * as zhCN from "./zh-CN/index.ts";
+import { createMessageLookup } from "../../messages/languages.ts";
+import * as en from "./messages.en.ts";
+import * as zhCN from "./messages.zh-CN.ts";
 
 /**
  * Returns the messages of `diagnose` in a language. They are a separate catalogue, so other commands do not load them.

@@ -1,6 +1,6 @@
 import { toFlowStyle } from "../../text/yaml-flow-style.ts";
 import { type Snapshot, toScenarioData } from "../ensemble-to-scenario.ts";
-import type { StatusMessages } from "./en/index.ts";
+import type { StatusMessages } from "../messages.en.ts";
 
 /**
  * Renders the state of a running ensemble as a scenario file, with each server's address in a comment.

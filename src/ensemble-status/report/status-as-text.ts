@@ -1,10 +1,10 @@
 /** Renders a status, and the changes of `--watch`, as terminal text. */
 import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";
 import { widthOf, wrap } from "../../render/text-width.ts";
+import type { StatusMessages } from "../messages.en.ts";
 import { isServing } from "../query-servers.ts";
 import type { ServerStatus, StatusChange, StatusDocument, StatusNote } from "../status-json-types.ts";
-import type { StatusMessages } from "./en/index.ts";
-import { statusMessagesOf } from "./translations.ts";
+import { statusMessagesOf } from "../translations.ts";
 
 /** Renders the output of `status`: a summary, a table of servers, problems, the predicted next leader, and hints. */
 export function renderStatus(status: StatusDocument, style: Style): string {

@@ -180,7 +180,7 @@ export interface Pattern {
   readonly parse: (message: string, thread: string) => Entry | undefined;
 }
 
-/** A problem with a log file itself, such as truncated lines. The wording for the user is in `src/locales/`. */
+/** A problem with a log file itself, such as truncated lines. The wording for the user is in `src/messages/`. */
 export interface LogWarning {
   readonly file: string;
   /** The 1-based line number. Absent if the warning concerns the whole file. */

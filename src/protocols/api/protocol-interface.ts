@@ -1,6 +1,6 @@
 /** The interface that the application uses for every protocol, including ZooKeeper's own. */
 import type { Run } from "../../compare/results-per-protocol.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
 import type { Style } from "../../render/colour-width-and-language.ts";
 import type { PictureFormat } from "../../render/picture/picture-formats.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";

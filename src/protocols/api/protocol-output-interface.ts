@@ -1,7 +1,7 @@
 /** The interface that each protocol implements to validate, print and explain its traces. */
 import type { Summary } from "../../compare/simulation-metrics-types.ts";
-import { protocolMessagesOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
+import { protocolMessagesOf } from "../../messages/translations.ts";
 import type { Symbols } from "../../render/colour-width-and-language.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import type { ArrowLabel } from "../../render/mermaid.ts";

@@ -7,8 +7,8 @@ import { renderZenElectionTable } from "./presenter/election-table/index.ts";
 import { shortExplanation } from "./presenter/render-short-explanation.ts";
 import { labelMessage } from "./presenter/sequence-diagram-labels.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
-import { fullMessagesOf } from "./presenter/translations.ts";
 import { schemas } from "./schemas/trace-event-schemas.ts";
+import { fullMessagesOf } from "./translations.ts";
 
 /** Zen discovery, Elasticsearch's master election: its algorithm, tables and explanation. */
 export const elasticsearch = defineProtocolModule(zen, {

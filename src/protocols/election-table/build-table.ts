@@ -6,7 +6,7 @@
  * supplies the rest in an `ElectionTableExtension`.
  */
 
-import { electionTableMessagesOf, protocolElectionTableMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf, protocolElectionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import { maxSlideRows } from "../../render/election-table/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";

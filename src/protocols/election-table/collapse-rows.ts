@@ -1,4 +1,4 @@
-import type { ElectionTableMessages } from "../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
 import { collapseSteps } from "../../render/election-table/collapse-rows.ts";
 import type { ElectionTableRow } from "../../render/election-table/table-types.ts";
 import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";

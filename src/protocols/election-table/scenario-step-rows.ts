@@ -1,5 +1,5 @@
-import type { ElectionTableMessages } from "../../locales/en/election-table.ts";
-import type { ProtocolElectionTableMessages } from "../../locales/en/non-zookeeper-protocols.ts";
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import type { ProtocolElectionTableMessages } from "../../messages/protocol-table.en.ts";
 import type { CellShape, ElectionTableCell, ElectionTableRow } from "../../render/election-table/table-types.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { OwnEvent, ProtocolEvent } from "../../trace/format/non-zookeeper-event-types.ts";

@@ -10,8 +10,8 @@ import { renderRaftElectionTable } from "./presenter/election-table/index.ts";
 import { shortExplanation } from "./presenter/render-short-explanation.ts";
 import { labelMessage } from "./presenter/sequence-diagram-labels.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
-import { messagesOf } from "./presenter/translations.ts";
 import { schemas } from "./schemas/trace-event-schemas.ts";
+import { messagesOf } from "./translations.ts";
 
 export const presenter: Presenter<TimedRaftEvent, RaftFact> = {
   schemas,

@@ -1,6 +1,6 @@
 import { addFileToError, TraceError } from "../../errors/invalid-trace-error.ts";
-import { explanationMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
+import { explanationMessagesOf, protocolMessagesOf } from "../../messages/translations.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import type { Style } from "../../render/colour-width-and-language.ts";
 import type { Block } from "../../render/document-element-types.ts";

@@ -1,5 +1,5 @@
-import { electionTableMessagesOf, protocolMessagesOf } from "../../locales/index.ts";
-import { languages } from "../../locales/languages.ts";
+import { languages } from "../../messages/languages.ts";
+import { electionTableMessagesOf, protocolMessagesOf } from "../../messages/translations.ts";
 import type { Animation } from "../../render/animation/animation-types.ts";
 import { animateElectionTable } from "../../render/animation/election-table-to-animation.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";

@@ -8,8 +8,8 @@ import { csvColumns } from "./presenter/csv-columns.ts";
 import { renderRaceElectionTable } from "./presenter/election-table.ts";
 import { shortExplanation } from "./presenter/render-short-explanation.ts";
 import { renderSection } from "./presenter/tables-per-scenario-step.ts";
-import { messagesOf } from "./presenter/translations.ts";
 import { raceSchemas } from "./schemas/trace-event-schemas.ts";
+import { messagesOf } from "./translations.ts";
 
 export const znodeRace = defineProtocolModule(protocol, {
   schemas: raceSchemas,

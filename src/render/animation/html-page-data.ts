@@ -1,4 +1,4 @@
-import type { PageMessages } from "../../locales/en/html-page.ts";
+import type { PageMessages } from "../../messages/page.en.ts";
 import type { Animation } from "./animation-types.ts";
 
 export type { PageMessages };

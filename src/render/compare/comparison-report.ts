@@ -1,9 +1,9 @@
 import type { Comparison } from "../../compare/comparison-types.ts";
 import { type Difference, needsSentence } from "../../compare/protocol-difference-types.ts";
 import type { Row } from "../../compare/results-per-protocol.ts";
-import type { CompareMessages } from "../../locales/en/compare-command.ts";
-import type { TableMessages } from "../../locales/index.ts";
-import { serverCell } from "../../locales/message-helpers/format-server-lists.ts";
+import type { CompareMessages } from "../../messages/compare.en.ts";
+import { serverCell } from "../../messages/format-server-lists.ts";
+import type { TableMessages } from "../../messages/translations.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { Header, StepAction } from "../../trace/format/events.ts";

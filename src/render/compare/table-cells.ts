@@ -1,6 +1,6 @@
 import type { Row } from "../../compare/results-per-protocol.ts";
-import type { CompareMessages } from "../../locales/en/compare-command.ts";
-import type { TableMessages } from "../../locales/index.ts";
+import type { CompareMessages } from "../../messages/compare.en.ts";
+import type { TableMessages } from "../../messages/translations.ts";
 import type { Symbols } from "../colour-width-and-language.ts";
 import type { Cell } from "../document-element-types.ts";
 

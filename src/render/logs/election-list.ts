@@ -1,7 +1,7 @@
 import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
-import type { LogMessages } from "../../locales/en/log-warnings-and-election-list.ts";
-import type { TableMessages } from "../../locales/index.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { LogMessages } from "../../messages/logs.en.ts";
+import type { TableMessages } from "../../messages/translations.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
 import { formatCsvLine } from "../csv.ts";

@@ -1,8 +1,8 @@
 /** The layout of the full explanation for all protocols except ZooKeeper's own. */
 
-import type { ExplanationMessages } from "../../locales/en/explanation-headings.ts";
-import type { ProtocolMessages } from "../../locales/en/non-zookeeper-protocols.ts";
-import type { TableMessages } from "../../locales/index.ts";
+import type { ExplanationMessages } from "../../messages/headings.en.ts";
+import type { ProtocolMessages } from "../../messages/protocols.en.ts";
+import type { TableMessages } from "../../messages/translations.ts";
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { Block } from "../document-element-types.ts";
 

@@ -1,6 +1,6 @@
 /** Lays out the detailed, step-by-step tables of a trace, for all protocols except ZooKeeper's own. */
-import type { ProtocolMessages } from "../../locales/en/non-zookeeper-protocols.ts";
-import type { TableMessages } from "../../locales/index.ts";
+import type { ProtocolMessages } from "../../messages/protocols.en.ts";
+import type { TableMessages } from "../../messages/translations.ts";
 import { sanitize, stripControlCharacters } from "../../text/strip-control-characters.ts";
 import { expectedLeader } from "../../trace/cluster/leader-expected-by-scenario.ts";
 import type { ProtocolEvent, ProtocolTrace } from "../../trace/format/non-zookeeper-event-types.ts";

@@ -2,8 +2,8 @@
  * Lays out the default, short output of `explain` for protocols such as Raft. The layout matches the one for
  * ZooKeeper's own election.
  */
-import type { ExplanationMessages } from "../../locales/en/explanation-headings.ts";
-import type { TableMessages } from "../../locales/index.ts";
+import type { ExplanationMessages } from "../../messages/headings.en.ts";
+import type { TableMessages } from "../../messages/translations.ts";
 import type { Block } from "../document-element-types.ts";
 
 /** The texts of the default, short output of `explain`, already translated and ready to be laid out. */

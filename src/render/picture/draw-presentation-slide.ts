@@ -3,8 +3,8 @@
  * votes.
  */
 
-import { electionTableMessagesOf } from "../../locales/index.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Language } from "../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../document-element-types.ts";
 import { dropShortOnlyRows, mergeEqualColumns } from "../election-table/merge-equal-columns.ts";
 import type { CutLink, ElectionTable, ElectionTableRow } from "../election-table/table-types.ts";

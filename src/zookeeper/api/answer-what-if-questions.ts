@@ -5,7 +5,7 @@ import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
 import { formatWhatIfCommand } from "../../text/shell-quote.ts";
-import { explainMessagesOf, whatIfMessagesOf } from "../locales/translations.ts";
+import { explainMessagesOf, whatIfMessagesOf } from "../views/translations.ts";
 import { renderWhatIf } from "../views/what-if/render-before-and-after.ts";
 import { renderWhyNot, type WhyNotMessages } from "../views/what-if/why-server-did-not-win.ts";
 import { runWhatIf } from "../what-if/compare-original-and-changed-run.ts";

@@ -1,10 +1,10 @@
-import { electionTableMessagesOf } from "../../locales/index.ts";
-import { languages } from "../../locales/languages.ts";
+import { languages } from "../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { TracePrinter } from "../../protocols/api/protocol-interface.ts";
 import { symbolsFor } from "../../render/colour-width-and-language.ts";
 import { titleOf } from "../../render/headings.ts";
-import { animationMessagesOf } from "../locales/translations.ts";
 import { buildElectionAnimation } from "../views/animation/election-animation.ts";
+import { animationMessagesOf } from "../views/translations.ts";
 import { collectView } from "./collect-trace-events.ts";
 
 /** Creates a printer that turns a trace into JSON for the HTML page, with one animation per language. */

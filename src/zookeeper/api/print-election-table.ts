@@ -1,4 +1,4 @@
-import { electionTableMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
 import { checkStep } from "../../protocols/api/validate-step-number.ts";
 import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";

@@ -1,17 +1,18 @@
-import { electionTableMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
 import { checkStep } from "../../protocols/api/validate-step-number.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import { symbolsFor } from "../../render/colour-width-and-language.ts";
 import { roundOf } from "../explain/filter-explanation.ts";
 import type { Explanation } from "../explanation-types/explanation.ts";
-import { explainMessagesOf, shortExplanationMessagesOf, sourceTourMessagesOf } from "../locales/translations.ts";
+import { sourceTourMessagesOf } from "../source-tour/translations.ts";
 import {
   describeUnknown,
   renderFullExplanation,
   renderHeadline,
 } from "../views/explain-full/render-full-explanation.ts";
 import { renderShortExplanation } from "../views/explain-short/index.ts";
+import { explainMessagesOf, shortExplanationMessagesOf } from "../views/translations.ts";
 import { explainWithChanges } from "./answer-what-if-questions.ts";
 import { buildBriefExplanation, buildConclusionWithView, buildExplanation } from "./build-explanation.ts";
 import { renderExplanationJson } from "./explanation-as-json.ts";
@@ -83,7 +84,7 @@ async function print(explanation: Explanation, options: ExplainOptions, { style 
       symbolsFor(outputStyle.ascii),
     ),
     ...(source && round === undefined
-      ? (await import("../teaching/reference-pages/render-source-code-tour.ts")).renderExecutedBranches(
+      ? (await import("../source-tour/render.ts")).renderExecutedBranches(
           explanation,
           sourceTourMessagesOf(messages.language),
         )

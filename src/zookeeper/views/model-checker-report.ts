@@ -1,6 +1,6 @@
 /** The text output of `zk-elect check`. */
 
-import { electionTableMessagesOf } from "../../locales/index.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
 import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import type { ElectionTableRow } from "../../render/election-table/table-types.ts";
@@ -8,10 +8,10 @@ import { widthOf } from "../../render/text-width.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
 import { TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
-import { checkMessagesOf } from "../locales/translations.ts";
 import type { CheckResult } from "../model-checking/check-election.ts";
 import type { Counterexample } from "../model-checking/counterexample.ts";
 import type { PropertyName } from "../model-checking/result-types.ts";
+import { checkMessagesOf } from "../model-checking/translations.ts";
 import { renderElectionTable } from "./election-table/index.ts";
 
 /** What the report of `zk-elect check` needs to know about the scenario. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { languages } from "../../../src/locales/languages.ts";
+import { languages } from "../../../src/messages/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { argumentsOf, run, runAndGetErrors, stateFile } from "../fake-io.ts";
 import { expectToFit, screensOf } from "../terminal/screens.ts";

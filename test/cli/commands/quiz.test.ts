@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { languages } from "../../../src/locales/languages.ts";
+import { languages } from "../../../src/messages/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { run, runAndGetErrors, runIn } from "../fake-io.ts";
 

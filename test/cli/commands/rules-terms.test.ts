@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { languages } from "../../../src/locales/languages.ts";
+import { languages } from "../../../src/messages/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { terms } from "../../../src/zookeeper/teaching/content/glossary-terms.ts";
 import { allMyths } from "../../../src/zookeeper/teaching/content/misconceptions.ts";

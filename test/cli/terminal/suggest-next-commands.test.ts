@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { languages } from "../../../src/locales/languages.ts";
+import { languages } from "../../../src/messages/languages.ts";
 import { heightOf, widthOf } from "../../../src/render/text-width.ts";
 import { argumentsOf, run } from "../fake-io.ts";
 

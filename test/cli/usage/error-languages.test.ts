@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { languages } from "../../../src/locales/languages.ts";
+import { languages } from "../../../src/messages/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { knownFields } from "../../scenario/known-fields.ts";
 import { run, runAndGetErrors, runIn, systemError } from "../fake-io.ts";

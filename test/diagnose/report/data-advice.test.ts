@@ -31,10 +31,8 @@ function findDataAdvice(source: string): string[] {
 test("no message outside the procedures tells the user to move or delete data", () => {
   const files = readdirSync(root, { recursive: true, encoding: "utf8" })
     .map((file) => file.replaceAll("\\", "/"))
-    .filter((file) => /\b(?:en|zh-CN)(?:\/[\w-]+)?\.ts$/.test(file) && !file.endsWith("/data-recovery-procedures.ts"));
-  expect(files).toEqual(
-    expect.arrayContaining(["rules/storage/messages.zh-CN.ts", "shared-messages/en/common-phrases.ts"]),
-  );
+    .filter((file) => /\.(?:en|zh-CN)\.ts$/.test(file) && !file.startsWith("messages/procedures."));
+  expect(files).toEqual(expect.arrayContaining(["rules/storage/messages.zh-CN.ts", "messages/phrases.en.ts"]));
   const advice = files.flatMap((file) =>
     findDataAdvice(readFileSync(join(root, file), "utf8")).map((clause) => `${file}: ${clause}`),
   );

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { texts as en } from "../../../src/diagnose/report/en/index.ts";
+import { inPast } from "../../../src/diagnose/messages/resolved.en.ts";
+import { texts as en } from "../../../src/diagnose/report/messages.en.ts";
 import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
 import { rules } from "../../../src/diagnose/rules/index.ts";
-import { inPast } from "../../../src/diagnose/shared-messages/en/resolved-problem-headings.ts";
 import { samples } from "../support/samples.ts";
 
 /** Nouns and other words that look like verbs in the third person. */

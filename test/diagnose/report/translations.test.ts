@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { findingKinds } from "../../../src/diagnose/model/list-of-finding-kinds.ts";
 import { buildDiagnosisBlocks } from "../../../src/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
-import { languages } from "../../../src/locales/languages.ts";
+import { languages } from "../../../src/messages/languages.ts";
 import { checkMessages } from "../support/check-finding.ts";
 import { diagnoseFolder } from "../support/rule-tester.ts";
 import { samples } from "../support/samples.ts";

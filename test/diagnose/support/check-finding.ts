@@ -6,7 +6,7 @@ import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 import { rules } from "../../../src/diagnose/rules/index.ts";
-import { languages } from "../../../src/locales/languages.ts";
+import { languages } from "../../../src/messages/languages.ts";
 import "../../seed.ts";
 
 /** Checks the messages of a finding in every language, also for a server whose id is unknown. */

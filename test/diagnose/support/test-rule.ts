@@ -6,7 +6,7 @@ import type { Finding, Severity } from "../../../src/diagnose/model/finding.ts";
 import { buildDiagnosisBlocks } from "../../../src/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 import { rules } from "../../../src/diagnose/rules/index.ts";
-import { languages } from "../../../src/locales/languages.ts";
+import { languages } from "../../../src/messages/languages.ts";
 import { blocksToMarkdown } from "../../../src/render/markdown.ts";
 import { checkMessages, checkProblemIsReported } from "./check-finding.ts";
 import { samples } from "./samples.ts";

@@ -1,7 +1,7 @@
 import { Chalk } from "chalk";
 import { describe, expect, test } from "vitest";
-import { tableMessagesOf } from "../../../src/locales/index.ts";
-import type { Language } from "../../../src/locales/languages.ts";
+import type { Language } from "../../../src/messages/languages.ts";
+import { tableMessagesOf } from "../../../src/messages/translations.ts";
 import { renderProtocolElectionTable } from "../../../src/protocols/election-table/build-table.ts";
 import type { ElectionTableExtension } from "../../../src/protocols/election-table/protocol-specific-rows-interface.ts";
 import { blocksToText } from "../../../src/render/terminal-text.ts";

@@ -3,17 +3,17 @@
 import * as fs from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test, vi } from "vitest";
+import * as procedures from "../../../src/diagnose/messages/procedures.en.ts";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
-import * as procedures from "../../../src/diagnose/shared-messages/en/data-recovery-procedures.ts";
 import { runProgram } from "../../cli/run-program.ts";
 import { Deployment } from "./deployment.ts";
 import { type Fault, joinThree, type Rehearsal, rehearsals } from "./rehearsals.ts";
 import { performSteps } from "./steps.ts";
 
 // The spies show which procedure a fix comes from.
-vi.mock("../../../src/diagnose/shared-messages/en/data-recovery-procedures.ts", { spy: true });
+vi.mock("../../../src/diagnose/messages/procedures.en.ts", { spy: true });
 
 const exported = { ...procedures };
 /** The exports of data-recovery-procedures.ts that are parts of sentences, and not procedures. */

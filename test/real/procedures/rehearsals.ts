@@ -2,8 +2,8 @@
 import * as fs from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { expect } from "vitest";
+import type * as procedures from "../../../src/diagnose/messages/procedures.en.ts";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
-import type * as procedures from "../../../src/diagnose/shared-messages/en/data-recovery-procedures.ts";
 import type { Tree } from "../zookeeper-client.ts";
 import { type Deployment, spare, zxidOfFile } from "./deployment.ts";
 

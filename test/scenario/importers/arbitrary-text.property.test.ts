@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { formatProblem } from "../../../src/errors/input-error.ts";
-import { formatErrorCode } from "../../../src/locales/format-error.ts";
-import { errorMessagesOf } from "../../../src/locales/index.ts";
-import { languages } from "../../../src/locales/languages.ts";
+import { formatErrorCode } from "../../../src/messages/format-error.ts";
+import { languages } from "../../../src/messages/languages.ts";
+import { errorMessagesOf } from "../../../src/messages/translations.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
 import { serializeCluster } from "../../../src/scenario/normalize/cluster-to-scenario-json.ts";
 import { cluster } from "../arbitrary.ts";

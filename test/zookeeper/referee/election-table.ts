@@ -1,5 +1,5 @@
 /** Renders the election table of a trace, and passes its statements to the independent checker. */
-import { en } from "../../../src/locales/en/election-table.ts";
+import { texts as en } from "../../../src/messages/election-table.en.ts";
 import { symbolsFor } from "../../../src/render/colour-width-and-language.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";

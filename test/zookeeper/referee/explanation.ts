@@ -1,11 +1,10 @@
 /**
  * Builds the short explanation and the web page's captions for a trace, and passes them to the checks in this folder.
  */
-import { electionTableMessagesOf } from "../../../src/locales/index.ts";
+import { electionTableMessagesOf } from "../../../src/messages/translations.ts";
 import { symbolsFor } from "../../../src/render/colour-width-and-language.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { ConclusionTracker } from "../../../src/zookeeper/explain/election-result-tracker.ts";
-import { animationMessagesOf, shortExplanationMessagesOf } from "../../../src/zookeeper/locales/translations.ts";
 import type { CaptionStatement } from "../../../src/zookeeper/short-explanation/animation-caption-types.ts";
 import { describeWhatHappened } from "../../../src/zookeeper/short-explanation/list-main-events.ts";
 import { describeAnswer } from "../../../src/zookeeper/short-explanation/who-leads-and-why.ts";
@@ -14,6 +13,7 @@ import { timelineOf } from "../../../src/zookeeper/timeline/build-election-timel
 import { planScenes } from "../../../src/zookeeper/views/animation/election-animation.ts";
 import { buildChapters } from "../../../src/zookeeper/views/election-table/build-rows.ts";
 import { renderShortExplanation } from "../../../src/zookeeper/views/explain-short/index.ts";
+import { animationMessagesOf, shortExplanationMessagesOf } from "../../../src/zookeeper/views/translations.ts";
 import { checkAnswer, checkLosses, checkText } from "./check-answer.ts";
 import { checkSteps } from "./check-steps.ts";
 import { RawTrace } from "./raw-trace.ts";

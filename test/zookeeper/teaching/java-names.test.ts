@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { sourceTourNames } from "../../../src/zookeeper/source-tour/stops.ts";
 import { termOf, terms } from "../../../src/zookeeper/teaching/content/glossary-terms.ts";
-import { sourceTourNames } from "../../../src/zookeeper/teaching/content/source-code-tour.ts";
 
 const root = join(import.meta.dirname, "../../..");
 

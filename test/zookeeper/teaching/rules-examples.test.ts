@@ -2,12 +2,12 @@
 
 import { describe, expect, test } from "vitest";
 import { builtin } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
-import { languages } from "../../../src/locales/languages.ts";
+import { languages } from "../../../src/messages/languages.ts";
 import { defaultTiming } from "../../../src/scenario/model/defaults.ts";
 import type { TraceEvent } from "../../../src/trace/format/events.ts";
-import { rulesMessagesOf } from "../../../src/zookeeper/locales/translations.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { buildRulesData } from "../../../src/zookeeper/teaching/reference-pages/election-rules-overview.ts";
+import { rulesMessagesOf } from "../../../src/zookeeper/teaching/translations.ts";
 import { runScenario, SimulationRun } from "../simulation/run-scenario.ts";
 
 /** Simulates the built-in scenario that disproves the misconception with this id. */

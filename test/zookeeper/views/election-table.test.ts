@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { en } from "../../../src/locales/en/election-table.ts";
+import { texts as en } from "../../../src/messages/election-table.en.ts";
 import { symbolsFor } from "../../../src/render/colour-width-and-language.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";

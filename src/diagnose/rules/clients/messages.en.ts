@@ -1,16 +1,11 @@
 /** English messages for the findings about clients. */
 
-import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { duration, protocolNames, Servers, subject, verb } from "../../messages/phrases.en.ts";
+import { joinServers, nameServers, restart, restoreLostData } from "../../messages/procedures.en.ts";
 import type { ClientTls } from "../../model/finding-types/connection-problems.ts";
-import { duration, protocolNames, Servers, subject, verb } from "../../shared-messages/en/common-phrases.ts";
-import {
-  joinServers,
-  nameServers,
-  restart,
-  restoreLostData,
-} from "../../shared-messages/en/data-recovery-procedures.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const longerSessionHint =
   " A session usually survives an election if the session timeout is 15 s or more. On the servers, maxSessionTimeout must allow that value.";

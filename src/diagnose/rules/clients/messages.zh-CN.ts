@@ -1,16 +1,11 @@
 /** Simplified Chinese messages for the findings about clients. */
 
-import { list, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.ts";
+import { list, padWithinChinese, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { allServerNames, duration, protocolNames } from "../../messages/phrases.zh-CN.ts";
+import { joinServers, nameServers, restart, restoreLostData } from "../../messages/procedures.zh-CN.ts";
 import type { ClientTls } from "../../model/finding-types/connection-problems.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { allServerNames, duration, protocolNames } from "../../shared-messages/zh-CN/common-phrases.ts";
-import {
-  joinServers,
-  nameServers,
-  restart,
-  restoreLostData,
-} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 import type { clientTlsText as englishClientTls } from "./messages.en.ts";
 
 const networkPathFix =

@@ -1,15 +1,12 @@
 /** English messages for the findings about containers and pods. */
 
-import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import { Servers, serversAndHosts, verb, withQuorumState } from "../../shared-messages/en/common-phrases.ts";
-import { addStepsForExistingData, oneAtATime } from "../../shared-messages/en/data-recovery-procedures.ts";
-import { uniqueReplicaIdsFix } from "../../shared-messages/en/docker-and-kubernetes-replicas.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import {
-  formatCorrectedServerList,
-  formatImageServerList,
-} from "../../shared-messages/language-independent/format-container-settings.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { formatCorrectedServerList, formatImageServerList } from "../../messages/format-container-settings.ts";
+import { Servers, serversAndHosts, verb, withQuorumState } from "../../messages/phrases.en.ts";
+import { addStepsForExistingData, oneAtATime } from "../../messages/procedures.en.ts";
+import { uniqueReplicaIdsFix } from "../../messages/replicas.en.ts";
 
 export const messages: Messages<
   | "bad-variable"

@@ -1,15 +1,12 @@
 /** Simplified Chinese messages for the findings about containers and pods. */
 
-import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import {
-  formatCorrectedServerList,
-  formatImageServerList,
-} from "../../shared-messages/language-independent/format-container-settings.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { serversAndHosts, withQuorumState } from "../../shared-messages/zh-CN/common-phrases.ts";
-import { addStepsForExistingData, oneAtATime } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
-import { uniqueReplicaIdsFix } from "../../shared-messages/zh-CN/docker-and-kubernetes-replicas.ts";
+import { list, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { formatCorrectedServerList, formatImageServerList } from "../../messages/format-container-settings.ts";
+import { serversAndHosts, withQuorumState } from "../../messages/phrases.zh-CN.ts";
+import { addStepsForExistingData, oneAtATime } from "../../messages/procedures.zh-CN.ts";
+import { uniqueReplicaIdsFix } from "../../messages/replicas.zh-CN.ts";
 
 export const messages: Messages<
   | "bad-variable"

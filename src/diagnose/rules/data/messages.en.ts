@@ -1,7 +1,8 @@
 /** English messages for the findings about lost or inconsistent data. */
 
-import { list, plural, pluralForm } from "../../../locales/en/grammar.ts";
-import { first, Servers } from "../../shared-messages/en/common-phrases.ts";
+import { list, plural, pluralForm } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { first, Servers } from "../../messages/phrases.en.ts";
 import {
   electNewestData,
   nameServers,
@@ -10,8 +11,7 @@ import {
   restart,
   restoreLostData,
   resyncFromLeader,
-} from "../../shared-messages/en/data-recovery-procedures.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+} from "../../messages/procedures.en.ts";
 
 /**
  * Returns a clause such as "the last zxid was 0x100000003, and is now 0x0", or one clause per server if their zxids

@@ -1,8 +1,8 @@
 /** Simplified Chinese messages for the findings about lost or inconsistent data. */
 
-import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { firstServerName } from "../../shared-messages/zh-CN/common-phrases.ts";
+import { list, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { firstServerName } from "../../messages/phrases.zh-CN.ts";
 import {
   electNewestData,
   nameServers,
@@ -11,7 +11,7 @@ import {
   restart,
   restoreLostData,
   resyncFromLeader,
-} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+} from "../../messages/procedures.zh-CN.ts";
 
 function zxidText(lost: readonly { readonly sid: number; readonly had: string; readonly now: string }[]): string {
   const pairs = lost.map(({ had, now }) => `zxid 原为 ${had}，现为 ${now}`);

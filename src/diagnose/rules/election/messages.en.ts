@@ -1,8 +1,9 @@
 /** English messages for the findings about elections. */
 
-import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
-import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
 import {
   countSupport,
   duration,
@@ -13,10 +14,9 @@ import {
   pingHint,
   reconnectFix,
   Servers,
-} from "../../shared-messages/en/common-phrases.ts";
-import { joinServers, oneAtATime, resyncFromLeader } from "../../shared-messages/en/data-recovery-procedures.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+} from "../../messages/phrases.en.ts";
+import { joinServers, oneAtATime, resyncFromLeader } from "../../messages/procedures.en.ts";
+import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
 
 const missingCauses: Record<MissingCause, string> = {
   refused: "connection refused",

@@ -1,11 +1,10 @@
 /** Simplified Chinese messages for the findings about elections. */
 
-import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
+import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
-import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
 import {
   duration,
   firstServerName,
@@ -15,8 +14,9 @@ import {
   pingHint,
   reasonSuffix,
   reconnectFix,
-} from "../../shared-messages/zh-CN/common-phrases.ts";
-import { joinServers, oneAtATime, resyncFromLeader } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+} from "../../messages/phrases.zh-CN.ts";
+import { joinServers, oneAtATime, resyncFromLeader } from "../../messages/procedures.zh-CN.ts";
+import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
 
 const missingCauses: Record<MissingCause, string> = {
   refused: "连接被拒绝",

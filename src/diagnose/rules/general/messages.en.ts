@@ -1,15 +1,10 @@
 /** English messages for general findings, such as unknown errors and harmless log lines. */
 
-import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { first, Servers, verb } from "../../messages/phrases.en.ts";
+import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../messages/procedures.en.ts";
 import type { RecoverableError } from "../../model/finding-types/process-problems.ts";
-import { first, Servers, verb } from "../../shared-messages/en/common-phrases.ts";
-import {
-  nameServers,
-  oneAtATime,
-  restart,
-  resyncFromLeader,
-} from "../../shared-messages/en/data-recovery-procedures.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 interface MishapMessage {
   /**

@@ -1,15 +1,10 @@
 /** Simplified Chinese messages for general findings, such as unknown errors and harmless log lines. */
 
-import { list, servers } from "../../../locales/zh-CN/grammar.ts";
+import { list, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { allServerNames, firstServerName } from "../../messages/phrases.zh-CN.ts";
+import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../messages/procedures.zh-CN.ts";
 import type { RecoverableError } from "../../model/finding-types/process-problems.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { allServerNames, firstServerName } from "../../shared-messages/zh-CN/common-phrases.ts";
-import {
-  nameServers,
-  oneAtATime,
-  restart,
-  resyncFromLeader,
-} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 interface MishapMessage {
   readonly what: (who: string, about: string) => string;

@@ -1,8 +1,8 @@
 /** English messages for the findings about authentication, TLS and other handshake failures. */
 
-import { capitalize, list, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type { Certificate, TlsProblem } from "../../model/finding-types/connection-problems.ts";
-import type { QuorumState } from "../../model/finding-types/quorum-state.ts";
+import { capitalize, list, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
 import {
   first,
   hearsOnlyItself,
@@ -12,10 +12,10 @@ import {
   subject,
   verb,
   withQuorumState,
-} from "../../shared-messages/en/common-phrases.ts";
-import { nameServers, oneAtATime } from "../../shared-messages/en/data-recovery-procedures.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+} from "../../messages/phrases.en.ts";
+import { nameServers, oneAtATime } from "../../messages/procedures.en.ts";
+import type { Certificate, TlsProblem } from "../../model/finding-types/connection-problems.ts";
+import type { QuorumState } from "../../model/finding-types/quorum-state.ts";
 
 /** Returns the fix for a server whose authentication fails. */
 function saslFix(sids: readonly number[], peer: number | null, reason: string): string {

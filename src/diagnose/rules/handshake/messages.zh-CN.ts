@@ -1,9 +1,8 @@
 /** Simplified Chinese messages for the findings about authentication, TLS and other handshake failures. */
 
-import { list, padWithinChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Certificate, TlsProblem } from "../../model/finding-types/connection-problems.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { list, padWithinChinese, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
 import {
   allServerNames,
   firstServerName,
@@ -12,8 +11,9 @@ import {
   protocolNames,
   subject,
   withQuorumState,
-} from "../../shared-messages/zh-CN/common-phrases.ts";
-import { nameServers, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+} from "../../messages/phrases.zh-CN.ts";
+import { nameServers, restart } from "../../messages/procedures.zh-CN.ts";
+import type { Certificate, TlsProblem } from "../../model/finding-types/connection-problems.ts";
 import type { certificateText as englishCertificate } from "./messages.en.ts";
 
 /** Returns the fix for a server whose authentication fails. */

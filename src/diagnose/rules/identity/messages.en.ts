@@ -1,12 +1,12 @@
 /** English messages for the findings about server ids. */
 
-import { capitalize, list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
-import { first, subject, verb } from "../../shared-messages/en/common-phrases.ts";
-import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/en/data-recovery-procedures.ts";
-import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/en/docker-and-kubernetes-replicas.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import { shortenFileLabels } from "../../shared-messages/language-independent/format-addresses.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { capitalize, list, pluralForm, servers, spellOutCount } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { shortenFileLabels } from "../../messages/format-addresses.ts";
+import { first, subject, verb } from "../../messages/phrases.en.ts";
+import { moveDataDir, nameServers, oneAtATime, restart } from "../../messages/procedures.en.ts";
+import { copiesOf, uniqueReplicaIdsFix } from "../../messages/replicas.en.ts";
 
 /**
  * Returns instructions for correcting the server id of a container: apply `correction`, then remove the old myid file.

@@ -1,12 +1,12 @@
 /** Simplified Chinese messages for the findings about server ids. */
 
-import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import { shortenFileLabels } from "../../shared-messages/language-independent/format-addresses.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { firstServerName, subject } from "../../shared-messages/zh-CN/common-phrases.ts";
-import { moveDataDir, nameServers, oneAtATime, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
-import { copiesOf, uniqueReplicaIdsFix } from "../../shared-messages/zh-CN/docker-and-kubernetes-replicas.ts";
+import { list, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { shortenFileLabels } from "../../messages/format-addresses.ts";
+import { firstServerName, subject } from "../../messages/phrases.zh-CN.ts";
+import { moveDataDir, nameServers, oneAtATime, restart } from "../../messages/procedures.zh-CN.ts";
+import { copiesOf, uniqueReplicaIdsFix } from "../../messages/replicas.zh-CN.ts";
 
 /**
  * Returns the instructions for fixing a wrong ZooKeeper server id in a container. Step 1 is `correction`. Step 2

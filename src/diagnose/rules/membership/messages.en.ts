@@ -1,9 +1,9 @@
 /** English messages for the findings about the member list. */
 
-import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import { first, Servers, verb, withQuorumState } from "../../shared-messages/en/common-phrases.ts";
-import { oneAtATime, restart } from "../../shared-messages/en/data-recovery-procedures.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { first, Servers, verb, withQuorumState } from "../../messages/phrases.en.ts";
+import { oneAtATime, restart } from "../../messages/procedures.en.ts";
 
 const refusals = {
   off: "reconfiguration is disabled",

@@ -1,9 +1,9 @@
 /** Simplified Chinese messages for the findings about the member list. */
 
-import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { firstServerName, withQuorumState } from "../../shared-messages/zh-CN/common-phrases.ts";
-import { oneAtATime, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+import { list, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { firstServerName, withQuorumState } from "../../messages/phrases.zh-CN.ts";
+import { oneAtATime, restart } from "../../messages/procedures.zh-CN.ts";
 
 const refusals = {
   off: "没有启用动态重配置",

@@ -1,8 +1,9 @@
 /** English messages for the findings about network problems. */
 
-import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type { ConnectCause } from "../../model/finding-types/connection-problems.ts";
-import { mayBeRefused } from "../../parse/java-errors.ts";
+import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { isPodHost, loopbackOf } from "../../messages/format-addresses.ts";
 import {
   cannotVoteText,
   duration,
@@ -18,11 +19,10 @@ import {
   serversAndHosts,
   verb,
   withQuorumState,
-} from "../../shared-messages/en/common-phrases.ts";
-import { oneAtATime, restart } from "../../shared-messages/en/data-recovery-procedures.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import { isPodHost, loopbackOf } from "../../shared-messages/language-independent/format-addresses.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+} from "../../messages/phrases.en.ts";
+import { oneAtATime, restart } from "../../messages/procedures.en.ts";
+import type { ConnectCause } from "../../model/finding-types/connection-problems.ts";
+import { mayBeRefused } from "../../parse/java-errors.ts";
 
 const connectionErrors: Record<ConnectCause, string> = {
   refused: "the connection is refused",

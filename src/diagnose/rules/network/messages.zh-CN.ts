@@ -1,11 +1,9 @@
 /** Simplified Chinese messages for the findings about network problems. */
 
-import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { ConnectCause } from "../../model/finding-types/connection-problems.ts";
-import { mayBeRefused } from "../../parse/java-errors.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import { isPodHost, loopbackOf } from "../../shared-messages/language-independent/format-addresses.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { isPodHost, loopbackOf } from "../../messages/format-addresses.ts";
 import {
   allServerNames,
   cannotVoteText,
@@ -20,8 +18,10 @@ import {
   reconnectFix,
   serversAndHosts,
   withQuorumState,
-} from "../../shared-messages/zh-CN/common-phrases.ts";
-import { oneAtATime, restart } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+} from "../../messages/phrases.zh-CN.ts";
+import { oneAtATime, restart } from "../../messages/procedures.zh-CN.ts";
+import type { ConnectCause } from "../../model/finding-types/connection-problems.ts";
+import { mayBeRefused } from "../../parse/java-errors.ts";
 
 const connectionErrors: Record<ConnectCause, string> = {
   refused: "连接被拒绝",

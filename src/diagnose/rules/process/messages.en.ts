@@ -1,13 +1,7 @@
 /** English messages for the findings about stopped or paused processes. */
 
-import { plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type {
-  ExitCause,
-  ExitCode,
-  Killer,
-  NotStartedCause,
-  PodEnsemble,
-} from "../../model/finding-types/process-problems.ts";
+import { plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
 import {
   abortFixes,
   cannotVoteText,
@@ -20,13 +14,15 @@ import {
   serversAndHosts,
   timeOf,
   verb,
-} from "../../shared-messages/en/common-phrases.ts";
-import {
-  addStepsForExistingData,
-  nameServers,
-  resyncFromLeader,
-} from "../../shared-messages/en/data-recovery-procedures.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+} from "../../messages/phrases.en.ts";
+import { addStepsForExistingData, nameServers, resyncFromLeader } from "../../messages/procedures.en.ts";
+import type {
+  ExitCause,
+  ExitCode,
+  Killer,
+  NotStartedCause,
+  PodEnsemble,
+} from "../../model/finding-types/process-problems.ts";
 
 const isUnstarted = (by: Killer): by is NotStartedCause => Object.hasOwn(notStartedReasons, by);
 

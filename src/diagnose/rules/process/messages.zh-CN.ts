@@ -1,14 +1,7 @@
 /** Simplified Chinese messages for the findings about stopped or paused processes. */
 
-import { padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type {
-  ExitCause,
-  ExitCode,
-  Killer,
-  NotStartedCause,
-  PodEnsemble,
-} from "../../model/finding-types/process-problems.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
 import {
   abortFixes,
   allServerNames,
@@ -19,12 +12,15 @@ import {
   serverLogLocations,
   serversAndHosts,
   timeOf,
-} from "../../shared-messages/zh-CN/common-phrases.ts";
-import {
-  addStepsForExistingData,
-  nameServers,
-  resyncFromLeader,
-} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+} from "../../messages/phrases.zh-CN.ts";
+import { addStepsForExistingData, nameServers, resyncFromLeader } from "../../messages/procedures.zh-CN.ts";
+import type {
+  ExitCause,
+  ExitCode,
+  Killer,
+  NotStartedCause,
+  PodEnsemble,
+} from "../../model/finding-types/process-problems.ts";
 
 /**
  * Returns a message that says how many pods of the ensemble are ready, and whether the ensemble still serves clients.

@@ -1,17 +1,11 @@
 /** English messages for the findings about leaders and their followers. */
 
-import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { wildcardAddress } from "../../messages/format-addresses.ts";
+import { first, leaderName, Servers, verb } from "../../messages/phrases.en.ts";
+import { nameServers, oneAtATime, rebuildFrom, restart, resyncFromLeader } from "../../messages/procedures.en.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
-import { first, leaderName, Servers, verb } from "../../shared-messages/en/common-phrases.ts";
-import {
-  nameServers,
-  oneAtATime,
-  rebuildFrom,
-  restart,
-  resyncFromLeader,
-} from "../../shared-messages/en/data-recovery-procedures.ts";
-import { wildcardAddress } from "../../shared-messages/language-independent/format-addresses.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return followProblems[cause];

@@ -1,22 +1,11 @@
 /** Simplified Chinese messages for the findings about leaders and their followers. */
 
-import { list, servers } from "../../../locales/zh-CN/grammar.ts";
+import { list, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { wildcardAddress } from "../../messages/format-addresses.ts";
+import { allServerNames, firstServerName, leaderName, reasonSuffix } from "../../messages/phrases.zh-CN.ts";
+import { nameServers, oneAtATime, rebuildFrom, restart, resyncFromLeader } from "../../messages/procedures.zh-CN.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
-import { wildcardAddress } from "../../shared-messages/language-independent/format-addresses.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import {
-  allServerNames,
-  firstServerName,
-  leaderName,
-  reasonSuffix,
-} from "../../shared-messages/zh-CN/common-phrases.ts";
-import {
-  nameServers,
-  oneAtATime,
-  rebuildFrom,
-  restart,
-  resyncFromLeader,
-} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return followProblems[cause];

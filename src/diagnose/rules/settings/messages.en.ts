@@ -1,11 +1,11 @@
 /** English messages for the findings about zoo.cfg settings. */
 
-import { list, pluralForm, servers, spellOutCount } from "../../../locales/en/grammar.ts";
-import { expandExponent } from "../../../locales/message-helpers/format-numbers.ts";
+import { expandExponent } from "../../../messages/format-numbers.ts";
+import { list, pluralForm, servers, spellOutCount } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { duration } from "../../messages/phrases.en.ts";
+import { addStepsForExistingData } from "../../messages/procedures.en.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { duration } from "../../shared-messages/en/common-phrases.ts";
-import { addStepsForExistingData } from "../../shared-messages/en/data-recovery-procedures.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 

@@ -1,11 +1,11 @@
 /** Simplified Chinese messages for the findings about zoo.cfg settings. */
 
-import { expandExponent } from "../../../locales/message-helpers/format-numbers.ts";
-import { list, servers } from "../../../locales/zh-CN/grammar.ts";
+import { expandExponent } from "../../../messages/format-numbers.ts";
+import { list, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { duration } from "../../messages/phrases.zh-CN.ts";
+import { addStepsForExistingData } from "../../messages/procedures.zh-CN.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { duration } from "../../shared-messages/zh-CN/common-phrases.ts";
-import { addStepsForExistingData } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 

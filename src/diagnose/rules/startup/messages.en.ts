@@ -1,18 +1,12 @@
 /** English messages for the findings about server startup. */
 
-import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import { extractInvalidNumber } from "../../../locales/message-helpers/format-numbers.ts";
-import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import {
-  abortFixes,
-  first,
-  portPurposes,
-  Servers,
-  subject,
-  timeOf,
-  verb,
-} from "../../shared-messages/en/common-phrases.ts";
+import { extractInvalidNumber } from "../../../messages/format-numbers.ts";
+import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { isPodHost, portSettings, privilegedPortOf } from "../../messages/format-addresses.ts";
+import { formatImageServerList, hostsIn } from "../../messages/format-container-settings.ts";
+import { abortFixes, first, portPurposes, Servers, subject, timeOf, verb } from "../../messages/phrases.en.ts";
 import {
   joinServers,
   nameServers,
@@ -20,18 +14,9 @@ import {
   replaceStandalone,
   restart,
   resyncFromLeader,
-} from "../../shared-messages/en/data-recovery-procedures.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import {
-  isPodHost,
-  portSettings,
-  privilegedPortOf,
-} from "../../shared-messages/language-independent/format-addresses.ts";
-import {
-  formatImageServerList,
-  hostsIn,
-} from "../../shared-messages/language-independent/format-container-settings.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+} from "../../messages/procedures.en.ts";
+import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 const doesNotStart = "The server does not start.";
 

@@ -1,20 +1,11 @@
 /** Simplified Chinese messages for the findings about server startup. */
 
-import { extractInvalidNumber } from "../../../locales/message-helpers/format-numbers.ts";
-import { list, padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import {
-  isPodHost,
-  portSettings,
-  privilegedPortOf,
-} from "../../shared-messages/language-independent/format-addresses.ts";
-import {
-  formatImageServerList,
-  hostsIn,
-} from "../../shared-messages/language-independent/format-container-settings.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { extractInvalidNumber } from "../../../messages/format-numbers.ts";
+import { list, padAfterChinese, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { isPodHost, portSettings, privilegedPortOf } from "../../messages/format-addresses.ts";
+import { formatImageServerList, hostsIn } from "../../messages/format-container-settings.ts";
 import {
   abortFixes,
   allServerNames,
@@ -22,7 +13,7 @@ import {
   portPurposes,
   subject,
   timeOf,
-} from "../../shared-messages/zh-CN/common-phrases.ts";
+} from "../../messages/phrases.zh-CN.ts";
 import {
   joinServers,
   nameServers,
@@ -30,7 +21,9 @@ import {
   replaceStandalone,
   restart,
   resyncFromLeader,
-} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+} from "../../messages/procedures.zh-CN.ts";
+import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 type StandAlone = FindingOf<"stand-alone">;
 

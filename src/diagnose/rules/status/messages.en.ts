@@ -1,14 +1,11 @@
 /** English messages for the findings about status commands. */
 
-import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import { noRouteHint, Servers, timeOf, verb } from "../../shared-messages/en/common-phrases.ts";
-import { nameServers, oneAtATime } from "../../shared-messages/en/data-recovery-procedures.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import {
-  formatWhitelistSetting,
-  helmWhitelistKey,
-} from "../../shared-messages/language-independent/format-container-settings.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { formatWhitelistSetting, helmWhitelistKey } from "../../messages/format-container-settings.ts";
+import { noRouteHint, Servers, timeOf, verb } from "../../messages/phrases.en.ts";
+import { nameServers, oneAtATime } from "../../messages/procedures.en.ts";
 
 const roles: Readonly<Record<string, string>> = {
   leader: "is the leader",

@@ -1,14 +1,11 @@
 /** Simplified Chinese messages for the findings about status commands. */
 
-import { list, padBeforeChinese, servers } from "../../../locales/zh-CN/grammar.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import {
-  formatWhitelistSetting,
-  helmWhitelistKey,
-} from "../../shared-messages/language-independent/format-container-settings.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { allServerNames, noRouteHint, timeOf } from "../../shared-messages/zh-CN/common-phrases.ts";
-import { nameServers, oneAtATime } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { formatWhitelistSetting, helmWhitelistKey } from "../../messages/format-container-settings.ts";
+import { allServerNames, noRouteHint, timeOf } from "../../messages/phrases.zh-CN.ts";
+import { nameServers, oneAtATime } from "../../messages/procedures.zh-CN.ts";
 
 /** Returns advice, in Chinese, for a server that refuses to serve clients for an unknown reason. */
 function notServingFix(name: string, restartedAt: string | undefined): string {

@@ -1,9 +1,8 @@
 /** English messages for the findings about disks and data files. */
 
-import { list, pluralForm, servers } from "../../../locales/en/grammar.ts";
-import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
-import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
 import {
   duration,
   first,
@@ -12,7 +11,7 @@ import {
   serversAndHosts,
   timeOf,
   verb,
-} from "../../shared-messages/en/common-phrases.ts";
+} from "../../messages/phrases.en.ts";
 import {
   freeDiskSpace,
   initializeEnsemble,
@@ -22,10 +21,11 @@ import {
   restoreFromBackup,
   resyncFromLeader,
   sortDataFiles,
-} from "../../shared-messages/en/data-recovery-procedures.ts";
-import { inPast } from "../../shared-messages/en/resolved-problem-headings.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+} from "../../messages/procedures.en.ts";
+import { inPast } from "../../messages/resolved.en.ts";
+import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
+import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
   "current-epoch": "the epoch in its currentEpoch file is older than the epoch of its last transaction",

@@ -1,10 +1,8 @@
 /** Simplified Chinese messages for the findings about disks and data files. */
 
-import { list, servers } from "../../../locales/zh-CN/grammar.ts";
-import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
-import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
+import { list, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
 import {
   allServerNames,
   duration,
@@ -13,7 +11,7 @@ import {
   servedAfterRestart,
   serversAndHosts,
   timeOf,
-} from "../../shared-messages/zh-CN/common-phrases.ts";
+} from "../../messages/phrases.zh-CN.ts";
 import {
   freeDiskSpace,
   initializeEnsemble,
@@ -23,7 +21,9 @@ import {
   restoreFromBackup,
   resyncFromLeader,
   sortDataFiles,
-} from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
+} from "../../messages/procedures.zh-CN.ts";
+import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
+import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
   "current-epoch": "currentEpoch 文件中的 epoch 小于最后一个事务的 epoch",

@@ -1,12 +1,12 @@
 /** English messages for the findings about the size, roles, ports and folders of an ensemble. */
 
-import { list, plural, pluralForm, servers } from "../../../locales/en/grammar.ts";
+import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { suggestPortPair } from "../../messages/format-addresses.ts";
+import { first, portPurposes, Servers } from "../../messages/phrases.en.ts";
+import { oneAtATime, separateDataDirs } from "../../messages/procedures.en.ts";
 import type { PortUse } from "../../model/finding-types/config-problems.ts";
-import { first, portPurposes, Servers } from "../../shared-messages/en/common-phrases.ts";
-import { oneAtATime, separateDataDirs } from "../../shared-messages/en/data-recovery-procedures.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import { suggestPortPair } from "../../shared-messages/language-independent/format-addresses.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
 
 const portUseText = ({ id, what }: PortUse) =>
   id === null ? `the ${portPurposes[what]}` : `the ${portPurposes[what]} of S${id}`;

@@ -1,12 +1,12 @@
 /** Simplified Chinese messages for the findings about the size, roles, ports and folders of an ensemble. */
 
-import { list, padAfterChinese, servers } from "../../../locales/zh-CN/grammar.ts";
+import { list, padAfterChinese, servers } from "../../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { suggestPortPair } from "../../messages/format-addresses.ts";
+import { firstServerName, portPurposes } from "../../messages/phrases.zh-CN.ts";
+import { oneAtATime, separateDataDirs } from "../../messages/procedures.zh-CN.ts";
 import type { PortUse } from "../../model/finding-types/config-problems.ts";
-import { numberSteps } from "../../shared-messages/language-independent/data-recovery-steps.ts";
-import { suggestPortPair } from "../../shared-messages/language-independent/format-addresses.ts";
-import type { Messages } from "../../shared-messages/message-catalog-type.ts";
-import { firstServerName, portPurposes } from "../../shared-messages/zh-CN/common-phrases.ts";
-import { oneAtATime, separateDataDirs } from "../../shared-messages/zh-CN/data-recovery-procedures.ts";
 
 const portUseText = ({ id, what }: PortUse) =>
   id === null ? portPurposes[what] : `S${id} 的${padAfterChinese(portPurposes[what])}`;

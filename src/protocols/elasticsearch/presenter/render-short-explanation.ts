@@ -3,7 +3,7 @@ import type { Presenter, ServerGroupFact } from "../../api/protocol-output-inter
 import type { ZenEvent } from "../algorithm/events.ts";
 import { explain } from "../explain/explain-election.ts";
 import type { ZenFact } from "../explain/explanation-types.ts";
-import { fullMessagesOf, messagesOf } from "./translations.ts";
+import { fullMessagesOf, messagesOf } from "../translations.ts";
 
 /** Elasticsearch's short explanation: which candidate ranked first, and why the other nodes are not master. */
 export const shortExplanation: NonNullable<Presenter<ZenEvent & { readonly t: number }, ZenFact>["short"]> = {

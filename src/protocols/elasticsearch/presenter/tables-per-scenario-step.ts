@@ -1,5 +1,5 @@
-import type { Language } from "../../../locales/languages.ts";
-import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import { serverCell } from "../../../messages/format-server-lists.ts";
+import type { Language } from "../../../messages/languages.ts";
 import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block, Cell, CellLine } from "../../../render/document-element-types.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
@@ -15,7 +15,7 @@ import {
 } from "../explain/events-to-explanation-entries.ts";
 import type { RoundFact, ZenFact } from "../explain/explanation-types.ts";
 import { mastersWithFollowersAt } from "../explain/two-masters-at-once.ts";
-import { fullMessagesOf, type ZenFactFormatter } from "./translations.ts";
+import { fullMessagesOf, type ZenFactFormatter } from "../translations.ts";
 
 /**
  * Renders one scenario step: the events that caused the election, a table of ping rounds, and the resulting masters.

@@ -5,20 +5,20 @@ import { type Range, type TraceView, viewOf } from "../../../trace/query/trace-i
 import type { Presenter } from "../../api/protocol-output-interface.ts";
 import { renderProtocolElectionTable } from "../../election-table/build-table.ts";
 import type { ProtocolRow } from "../../election-table/protocol-specific-rows-interface.ts";
+import type { ZnodeElectionTableMessages } from "../../zookeeper-clients/election-table.en.ts";
 import { runningCell } from "../../zookeeper-clients/presenter/election-table/cells.ts";
 import { renderFooterSentences } from "../../zookeeper-clients/presenter/election-table/footer.ts";
 import { buildZnodeRows, ownerAt } from "../../zookeeper-clients/presenter/election-table/rows-about-leader-znode.ts";
-import type { ZnodeElectionTableMessages } from "../../zookeeper-clients/presenter/en/election-table.ts";
-import { znodeMessagesOf } from "../../zookeeper-clients/presenter/translations.ts";
+import { znodeMessagesOf } from "../../zookeeper-clients/translations.ts";
 import { initialEpoch } from "../algorithm/initial-state.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
 import { explain } from "../explain/explain-controller-and-partitions.ts";
 import type { KafkaFact } from "../explain/explanation-types.ts";
 import { groupByKey } from "../explain/group-identical-partitions.ts";
 import type { AnyEvent, TracedEvent } from "../explain/trace-types.ts";
+import { messagesOf } from "../translations.ts";
 import { renderPartitionElectionTable } from "./partition-election-table.ts";
 import { shortExplanation } from "./render-short-explanation.ts";
-import { messagesOf } from "./translations.ts";
 
 export const renderKafkaElectionTable: NonNullable<Presenter<TracedEvent, KafkaFact>["electionTable"]> = (
   trace,

@@ -1,15 +1,15 @@
 /** Renders the table below Kafka's election table. It shows each partition's leader after each scenario step. */
 
-import { electionTableMessagesOf } from "../../../locales/index.ts";
-import type { Language } from "../../../locales/languages.ts";
+import type { Language } from "../../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../../messages/translations.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "../../../render/election-table/table-types.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { type Segment, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { AnyEvent, KafkaTrace } from "../explain/trace-types.ts";
-import type { KafkaShortMessages } from "./en/explain-short.ts";
-import { messagesOf } from "./translations.ts";
+import type { KafkaShortMessages } from "../explain-short.en.ts";
+import { messagesOf } from "../translations.ts";
 
 /** With more partitions than this, the table has one column per broker instead of one per partition. */
 const maxPartitionColumns = 4;

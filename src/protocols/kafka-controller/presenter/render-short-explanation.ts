@@ -3,8 +3,8 @@ import type { Presenter } from "../../api/protocol-output-interface.ts";
 import { explainNonLeaders } from "../../zookeeper-clients/explain/why-participants-lost-election.ts";
 import type { KafkaFact } from "../explain/explanation-types.ts";
 import type { KafkaTrace, TracedEvent } from "../explain/trace-types.ts";
-import type { LossReason } from "./en/explain-short.ts";
-import { messagesOf } from "./translations.ts";
+import type { LossReason } from "../explain-short.en.ts";
+import { messagesOf } from "../translations.ts";
 
 /** Kafka's short explanation: which broker owns /controller, and which partition leaders it chose. */
 export const shortExplanation: NonNullable<Presenter<TracedEvent, KafkaFact>["short"]> = {

@@ -3,7 +3,7 @@
  * after the step.
  */
 
-import type { Language } from "../../../locales/languages.ts";
+import type { Language } from "../../../messages/languages.ts";
 import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block, Cell } from "../../../render/document-element-types.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
@@ -14,8 +14,8 @@ import { controllerPath } from "../algorithm/model/znodes.ts";
 import { groupByKey, sumOf } from "../explain/group-identical-partitions.ts";
 import { findWrittenRecords, leaderChanges } from "../explain/records-kept-after-leader-change.ts";
 import type { EventOf, KafkaTrace, KafkaView, TracedEvent } from "../explain/trace-types.ts";
-import type { KafkaTableMessages } from "./en/table-messages.ts";
-import { messagesOf } from "./translations.ts";
+import type { KafkaTableMessages } from "../table-messages.en.ts";
+import { messagesOf } from "../translations.ts";
 
 /** With more partitions than this, the table is cut to its first few rows (`shortenedRowCount`). */
 const maxRows = 12;

@@ -3,7 +3,7 @@ import type { FactMessages, Presenter, ServerGroupFact } from "../../api/protoco
 import type { RaftFact } from "../explain/explanation-types.ts";
 import { analyzeRun, type TimedRaftEvent } from "../explain/reconstruct-run-from-trace.ts";
 import { explainLosses } from "../explain/why-others-did-not-win.ts";
-import { messagesOf } from "./translations.ts";
+import { messagesOf } from "../translations.ts";
 
 /**
  * Produces the Raft-specific text for the default (short) output of `explain`. This includes a reason for each server

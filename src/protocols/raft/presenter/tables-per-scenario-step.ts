@@ -1,5 +1,5 @@
-import type { Language } from "../../../locales/languages.ts";
-import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import { serverCell } from "../../../messages/format-server-lists.ts";
+import type { Language } from "../../../messages/languages.ts";
 import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block, Cell, CellLine, Table } from "../../../render/document-element-types.ts";
 import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
@@ -20,8 +20,8 @@ import {
   type TimedRaftEvent,
 } from "../explain/reconstruct-run-from-trace.ts";
 import { type RepeatedFailedTerms, type Round, roundsOf, sortBySid, votesOf } from "../explain/voting-rounds.ts";
-import type { RaftTableMessages } from "./en/explain-full.ts";
-import { messagesOf } from "./translations.ts";
+import type { RaftTableMessages } from "../explain-full.en.ts";
+import { messagesOf } from "../translations.ts";
 
 interface Context {
   readonly step: Step;

@@ -8,12 +8,12 @@ import { renderProtocolElectionTable } from "../../election-table/build-table.ts
 import { runningCell } from "../../zookeeper-clients/presenter/election-table/cells.ts";
 import { renderFooterSentences } from "../../zookeeper-clients/presenter/election-table/footer.ts";
 import { buildZnodeRows, ownerAt } from "../../zookeeper-clients/presenter/election-table/rows-about-leader-znode.ts";
-import { znodeMessagesOf } from "../../zookeeper-clients/presenter/translations.ts";
+import { znodeMessagesOf } from "../../zookeeper-clients/translations.ts";
 import { leaderPath } from "../algorithm/state-and-option-types.ts";
 import { explain } from "../explain/explain-election.ts";
 import { partitionsOf, type RaceFact, type TracedRaceEvent } from "../explain/explanation-types.ts";
+import { messagesOf } from "../translations.ts";
 import { shortExplanation } from "./render-short-explanation.ts";
-import { messagesOf } from "./translations.ts";
 
 /** Selects the sentences that are printed below the election table. */
 function isShownInFooter(fact: RaceFact): boolean {

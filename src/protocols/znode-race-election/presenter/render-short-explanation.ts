@@ -7,8 +7,8 @@ import {
   type RaceTrace,
   type TracedRaceEvent,
 } from "../explain/explanation-types.ts";
-import type { LossReason } from "./en/explain-short.ts";
-import { messagesOf } from "./translations.ts";
+import type { LossReason } from "../explain-short.en.ts";
+import { messagesOf } from "../translations.ts";
 
 /**
  * Renders the short explanation for the znode-race protocol, in which the first server to create the leader znode wins.

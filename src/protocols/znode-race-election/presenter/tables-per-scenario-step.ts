@@ -1,5 +1,5 @@
-import type { Language } from "../../../locales/languages.ts";
-import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import { serverCell } from "../../../messages/format-server-lists.ts";
+import type { Language } from "../../../messages/languages.ts";
 import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block, Cell } from "../../../render/document-element-types.ts";
 import type { Section } from "../../api/protocol-output-interface.ts";
@@ -11,8 +11,8 @@ import {
   type StepStatistics,
   type TracedRaceEvent,
 } from "../explain/explanation-types.ts";
-import type { Row } from "./en/explain-full.ts";
-import { messagesOf } from "./translations.ts";
+import type { Row } from "../explain-full.en.ts";
+import { messagesOf } from "../translations.ts";
 
 interface Line {
   readonly t: number;

@@ -4,14 +4,14 @@ import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value-in-error.ts";
-import { type Language, languages } from "../../../locales/languages.ts";
-import { en } from "../../locales/en/faq.ts";
-import { faqMessagesOf, glossaryMessagesOf, rulesMessagesOf } from "../../locales/translations.ts";
+import { type Language, languages } from "../../../messages/languages.ts";
+import { sourceTourNames } from "../../source-tour/stops.ts";
 import { extractCandidateNames } from "../content/glossary-terms.ts";
-import { sourceTourNames } from "../content/source-code-tour.ts";
 import { buildRulesData, listRuleNames } from "../reference-pages/election-rules-overview.ts";
 import { listGlossaryEntries, listTermNames } from "../reference-pages/render-glossary-term.ts";
+import { faqMessagesOf, glossaryMessagesOf, rulesMessagesOf } from "../translations.ts";
 import { findClosestFaqEntry, findFaqEntry, findQuorumFaqEntry, findSubjectTerms } from "./match-question-to-entry.ts";
+import { texts as en } from "./messages.en.ts";
 import { type FaqEntry, faqAnswers } from "./question-patterns.ts";
 import {
   answerSystemQuestion,

@@ -4,11 +4,12 @@
  * Matching uses word categories, which the code calls "meanings", so that it works in every language. For example,
  * "crash" and "die" both belong to the category `fails`.
  */
-import { en, type FaqMessages } from "../../locales/en/faq.ts";
-import type { QuorumCounts } from "../../locales/en/quorum-size-answers.ts";
+
 import type { TermId } from "../content/glossary-terms.ts";
+import { texts as en, type FaqMessages } from "./messages.en.ts";
 import { type FaqEntry, faqAnswers } from "./question-patterns.ts";
 import { isNumeral } from "./quorum-size-questions.ts";
+import type { QuorumCounts } from "./quorum-sizes.en.ts";
 import type { Token } from "./tokenize.ts";
 
 type WordCategory = keyof FaqMessages;

@@ -1,6 +1,7 @@
 /** The rules that match a user's question to an FAQ entry. */
-import type { RulesMessages } from "../../locales/en/election-rules.ts";
+
 import type { MythId } from "../content/misconceptions.ts";
+import type { RulesMessages } from "../reference-pages/rules.en.ts";
 
 export type QuestionId = keyof RulesMessages["questions"];
 export type MisunderstandingId = keyof RulesMessages["misunderstandings"];

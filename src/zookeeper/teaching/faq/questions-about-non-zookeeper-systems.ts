@@ -1,6 +1,7 @@
 /** Answers FAQ questions about other systems that elect a leader, such as Kafka, by showing glossary terms. */
-import type { FaqMessages } from "../../locales/en/faq.ts";
+
 import type { TermId } from "../content/glossary-terms.ts";
+import type { FaqMessages } from "./messages.en.ts";
 import type { FaqEntry, QuestionId } from "./question-patterns.ts";
 import { buildDictionary, type DictionaryEntry, tokenize } from "./tokenize.ts";
 

@@ -1,7 +1,7 @@
 /** Lists further FAQ entries below an answer, because the best match for a question may be the wrong one. */
-import type { Language } from "../../../locales/languages.ts";
+import type { Language } from "../../../messages/languages.ts";
 import type { Block } from "../../../render/document-element-types.ts";
-import { rulesMessagesOf } from "../../locales/translations.ts";
+import { rulesMessagesOf } from "../translations.ts";
 import { rankFaqEntries } from "./match-question-to-entry.ts";
 import type { FaqEntry } from "./question-patterns.ts";
 import { buildPageForEntry, type FaqPage, type RelatedEntry } from "./render-answer.ts";

@@ -1,15 +1,9 @@
 /** The output of `zk-elect rules TERM`, as blocks for display and as data for JSON. */
-import { type Language, languages } from "../../../locales/languages.ts";
+import { type Language, languages } from "../../../messages/languages.ts";
 import type { Block } from "../../../render/document-element-types.ts";
-import type { QuorumCounts } from "../../locales/en/quorum-size-answers.ts";
-import {
-  glossaryMessagesOf,
-  mythMessagesOf,
-  quorumAnswerMessagesOf,
-  rulesMessagesOf,
-  sourceTourMessagesOf,
-} from "../../locales/translations.ts";
-import { findTourStop, type TourStop } from "../content/source-code-tour.ts";
+import { renderTourStop } from "../../source-tour/render.ts";
+import { findTourStop, type TourStop } from "../../source-tour/stops.ts";
+import { sourceTourMessagesOf } from "../../source-tour/translations.ts";
 import {
   buildRulesData,
   findRulesForTerm,
@@ -23,8 +17,9 @@ import {
   renderGlossaryEntry,
 } from "../reference-pages/render-glossary-term.ts";
 import { listMyths, type MythEntry, renderMyths } from "../reference-pages/render-misconceptions.ts";
-import { renderTourStop } from "../reference-pages/render-source-code-tour.ts";
+import { glossaryMessagesOf, mythMessagesOf, quorumAnswerMessagesOf, rulesMessagesOf } from "../translations.ts";
 import type { FaqEntry } from "./question-patterns.ts";
+import type { QuorumCounts } from "./quorum-sizes.en.ts";
 
 export interface FaqPage {
   readonly blocks: readonly Block[];

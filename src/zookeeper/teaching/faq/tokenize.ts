@@ -1,5 +1,5 @@
 /** Splits a phrase in any supported language into known and unknown words. */
-import type { FaqMessages } from "../../locales/en/faq.ts";
+import type { FaqMessages } from "./messages.en.ts";
 
 /** One word of the user's question, or a fixed expression such as "split brain". */
 export interface Token {

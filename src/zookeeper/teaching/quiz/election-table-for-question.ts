@@ -1,4 +1,4 @@
-import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";

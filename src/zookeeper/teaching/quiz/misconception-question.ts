@@ -1,6 +1,6 @@
-import type { Language } from "../../../locales/languages.ts";
-import { mythMessagesOf } from "../../locales/translations.ts";
+import type { Language } from "../../../messages/languages.ts";
 import { allMyths, type MythId } from "../content/misconceptions.ts";
+import { mythMessagesOf } from "../translations.ts";
 import type { RenderedQuestion } from "./question-text.ts";
 
 /**

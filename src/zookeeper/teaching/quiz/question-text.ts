@@ -1,5 +1,5 @@
 /** Renders quiz questions in the user's language. */
-import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import { firstDifference, isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
@@ -8,7 +8,6 @@ import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
-import type { QuizMessages } from "../../locales/en/quiz.ts";
 import {
   type ElectionTableNotation,
   formatElectionTableVote,
@@ -17,6 +16,7 @@ import {
 } from "../../views/common/vote-and-zxid-notation.ts";
 import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "../quiz-questions/question-types.ts";
 import { chooseQuizNotation, renderElectionTableBefore } from "./election-table-for-question.ts";
+import type { QuizMessages } from "./messages.en.ts";
 
 export interface RenderedChoice {
   /** The letter to type for this choice: a, b, c or d. */

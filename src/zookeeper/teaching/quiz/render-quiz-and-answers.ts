@@ -1,7 +1,7 @@
 /** Renders a quiz: a single question, a sheet of questions with an answer key, or feedback on the user's answers. */
-import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Block } from "../../../render/document-element-types.ts";
-import type { QuizMessages } from "../../locales/en/quiz.ts";
+import type { QuizMessages } from "./messages.en.ts";
 import type { RenderedChoice, RenderedQuestion } from "./question-text.ts";
 
 interface Words {

@@ -1,6 +1,6 @@
 import type { Block } from "../../../render/document-element-types.ts";
-import type { RulesMessages } from "../../locales/en/election-rules.ts";
 import { normalizeTermName } from "../content/glossary-terms.ts";
+import type { RulesMessages } from "./rules.en.ts";
 
 /** The built-in scenario that disproves each misconception. */
 const scenarioByMisconception: Record<keyof RulesMessages["misunderstandings"], string> = {

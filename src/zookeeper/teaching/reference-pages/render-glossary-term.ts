@@ -1,6 +1,6 @@
 import type { Block } from "../../../render/document-element-types.ts";
-import type { GlossaryMessages } from "../../locales/en/glossary.ts";
 import { normalizeTermName, type TermId, termOf, terms } from "../content/glossary-terms.ts";
+import type { GlossaryMessages } from "./glossary.en.ts";
 
 /** A glossary term in the user's language. */
 export interface Entry {

@@ -1,7 +1,7 @@
 import type { Block } from "../../../render/document-element-types.ts";
-import type { MythMessages } from "../../locales/en/misconceptions.ts";
 import type { TermId } from "../content/glossary-terms.ts";
 import { allMyths, type MythGroup, type MythId } from "../content/misconceptions.ts";
+import type { MythMessages } from "./myths.en.ts";
 
 /** A common misconception with its correction, in the user's language. */
 export interface MythEntry {

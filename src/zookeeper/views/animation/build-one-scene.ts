@@ -1,15 +1,15 @@
 /** Builds the parts that every animation scene has: the servers, the network and the vote count. */
-import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Scene, Tally } from "../../../render/animation/animation-types.ts";
 import type { NetworkLookup } from "../../../render/election-table/network-faults.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
-import type { AnimationMessages } from "../../locales/en/animation.ts";
 import type { CaptionStatement } from "../../short-explanation/animation-caption-types.ts";
 import { formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
 import type { Frame } from "../election-table/build-rows.ts";
 import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../election-table/render-rows.ts";
 import { countVotes, type VoteCount } from "../election-table/vote-counts.ts";
+import type { AnimationMessages } from "./messages.en.ts";
 
 export interface SceneContext {
   readonly view: ZooKeeperView;

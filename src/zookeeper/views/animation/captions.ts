@@ -1,5 +1,4 @@
-import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
-import type { AnimationMessages } from "../../locales/en/animation.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { CaptionStatement } from "../../short-explanation/animation-caption-types.ts";
 import {
   type ElectionTableNotation,
@@ -7,6 +6,7 @@ import {
   toElectionTableVoteText,
 } from "../common/vote-and-zxid-notation.ts";
 import type { PlannedScene } from "./build-one-scene.ts";
+import type { AnimationMessages } from "./messages.en.ts";
 
 interface Context {
   readonly words: ElectionTableMessages;

@@ -1,6 +1,6 @@
 /** Builds the animation of a ZooKeeper election. Each row of the election table becomes one or more scenes. */
 
-import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Animation, Moment, Scene } from "../../../render/animation/animation-types.ts";
 import { splitIntoCaptions } from "../../../render/animation/captions.ts";
 import type { Symbols } from "../../../render/colour-width-and-language.ts";
@@ -11,7 +11,6 @@ import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { counterOf } from "../../../zxid.ts";
 import { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
-import type { AnimationMessages } from "../../locales/en/animation.ts";
 import { chooseElectionTableNotation } from "../common/vote-and-zxid-notation.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "../election-table/build-rows.ts";
 import { renderFooter } from "../election-table/footer.ts";
@@ -20,6 +19,7 @@ import { buildElectionTable, type RowContext } from "../election-table/render-ro
 import { buildLabelScene, type PlannedScene, type SceneContext, trackOwnVotes } from "./build-one-scene.ts";
 import { renderCaption } from "./captions.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
+import type { AnimationMessages } from "./messages.en.ts";
 
 type Writes = ReadonlyMap<number, { readonly zxid: bigint }>;
 

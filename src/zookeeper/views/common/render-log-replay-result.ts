@@ -1,6 +1,6 @@
 import { escapeJsonForTerminal, omitTypeAndVersion } from "../../../errors/quote-value-in-error.ts";
-import type { FormattedAction, LogMessages } from "../../../locales/en/log-warnings-and-election-list.ts";
-import type { TableMessages } from "../../../locales/index.ts";
+import type { FormattedAction, LogMessages } from "../../../messages/logs.en.ts";
+import type { TableMessages } from "../../../messages/translations.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Act, Divergence } from "../../log-replay/server/mismatch-between-log-and-algorithm.ts";

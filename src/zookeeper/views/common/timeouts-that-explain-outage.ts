@@ -1,4 +1,4 @@
-import type { SyncTimeout } from "../../../locales/message-helpers/outage-message-types.ts";
+import type { SyncTimeout } from "../../../messages/outage-message-types.ts";
 import type { Timing } from "../../../scenario/model/cluster.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";

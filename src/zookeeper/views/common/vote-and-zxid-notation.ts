@@ -1,10 +1,10 @@
-import type { TableMessages } from "../../../locales/index.ts";
+import type { TableMessages } from "../../../messages/translations.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { counterOf, epochOf, pairZxid } from "../../../zxid.ts";
-import type { VoteText } from "../../locales/en/votes-in-sentences.ts";
 import { rangeOf, toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
 import type { Section } from "../../rounds/voting-round-types.ts";
+import type { VoteText } from "../votes.en.ts";
 
 /** How votes and zxids are written: with or without their epochs. */
 interface Notation {

@@ -3,7 +3,7 @@
  * form a `Chapter`.
  */
 
-import type { CandidateCount } from "../../../locales/message-helpers/vote-count-types.ts";
+import type { CandidateCount } from "../../../messages/vote-count-types.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { StateReason, StepAction, Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";

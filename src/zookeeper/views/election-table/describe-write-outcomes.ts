@@ -1,4 +1,4 @@
-import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";

@@ -1,6 +1,6 @@
 /** Renders the text below the election table. */
 
-import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";

@@ -1,6 +1,6 @@
 /** Renders the headline and the legend above the election table. */
 
-import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";

@@ -1,7 +1,7 @@
 /**
  * Builds the arrows for a picture of the election table. They show who adopted whose vote, and who elected the leader.
  */
-import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { AdoptedVote, ElectedBy } from "../../../render/election-table/table-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { type ElectionTableNotation, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";

@@ -1,4 +1,4 @@
-import type { CandidateCount } from "../../../locales/message-helpers/vote-count-types.ts";
+import type { CandidateCount } from "../../../messages/vote-count-types.ts";
 import { isQuorum, type Support, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../../trace/format/events.ts";

@@ -1,6 +1,6 @@
 /** Finds a server that the user might expect to win the election, and the reason why it lost. */
 
-import type { BetterBy, PassedOverReason } from "../../../locales/en/election-table.ts";
+import type { BetterBy, PassedOverReason } from "../../../messages/election-table.en.ts";
 import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { isQuorum, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { linkLatency } from "../../../trace/cluster/network-link-settings.ts";

@@ -1,4 +1,4 @@
-import { extractNumbers } from "../../../locales/message-helpers/describe-scenario-steps.ts";
+import { extractNumbers } from "../../../messages/describe-scenario-steps.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { minOf } from "../../../trace/cluster/stack-safe-min-max.ts";

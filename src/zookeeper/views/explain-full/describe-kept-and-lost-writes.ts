@@ -3,11 +3,11 @@ import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { compareZxids, epochOf } from "../../../zxid.ts";
 import type { Explanation, Fact, Fate, Part } from "../../explanation-types/explanation.ts";
-import type { ExplainMessages } from "../../locales/en/explain-full.ts";
-import type { ZxidListText } from "../../locales/en/explain-zab-phases.ts";
 import { describeZxidRange, describeZxidRanges, formatZxidInContext } from "./format-zxids.ts";
+import type { ExplainMessages } from "./messages.en.ts";
 import type { ExplanationEntry } from "./paragraph-type.ts";
 import { type ExplainContext, factsOfKind } from "./rendering-options.ts";
+import type { ZxidListText } from "./zab.en.ts";
 
 /**
  * Describes what happened to writes during one scenario step or election. Each entry says that some writes are still

@@ -3,10 +3,10 @@ import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { compareZxids, counterOf, epochOf } from "../../../zxid.ts";
 import { includesSelectedServer } from "../../explain/filter-explanation.ts";
 import type { DiscoveredFact, Fact, Part, RefusedFact, SynchronizedFact } from "../../explanation-types/explanation.ts";
-import type { SyncDescription } from "../../locales/en/explain-zab-phases.ts";
 import { describeZxidRanges, formatZxidInContext } from "./format-zxids.ts";
 import type { ExplanationEntry } from "./paragraph-type.ts";
 import { type ExplainContext, factsOfKind } from "./rendering-options.ts";
+import type { SyncDescription } from "./zab.en.ts";
 
 /**
  * Describes Zab's discovery and synchronization phases. Routine steps, such as a learner that is already up to date,

@@ -1,7 +1,7 @@
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
-import type { ZxidListText } from "../../locales/en/explain-zab-phases.ts";
 import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import type { ZxidListText } from "./zab.en.ts";
 
 /** Formats a zxid as `1:8` (epoch:counter). A zxid in epoch 0 is a plain number, unless `split` is true. */
 export function formatZxidInContext(zxid: bigint, { split }: { readonly split: boolean }): string {

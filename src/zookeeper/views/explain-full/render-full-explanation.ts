@@ -1,5 +1,5 @@
-import type { TableMessages } from "../../../locales/index.ts";
-import { formatServerRanges } from "../../../locales/message-helpers/format-server-lists.ts";
+import { formatServerRanges } from "../../../messages/format-server-lists.ts";
+import type { TableMessages } from "../../../messages/translations.ts";
 import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import { buildHeadingBlock } from "../../../render/headings.ts";
@@ -9,10 +9,10 @@ import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
 import { includesSelectedServer, stepNumbers } from "../../explain/filter-explanation.ts";
 import type { Explanation, Part, Unknown } from "../../explanation-types/explanation.ts";
-import type { ExplainMessages } from "../../locales/en/explain-full.ts";
 import { describeAnswer, describeLoss } from "./describe-election-result.ts";
 import { describeTransactionFates } from "./describe-kept-and-lost-writes.ts";
 import { groupRepeatedParts } from "./group-repeated-elections.ts";
+import type { ExplainMessages } from "./messages.en.ts";
 import { renderPart } from "./render-one-election.ts";
 import type { ExplanationSelection } from "./rendering-options.ts";
 

@@ -13,7 +13,7 @@ import type {
   VoteChangedFact,
   VoteLostFact,
 } from "../../explanation-types/explanation.ts";
-import type { ComparedVote } from "../../locales/en/explain-full.ts";
+import type { ComparedVote } from "./messages.en.ts";
 import {
   type ExplainContext,
   factsOfKind,

@@ -1,16 +1,16 @@
-import type { TableMessages } from "../../../locales/index.ts";
+import type { TableMessages } from "../../../messages/translations.ts";
 import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { FactFilter } from "../../explain/filter-explanation.ts";
 import type { Comparison, Explanation, Fact } from "../../explanation-types/explanation.ts";
-import type { ComparedVote, ExplainMessages } from "../../locales/en/explain-full.ts";
-import type { VoteText } from "../../locales/en/votes-in-sentences.ts";
 import {
   formatRoundVote,
   formatRoundZxid,
   type RoundNotation,
   toRoundVoteText,
 } from "../common/vote-and-zxid-notation.ts";
+import type { VoteText } from "../votes.en.ts";
+import type { ComparedVote, ExplainMessages } from "./messages.en.ts";
 
 export interface ExplanationSelection extends FactFilter {
   /**

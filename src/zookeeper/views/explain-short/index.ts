@@ -1,11 +1,10 @@
-import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import { describeNetwork } from "../../../render/election-table-heading.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { Conclusion } from "../../explain/election-result-tracker.ts";
-import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
 import { describeWhatHappened, shortenEarlierSteps } from "../../short-explanation/list-main-events.ts";
 import { describeAnswer } from "../../short-explanation/who-leads-and-why.ts";
 import { describeLosses } from "../../short-explanation/why-others-lost.ts";
@@ -17,6 +16,7 @@ import { describeIdleCluster } from "../election-table/footer.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
 import { renderAnswerStatement, renderLossStatement } from "./describe-election-result.ts";
 import { renderStepItems, type StepItem } from "./list-of-events.ts";
+import type { ShortExplanationMessages } from "./messages.en.ts";
 import type { SentenceContext } from "./rendering-options.ts";
 
 export interface ShortExplanationOptions {

@@ -1,8 +1,8 @@
-import type { ElectionTableMessages } from "../../../locales/en/election-table.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
-import type { ShortExplanationMessages } from "../../locales/en/explain-short.ts";
 import { type ElectionTableNotation, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
+import type { ShortExplanationMessages } from "./messages.en.ts";
 
 export interface SentenceContext {
   readonly words: ShortExplanationMessages;

@@ -1,4 +1,4 @@
-import type { TableMessages } from "../../../locales/index.ts";
+import type { TableMessages } from "../../../messages/translations.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";

@@ -1,4 +1,4 @@
-import type { TableMessages } from "../../../locales/index.ts";
+import type { TableMessages } from "../../../messages/translations.ts";
 import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import { groupByState } from "../../../render/group-servers-by-state.ts";
@@ -12,7 +12,6 @@ import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from 
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import { phaseMessagesOf } from "../../locales/translations.ts";
 import { mergeRows } from "../../rounds/group-votes-into-rounds.ts";
 import type { Round, RoundLog, Row, Section } from "../../rounds/voting-round-types.ts";
 import { chooseSectionNotation, describeNotation } from "../common/vote-and-zxid-notation.ts";
@@ -26,6 +25,7 @@ import {
   type RoundContext,
   type SectionContext,
 } from "../rounds/vote-table-per-round.ts";
+import { phaseMessagesOf } from "../translations.ts";
 import { describeWriteOutcomes } from "../zab-phases/describe-kept-and-lost-writes.ts";
 import { renderPhases } from "../zab-phases/render-zab-phases.ts";
 import { batchNotation, createZabContext } from "../zab-phases/rendering-options.ts";

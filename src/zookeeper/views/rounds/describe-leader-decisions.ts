@@ -1,5 +1,5 @@
-import type { StateTransitions } from "../../../locales/en/vote-tables.ts";
-import type { Span } from "../../../locales/message-helpers/format-numbers.ts";
+import type { Span } from "../../../messages/format-numbers.ts";
+import type { StateTransitions } from "../../../messages/vote-tables.en.ts";
 import { groupByState } from "../../../render/group-servers-by-state.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { maxOf, minOf } from "../../../trace/cluster/stack-safe-min-max.ts";

@@ -1,4 +1,4 @@
-import type { TableMessages } from "../../../locales/index.ts";
+import type { TableMessages } from "../../../messages/translations.ts";
 import type { Tone } from "../../../render/document-element-types.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { ReceiveEvent, Rule, TallyEvent, Vote } from "../../../trace/format/events.ts";

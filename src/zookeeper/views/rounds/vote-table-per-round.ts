@@ -1,12 +1,12 @@
-import type { TableMessages } from "../../../locales/index.ts";
-import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import { serverCell } from "../../../messages/format-server-lists.ts";
+import type { TableMessages } from "../../../messages/translations.ts";
 import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Cell, CellLine, Table } from "../../../render/document-element-types.ts";
 import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { TallyEvent, TraceCluster, Vote } from "../../../trace/format/events.ts";
-import type { PhaseMessages } from "../../locales/en/zab-phase-tables.ts";
 import type { ReceivedVote, Round, Row } from "../../rounds/voting-round-types.ts";
 import { formatRoundVote, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
+import type { PhaseMessages } from "../zab-phases/messages.en.ts";
 import { describeReceivedVote, type ReceivedVoteContext } from "./received-votes.ts";
 
 export interface SectionContext {

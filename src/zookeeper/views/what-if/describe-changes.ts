@@ -1,7 +1,7 @@
 import { epochOf } from "../../../zxid.ts";
-import type { ChangeText, WhatIfMessages } from "../../locales/en/what-if.ts";
 import type { ChangeFact } from "../../what-if/result-types.ts";
 import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import type { ChangeText, WhatIfMessages } from "./messages.en.ts";
 
 /**
  * Formats the old and new value of a `--what-if` change.

@@ -1,4 +1,4 @@
-import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Block, Cell } from "../../../render/document-element-types.ts";
 import { groupByState } from "../../../render/group-servers-by-state.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
@@ -7,13 +7,13 @@ import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-det
 import type { FirstDivergence, ServerAction } from "../../explain/first-difference-between-runs.ts";
 import { finalLeaderOf } from "../../explain/first-difference-between-runs.ts";
 import type { Explanation } from "../../explanation-types/explanation.ts";
-import type { ActionText, FirstDifferenceText } from "../../locales/en/what-if.ts";
 import type { ExplainedRun, WhatIf } from "../../what-if/result-types.ts";
 import { chooseVoteNotation, type RoundNotation, toRoundVoteText } from "../common/vote-and-zxid-notation.ts";
 import { findWinnerSupporters } from "../explain-full/describe-election-result.ts";
 import { describeTransactionFates } from "../explain-full/describe-kept-and-lost-writes.ts";
 import { formatComparison } from "../explain-full/rendering-options.ts";
 import { describeChange } from "./describe-changes.ts";
+import type { ActionText, FirstDifferenceText } from "./messages.en.ts";
 import type { WhyNotMessages } from "./why-server-did-not-win.ts";
 
 /** Renders `--what-if`: the original and the changed run side by side, and the point where they first differ. */

@@ -1,13 +1,13 @@
-import type { TableMessages } from "../../../locales/index.ts";
+import type { TableMessages } from "../../../messages/translations.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { Explanation, Loss } from "../../explanation-types/explanation.ts";
-import type { ExplainMessages } from "../../locales/en/explain-full.ts";
-import type { ChangeText, WhatIfMessages } from "../../locales/en/what-if.ts";
 import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/result-types.ts";
 import { chooseVoteNotation, toRoundVoteText } from "../common/vote-and-zxid-notation.ts";
 import { describeAnswer, describeLoss } from "../explain-full/describe-election-result.ts";
+import type { ExplainMessages } from "../explain-full/messages.en.ts";
 import { describeChange, formatChangedValue } from "./describe-changes.ts";
+import type { ChangeText, WhatIfMessages } from "./messages.en.ts";
 
 export interface WhyNotMessages {
   readonly tables: TableMessages;

@@ -1,4 +1,4 @@
-import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Block, Cell, Table } from "../../../render/document-element-types.ts";
 import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { rangeOf } from "../../rounds/set-of-transaction-ids.ts";

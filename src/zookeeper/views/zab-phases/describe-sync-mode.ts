@@ -1,9 +1,9 @@
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { PhaseEvent } from "../../../trace/format/events.ts";
-import type { PhaseMessages } from "../../locales/en/zab-phase-tables.ts";
 import { toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
 import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 import { countTransactions } from "./format-zxids.ts";
+import type { PhaseMessages } from "./messages.en.ts";
 import type { ZabContext } from "./rendering-options.ts";
 
 /**

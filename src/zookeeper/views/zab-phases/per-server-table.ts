@@ -1,4 +1,4 @@
-import { serverCell } from "../../../locales/message-helpers/format-server-lists.ts";
+import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Cell, Table } from "../../../render/document-element-types.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-phase-progress-per-leader.ts";

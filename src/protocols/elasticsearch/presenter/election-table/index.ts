@@ -2,12 +2,12 @@ import type { Block } from "../../../../render/document-element-types.ts";
 import { viewOf } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ElectionTableOptions } from "../../../api/protocol-output-interface.ts";
 import { renderProtocolElectionTable } from "../../../election-table/build-table.ts";
+import type { ZenElectionTableMessages } from "../../election-table.en.ts";
 import { ordersByStateVersion } from "../../explain/candidate-ranking.ts";
 import type { ZenTrace } from "../../explain/events-to-explanation-entries.ts";
 import { countEligibleNodes, explain, minimumMasterNodesOf } from "../../explain/explain-election.ts";
 import { mastersWithFollowersAt } from "../../explain/two-masters-at-once.ts";
-import type { ZenElectionTableMessages } from "../en/election-table.ts";
-import { messagesOf } from "../translations.ts";
+import { messagesOf } from "../../translations.ts";
 import { buildAttemptRows, describeChoice } from "./rows.ts";
 
 /**

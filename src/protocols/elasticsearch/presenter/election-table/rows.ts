@@ -3,8 +3,8 @@ import type { Occurrence } from "../../../../trace/query/event-with-line-number.
 import type { Range } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
 import type { PingRoundEvent } from "../../algorithm/events.ts";
+import type { ZenElectionTableMessages } from "../../election-table.en.ts";
 import { listZenEvents, type ZenTrace } from "../../explain/events-to-explanation-entries.ts";
-import type { ZenElectionTableMessages } from "../en/election-table.ts";
 
 /**
  * Each Elasticsearch node chooses a master on its own timer. Choices that are less than this many ms apart count as one

@@ -4,6 +4,7 @@ import type { ServerStatus } from "../../../../trace/trackers/server-status.ts";
 import { defaultLeaderTitle, type ElectionTableOptions } from "../../../api/protocol-output-interface.ts";
 import { renderProtocolElectionTable } from "../../../election-table/build-table.ts";
 import type { ElectionTableExtension } from "../../../election-table/protocol-specific-rows-interface.ts";
+import type { RaftElectionTableMessages } from "../../election-table.en.ts";
 import { explain } from "../../explain/explain-election.ts";
 import {
   analyzeRun,
@@ -11,8 +12,7 @@ import {
   type RaftTrace,
   type TimedRaftEvent,
 } from "../../explain/reconstruct-run-from-trace.ts";
-import type { RaftElectionTableMessages } from "../en/election-table.ts";
-import { messagesOf } from "../translations.ts";
+import { messagesOf } from "../../translations.ts";
 import { buildTermRows } from "./rows.ts";
 
 /** Renders Raft's election table, with one row per term, followed by the reasons for the result. */

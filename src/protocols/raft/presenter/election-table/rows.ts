@@ -1,9 +1,9 @@
 import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
 import { maxOf, minOf } from "../../../../trace/cluster/stack-safe-min-max.ts";
 import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
+import type { RaftElectionTableMessages } from "../../election-table.en.ts";
 import type { Candidacy, RaftRun, Step } from "../../explain/reconstruct-run-from-trace.ts";
 import { type Round, roundsOf, votesOf } from "../../explain/voting-rounds.ts";
-import type { RaftElectionTableMessages } from "../en/election-table.ts";
 
 interface Context {
   readonly run: RaftRun;

@@ -2,8 +2,8 @@ import type { ElectionTableCell } from "../../../../render/election-table/table-
 import type { ServerState } from "../../../../trace/format/events.ts";
 import type { AnyEvent } from "../../../../trace/format/non-zookeeper-event-types.ts";
 import type { TraceView } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { ZnodeElectionTableMessages } from "../../election-table.en.ts";
 import { absenceOf } from "../../explain/why-participant-missed-election.ts";
-import type { ZnodeElectionTableMessages } from "../en/election-table.ts";
 
 /**
  * Returns a running server's cell in the election table, or undefined for the default cell.

@@ -7,7 +7,7 @@ import type { AnyEvent } from "../../../../trace/format/non-zookeeper-event-type
 import type { Range, TraceView } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
 import type { ZnodeEvent } from "../../algorithm/session-and-watch-trace-events.ts";
-import type { ZnodeElectionTableMessages } from "../en/election-table.ts";
+import type { ZnodeElectionTableMessages } from "../../election-table.en.ts";
 
 type ServiceEventOf<T extends ZnodeEvent["type"]> = Extract<ZnodeEvent, { type: T }> & { readonly t: number };
 

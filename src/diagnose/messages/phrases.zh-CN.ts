@@ -1,0 +1,206 @@
+/** Simplified Chinese phrases that the messages of several topics share. */
+
+import { list, servers } from "../../messages/grammar.zh-CN.ts";
+import type { ForeignProtocol } from "../model/finding-types/connection-problems.ts";
+import type { FirewallTool } from "../model/finding-types/host-problems.ts";
+import type { Supervisor } from "../model/finding-types/process-problems.ts";
+import type { QuorumState } from "../model/finding-types/quorum-state.ts";
+import type { AbortProblem } from "../model/finding-types/startup-problems.ts";
+import { numberSteps } from "./data-recovery-steps.ts";
+import { findUnableToVote, openPortCommands, usualPorts } from "./phrases.en.ts";
+import { replaceContainer, restart } from "./procedures.zh-CN.ts";
+
+/** The "effect" text of a finding, for a failure that ended when the server restarted. */
+export const servedAfterRestart = "该服务器在重启之前不可用，重启之后恢复了服务。";
+
+/**
+ * Returns server names for use in a Chinese sentence, such as "S1、S2 ". The trailing space is the usual gap between
+ * Latin letters and Chinese characters.
+ */
+export const allServerNames = (sids: readonly number[]) =>
+  sids.length === 0 ? firstServerName(sids) : `${servers(sids)} `;
+
+export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
+  http: "HTTP",
+  tls: "TLS",
+  ssh: "SSH",
+  text: "其他协议",
+};
+
+/** Returns advice for restoring a broken election connection, where votes sent by `from` do not reach `to`. */
+export function reconnectFix(from: readonly number[], to: readonly number[]): string {
+  return numberSteps([
+    `检查 ${servers(from)} 与 ${servers(to)} 之间的选举端口（默认 3888）双向是否都能连通。`,
+    "如果防火墙会断开空闲连接，调大其空闲超时，或设置系统属性 zookeeper.tcpKeepAlive=true。",
+    `${restart(from)}，以重新建立连接。不需要删除任何数据。`,
+  ]);
+}
+
+export const portPurposes = {
+  admin: "AdminServer 端口",
+  metrics: "指标端口",
+  client: "客户端端口",
+  quorum: "quorum 端口",
+  election: "选举端口",
+};
+
+export const reasonSuffix = (text: string) => (text === "" ? "" : `：${text}`);
+
+export const isMutual = (sids: readonly number[], peers: readonly number[]) =>
+  peers.length > 1 && peers.every((peer) => sids.includes(peer));
+
+export const hearsOnlyItself = "每台服务器都只收到自己的选票，选不出 Leader。";
+
+/** Names the first server, with a trailing space because Chinese text follows: 「S1 」. */
+export const firstServerName = (sids: readonly number[]) => (sids.length === 0 ? "某台服务器" : `S${sids[0]} `);
+
+/**
+ * Returns the subject of a sentence about these servers, such as 「S1、S2 」. Returns 「该服务器」 (the server) if `sids` is
+ * empty.
+ */
+export const subject = (sids: readonly number[]) => (sids.length === 0 ? "该服务器" : `${servers(sids)} `);
+
+export const leaderName = (leader: number | null) => (leader === null ? "Leader" : `Leader S${leader}`);
+
+/** Formats a duration, as in 「800 ms」, 「3.9 秒」, 「1 分 20 秒」 and 「6 小时 30 分」. */
+export function duration(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  if (ms < 1000) return `${ms} ms`;
+  if (ms < 9950) return `${Number((ms / 1000).toFixed(1))} 秒`;
+  if (seconds < 60) return `${seconds} 秒`;
+  const minutes = Math.floor(seconds / 60);
+  if (minutes < 60) return `${minutes} 分${seconds % 60 === 0 ? "钟" : ` ${seconds % 60} 秒`}`;
+  return `${Math.floor(minutes / 60)} 小时${minutes % 60 === 0 ? "" : ` ${minutes % 60} 分`}`;
+}
+
+/** Returns the time of day in a timestamp. */
+export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
+
+/** Says whether the remaining servers are still a quorum. */
+function quorumStateText({ without, left, support, elsewhere, leader }: QuorumState): string {
+  if (without.length === 0 || support.guessed) return "";
+  if (elsewhere.length > 0 && support.have < support.need) {
+    const few = `缺少 ${servers(without)}，${left.length === 0 ? "就" : `${servers(left)} `}无法过半`;
+    return leader === null
+      ? `${few}。不过 ${servers(elsewhere)} 可能仍在运行并且有 Leader，这要看其日志才能确定`
+      : `${few}。不过 ${servers(elsewhere)} 有 Leader，仍在提供服务`;
+  }
+  const { have, need, of: all, unit } = support;
+  const spare = have - need;
+  if (unit === "groups") {
+    if (spare < 0) return `没有 ${servers(without)}，只能凑成 ${have}/${all} 组，需要 ${need} 组，集群无法提供服务`;
+    return spare === 0
+      ? `${servers(left)} 刚好过半`
+      : `${servers(left)} 仍然过半：${all} 个分组（group.N）中有 ${have} 个可用，需要 ${need} 个`;
+  }
+  if (spare < 0)
+    return `${all} 台中${have === 0 ? "一台也不剩" : `只剩 ${servers(left)}`}，需要 ${need} 台，集群无法提供服务`;
+  if (spare === 0) return `${servers(left)} 刚好过半，再有一台出故障，集群就停止服务`;
+  return `${servers(left)} 仍然过半，还能再容忍 ${spare} 台故障`;
+}
+
+/** Puts a sentence in the past by adding 「此前」 (earlier), because Chinese verbs have no tense. */
+export const inPast = (text: string) => `此前${/^[A-Z]/.test(text) ? " " : ""}${text}`;
+
+export const withQuorumState = (text: string, standing: QuorumState) => {
+  const more = quorumStateText(standing);
+  return more === "" ? `${text}。` : `${text}。${more}。`;
+};
+
+/** Says which of the servers `sids` cannot vote, and whether the remaining servers still form a quorum. */
+export function cannotVoteText(sids: readonly number[], standing: QuorumState): string {
+  const absent = findUnableToVote(sids, standing);
+  return absent.length === 0
+    ? `${quorumStateText(standing)}。`
+    : withQuorumState(`${servers(absent)} 不能投票`, standing);
+}
+
+/** Returns the Chinese instructions for opening ZooKeeper's ports in a firewall. */
+export const openPortsFix = (
+  requiredPorts: readonly number[] = usualPorts,
+  by: FirewallTool = "firewalld",
+  blockedPorts: readonly number[] = [],
+) => {
+  const commands = openPortCommands[by](blockedPorts.length > 0 ? blockedPorts : requiredPorts)
+    .replace(", then ", "，再执行 ")
+    .replace(", and save the rules", "，并保存规则");
+  const isAll = blockedPorts.length > 0 || requiredPorts.length > 1;
+  return isAll ? commands : `${commands}；这只开放了选举端口，还要同样开放 quorum 端口，即 server 行中的第一个端口`;
+};
+
+/** Returns the fix for unreachable servers, depending on whether their hosts answer a ping. */
+export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
+  pinged === "none"
+    ? `${servers(sids)} ping 不通。检查主机是否已关机，或地址是否已改变（ip addr）；必要时改正 /etc/hosts。`
+    : `${servers(sids)} 能 ping 通，所以很可能是防火墙或安全组拦截了连接。在 ${servers(sids)} 上开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
+
+/** Returns advice for finding out why servers are unreachable, when their firewalls are already ruled out. */
+export const noFirewallHint = (sids: readonly number[]) =>
+  `${servers(sids)} 的防火墙已关闭，所以另有原因。检查主机能否 ping 通，所引行中的地址是否正确（/etc/hosts），再检查中间的网络（安全组、虚拟机网络）。`;
+
+/**
+ * Returns advice for a "no route to host" error. Despite its name, the error can come from a firewall: firewalld
+ * rejects connections this way.
+ */
+export const noRouteHint = (sids: readonly number[], isFirewallOff?: true, open?: readonly number[]) =>
+  isFirewallOff
+    ? noFirewallHint(sids)
+    : `检查 ${servers(sids)} 是否在线。如果能 ping 通，很可能是防火墙拦截了连接：开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
+
+/**
+ * Lists servers and hosts, with a trailing space because Chinese text follows. Returns 「某台机器」 (a machine) if there are
+ * none.
+ */
+export function serversAndHosts(sids: readonly number[], hosts: readonly string[]): string {
+  const all = [...(sids.length > 0 ? [servers(sids)] : []), ...hosts];
+  return all.length === 0 ? "某台机器" : `${list(all)} `;
+}
+
+export const abortFixes: Readonly<Record<AbortProblem, string>> = {
+  sources: "安装二进制包，而不是源码包。二进制包的名称以 -bin.tar.gz 结尾（Kafka 的以 kafka_2 开头）。",
+  "old-java": "用更新的 Java 启动：设置 JAVA_HOME，并用 java -version 查看版本。",
+  "no-java": "安装 Java，或把 JAVA_HOME 设为已有 Java 的目录。",
+  jars: "类路径中很可能缺少 jar，或混有其他版本的 jar。把完整的发行包（apache-zookeeper-VERSION-bin.tar.gz）解压到一个空目录，或使用官方镜像。",
+  kdc: "Kerberos 服务器没有响应。检查它是否在运行、88 端口（UDP 和 TCP）是否放行，以及 krb5.conf 中 kdc 的地址是否正确。",
+  jaas: "检查 JAAS 文件（java.security.auth.login.config）中相应的一节（Server 用于客户端，QuorumServer 和 QuorumLearner 用于服务器之间）：模块、用户和密码，或 keytab 和 principal。",
+  cgroups:
+    "Java 版本太旧，不支持主机的 cgroup。换用带有新版 Java 的镜像。在此之前可以设置 JAVA_TOOL_OPTIONS=-XX:-UseContainerSupport。",
+  option:
+    "这个版本的 Java 不接受所引行中的 JVM 选项。请改正或去掉该选项（见 SERVER_JVMFLAGS、JVMFLAGS、conf/java.env 或 KAFKA_OPTS）。",
+  agent: "改正 JVM 选项中该 agent（-javaagent）的路径，或去掉该选项。",
+  "agent-port":
+    "JMX 或 agent（-javaagent）的端口已被占用。先检查是否已有服务器在运行；如果没有，换一个端口，或去掉端口设置。",
+  cpu: "使用适合主机 CPU（arm64 或 amd64）的镜像：换用更新的标签，或用 docker pull --platform 指定平台。",
+  shell: "直接运行脚本，或用 bash 运行，不要用 sh：该脚本需要 bash。",
+  script: "用 Linux 的换行符（LF，不是 CRLF）保存启动脚本，并重新构建镜像。如果换行符没有问题，改正启动命令的路径。",
+  ordinal: "用 StatefulSet 运行服务器：服务器 ID 取自 Pod 名称末尾的数字。",
+  arguments:
+    "启动时只给 zoo.cfg 的路径：有多个参数时，ZooKeeper 会把第一个当作端口。在 Windows 上只运行 zkServer.cmd，后面不加任何内容；只有 zkServer.sh 接受 start 参数。",
+  running:
+    "查看所引行中的进程是不是 ZooKeeper 服务器（ps -p PID）。如果不是，删除 dataDir 中的 zookeeper_server.pid，再启动。",
+  variable: "为该容器设置错误中提到的环境变量：compose 文件用 environment，Pod 用 env，docker run 用 -e NAME=VALUE。",
+  netty:
+    "在 zoo.cfg 中设置 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory，或去掉 secureClientPort。",
+  program:
+    "启动脚本很可能与镜像不匹配：该目录不存在，或里面是其他版本。改用带明确版本标签的镜像（不要用 latest），并重新拉取；手动启动时改正路径。",
+  missing: "创建错误中提到的目录（mkdir -p），并把属主设为运行 ZooKeeper 的用户。",
+  quotes: "JAVA_HOME 不要加引号，路径中也不要有括号：例如用 C:\\PROGRA~2\\Java\\jre8 代替 C:\\Program Files (x86)。",
+  output: "在控制台输出（logs/zookeeper-*.out 或 zookeeper.out）的末尾查找原因，或把该文件也交给 diagnose。",
+  daemon: "改正 Docker 报错中提到的挂载路径、命令、网络或端口，再启动容器。",
+  "name-taken": `启动已有的容器（docker start）。如果要换成新的容器：${replaceContainer()}`,
+  supervisor:
+    "改正 systemd 的 unit。如果执行的是 zkServer.sh start，就用 Type=forking，并让 PIDFile= 指向 dataDir 中的 zookeeper_server.pid；也可以改用 Type=simple 和 zkServer.sh start-foreground。",
+  "own-name": "把本机的主机名和地址写进 /etc/hosts。",
+  "large-id":
+    "给该服务器换一个更小的 ID：修改其 myid 文件，以及所有服务器上的 server.N。zookeeper.extendedTypesEnabled 会限制 ID 的大小；如果不需要带 TTL 的节点，也可以去掉该设置。",
+  authority:
+    "服务器的证书不是由 Pod 中任何一个 CA 证书签发的：在 operator 的日志中查看是否正在更新证书（使用 Strimzi 时，CLUSTER-cluster-ca-cert 和 CLUSTER-zookeeper-nodes 这两个 secret 要相互匹配）。",
+  other: "解决所引行中提到的问题，再启动服务器。",
+};
+
+/** Where to find ZooKeeper's log if a supervisor, such as Monit, starts the server. */
+export const serverLogLocations: Readonly<Record<Supervisor, string>> = {
+  Exhibitor: "ZooKeeper 的目录或启动 Exhibitor 的目录中的 zookeeper.out",
+  Supervisor: "supervisorctl tail -100000 zookeeper",
+  Monit: "日志目录中的 zookeeper*.out 或 *.log",
+};

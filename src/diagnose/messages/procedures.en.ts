@@ -1,0 +1,278 @@
+/**
+ * Step-by-step instructions for moving or removing a server's data. Every fix that touches data must use these texts.
+ *
+ * Run `npm run test:real` after a change: `test/real/procedures` follows the steps on real servers.
+ */
+
+import { formatServerRanges } from "../../messages/format-server-lists.ts";
+import { list, pluralForm, servers } from "../../messages/grammar.en.ts";
+import { findNewFiles, numberSteps, type Overwritten } from "./data-recovery-steps.ts";
+
+/**
+ * The phrase for a server's two data folders. Always name both, because the snapshots and the transaction logs belong
+ * together. For example, a server does not start if it has transaction logs but no snapshot.
+ */
+const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
+
+const askMode = "echo srvr | nc HOST 2181";
+
+const newerWritesWarning =
+  "Restoring the old data undoes all writes made since the loss. Only the safety copies that you make below will still have those writes.";
+
+/** Names the servers of a finding: "S1", "S1 and zk3", or "the affected server" if the input does not identify any. */
+export function nameServers(sids: readonly number[], hosts: readonly string[] = []): string {
+  return list([...formatServerRanges(sids, " to "), ...hosts]) || "the affected server";
+}
+
+/** Ends a sentence such as "Restart S1 and S2". Restarting one server at a time keeps the quorum. */
+export const oneAtATime =
+  "one at a time. If the ensemble has a leader, wait for each server to rejoin before you restart the next";
+
+/**
+ * Returns an instruction such as "restart S1", with advice on how to keep the quorum. The caller must add the final
+ * ".".
+ */
+export function restart(sids: readonly number[]): string {
+  const name = nameServers(sids);
+  return sids.length > 1
+    ? `restart ${name} ${oneAtATime}`
+    : `restart ${name}. Caution: if ${name} is serving clients, make sure that the other servers form a quorum before you restart`;
+}
+
+/**
+ * Returns the steps to replace the data of servers with the leader's data, while the ensemble keeps serving.
+ *
+ * @param change a step to take while the server is stopped
+ */
+export function resyncFromLeader(
+  sids: readonly number[],
+  { hosts = [] as readonly string[], change = "" } = {},
+): string {
+  const isSeveral = sids.length + hosts.length > 1;
+  const all = nameServers(sids, hosts);
+  const name = isSeveral ? "that server" : all;
+  const inTurn = isSeveral ? ", one server at a time. Pick one, do all the steps for that server, then repeat" : "";
+  return `Replace the data of ${all} with the leader's data${inTurn}:${numberSteps([
+    `Check that the other servers have a leader, and are a quorum without ${name} (${askMode}). If not, do not continue: ${name} may hold the only copy of some writes.`,
+    `Stop ${name}.`,
+    `On ${name}, copy the ${folders} to a safe place.`,
+    change,
+    `On ${name}, remove those version-2 folders. Keep the myid file.`,
+    `Start ${name}, and wait until ${name} answers srvr with a Mode line.`,
+  ])}`;
+}
+
+/**
+ * Returns instructions for replacing the data of all servers with one server's data.
+ *
+ * The user must empty the other servers. A leader compares only zxids, and would not notice that a follower has
+ * different data (`LearnerHandler.syncFollower`).
+ *
+ * The user then starts the source server and only as many empty servers as a quorum needs. With more, the empty servers
+ * could form a quorum alone and elect a leader that has no data.
+ *
+ * @param source the server whose data is kept, or an instruction for choosing it
+ * @param change an instruction to follow while all servers are stopped
+ */
+export function rebuildFrom(source: number | string, change = ""): string {
+  const name = typeof source === "number" ? `S${source}` : "the source server";
+  return numberSteps([
+    typeof source === "string" ? source : "",
+    "Stop the clients, then stop all servers.",
+    `On every server, copy the ${folders} to a safe place.`,
+    change,
+    `On all servers other than ${name}, remove those version-2 folders. Keep the myid files.`,
+    `Start ${name}. Then start just enough other voting servers for a quorum, and no more: one in an ensemble of three, two in an ensemble of five.`,
+    `Wait until ${name} answers with Mode: leader (${askMode}). Check with zkCli.sh that your data is there.`,
+    "Start the remaining servers, then the clients.",
+  ]);
+}
+
+/**
+ * Returns instructions for combining separate servers into one ensemble. Only one server's data is kept.
+ *
+ * @param change tells the user how to correct the configuration
+ */
+export function joinServers(change: string): string {
+  return `ZooKeeper cannot merge the data of several servers. Build the ensemble from one server's data:${rebuildFrom(
+    "Choose the server whose data you want to keep. This is the source server.",
+    `${change} Do not start any server yet.`,
+  )}`;
+}
+
+/**
+ * Appends a warning to the advice `fix`: if the servers already hold data, changing the configuration is not enough.
+ * Also appends the steps for rebuilding the ensemble from one server's data.
+ */
+export function addStepsForExistingData(fix: string): string {
+  return `${fix}\nIf the servers already hold data, do not simply change the configuration and restart. ${joinServers("Change the configuration as described above.")}`;
+}
+
+/** Returns the steps to restore lost data from a backup, an old disk or another server. */
+export function restoreLostData(): string {
+  return `${newerWritesWarning} Restore the data as follows:${rebuildFrom(
+    "Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup.",
+    "If you use a disk or backup, replace the version-2 folders of the source server with the folders from there.",
+  )}`;
+}
+
+/** Returns the steps to recover data that a leader overwrote, using the server's older files. */
+export function rescueOverwritten(finding: Overwritten): string {
+  const [sid = 0] = finding.sids;
+  const files = findNewFiles(finding);
+  const which =
+    "above" in files
+      ? `whose hexadecimal suffix is greater than ${files.above}`
+      : `last modified at or after ${files.since ?? "the synchronization quoted above"} (log time)`;
+  const steps = rebuildFrom(
+    sid,
+    `On S${sid}, remove from those folders every snapshot.* and log.* file ${which}. Keep all other files. If no snapshot.* or log.* file would remain, do not continue: you need a backup.`,
+  );
+  const mixed =
+    "above" in files
+      ? ""
+      : `\nIf S${sid} was not restarted before that time, one log.* file may hold both old and new writes. To see the writes in that file, run zkTxnLogToolkit.sh on its safety copy.`;
+  return `Act now: the older files of S${sid} hold the data until they are purged. ${newerWritesWarning}${steps}${mixed}`;
+}
+
+/**
+ * Returns numbered instructions: stop the servers, back up their data folders, make the `change`, and start them again.
+ */
+function changeFiles(sids: readonly number[], change: string): string {
+  const name = nameServers(sids);
+  return numberSteps([
+    `Stop ${name}, if still running.`,
+    `On ${name}, copy the ${folders} to a safe place.`,
+    change,
+    `Start ${name}.`,
+  ]);
+}
+
+/** Returns the steps to remove transaction logs of 0 bytes. `files` has their names, if they are known. */
+export function removeEmptyLogs(sids: readonly number[], files?: readonly string[]): string {
+  const name = nameServers(sids);
+  return files
+    ? `${list(files)} ${pluralForm(files, "has", "have")} 0 bytes, so nothing is lost:${changeFiles(sids, `On ${name}, remove only ${list(files)} from version-2, and make room on the disk.`)}`
+    : `Remove the empty file:${changeFiles(sids, `On ${name}, remove only the empty log.* file from version-2.`)}`;
+}
+
+/** Returns the steps to move snapshots to dataDir and transaction logs to dataLogDir. */
+export function sortDataFiles(sids: readonly number[]): string {
+  return `Put each file into the right folder:${changeFiles(sids, `On ${nameServers(sids)}, move log.* to the version-2 folder in dataLogDir, and snapshot.* to the one in dataDir. If all files are in dataDir, you can remove dataLogDir from zoo.cfg instead.`)}`;
+}
+
+/**
+ * Returns instructions for starting a server whose transaction log has a gap. The workaround is to start it once with
+ * an older ZooKeeper release, which ignores gaps.
+ */
+export function loadLogWithGap(sids: readonly number[]): string {
+  return `ZooKeeper 3.9.3 and earlier load a transaction log even if it has a gap, and then write a new snapshot. The missing transactions stay lost. Start the server once with such a version:${changeFiles(sids, `Switch ${nameServers(sids)} to 3.9.3, or to its previous version, for one start.`)}`;
+}
+
+/** Returns the steps to restore a standalone server, which has no peer to copy data from. */
+export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { isLogDamaged: boolean }): string {
+  const name = nameServers(sids);
+  const withoutBackup = isLogDamaged
+    ? "Without a backup, remove only the last log.* file: what was written to that file since the last snapshot is lost (nothing, if the file has 0 bytes)."
+    : `Without a backup, ${name} can only start with empty folders, and all data is lost.`;
+  return `No other server has this data, so restore a backup:${changeFiles(sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
+}
+
+/**
+ * Instructions for a safe start order when some servers have lost their data. The servers that still have data start
+ * first, so that an empty server cannot be elected.
+ */
+const startEmptyServersLast = [
+  "Start every server that has data, if not running. Then start only as many of the empty servers as are needed for a quorum: more could elect a leader without the data.",
+  `Wait until there is a leader (${askMode}), then start the remaining servers.`,
+];
+
+/** Returns the steps to move a dataDir out of a folder that the system cleans up. */
+export function moveDataDir(sids: readonly number[]): string {
+  const name = nameServers(sids);
+  return numberSteps([
+    `Set dataDir of ${name}, and dataLogDir if that is set, to new folders that are not cleaned up. Keep the old folders.`,
+    `If the old dataDir still has a version-2 folder, copy the ${folders} from the old folders into the new ones.`,
+    "Write the server's id into the file myid in the new dataDir.",
+    ...startEmptyServersLast,
+  ]);
+}
+
+/** Returns the steps to give separate folders to servers that share a dataDir. */
+export function separateDataDirs(sids: readonly number[], folder: string): string {
+  const names = sids.length < 2 ? "the servers that share the folder" : servers(sids);
+  return numberSteps([
+    `Stop ${names}.`,
+    `Copy ${folder} to a safe place.`,
+    `Give ${names} a new dataDir each (and a new dataLogDir, if that is set), with its own myid file.`,
+    `If the data is not needed, or if the other servers have a leader (${askMode}), start ${names}. You are done.`,
+    `Copy the ${folders} from the old folders into the new folders of ${sids.length < 2 ? "one server" : `S${sids[0]}`} only.`,
+    ...startEmptyServersLast,
+  ]);
+}
+
+/**
+ * Returns the steps to stop a standalone server that blocks the client port of an ensemble member. `log` is the
+ * standalone server's log file.
+ */
+export function replaceStandalone(sids: readonly number[], log: string): string {
+  const name = nameServers(sids);
+  return `What clients wrote to the standalone server is not in the ensemble.${numberSteps([
+    `Stop the standalone server (its log is ${log}).`,
+    `On the standalone server, copy the ${folders} to a safe place.`,
+    `If ${name} uses other folders, start ${name}. You are done.`,
+  ])}\nContinue only if the two servers share their folders. ${resyncFromLeader(sids)}`;
+}
+
+/**
+ * Returns instructions for making the server with the newest data the leader. The user restarts the current leader,
+ * which triggers an election.
+ */
+export function electNewestData(leaders: readonly number[]): string {
+  return numberSteps([
+    `On every server, copy the ${folders} to a safe place.`,
+    `With all servers up, restart ${nameServers(leaders)}, so that the server with the newest data is elected.`,
+  ]);
+}
+
+/**
+ * Returns instructions for creating the empty databases of a new ensemble with `db.autocreate=false`.
+ *
+ * The user creates the marker file `initialize` by hand. zkServer-initialize.sh would put it in dataDir, but ZooKeeper
+ * looks for it in dataLogDir (`FileTxnSnapLog.restore`).
+ */
+export function initializeEnsemble(): string {
+  return numberSteps([
+    "Stop all servers.",
+    `On every server, copy the ${folders} to a safe place.`,
+    "On every server, remove all files from those version-2 folders.",
+    "On every server, create an empty file named initialize in dataLogDir, or in dataDir if dataLogDir is not set. This allows one start with an empty database.",
+    "Start all servers.",
+  ]);
+}
+
+/** Returns the steps to replace a Docker container without losing the data inside it. */
+export function replaceContainer(): string {
+  return numberSteps([
+    "Copy dataDir and dataLogDir from the container to a safe place (docker cp).",
+    "Remove the container (docker rm). Create the new container without starting it (docker create).",
+    "Unless the new container mounts the same data, copy both folders into it (docker cp). The user that runs ZooKeeper must own them.",
+    "Start the new container (docker start).",
+  ]);
+}
+
+/**
+ * Returns the steps to free disk space. They warn against deleting files by hand, because even the oldest transaction
+ * log may hold the newest writes.
+ */
+export function freeDiskSpace(sids: readonly number[], hosts: readonly string[] = []): string {
+  const name = nameServers(sids, hosts);
+  return `Add disk space on ${name} (df -h; df -i for inodes). Do not delete files in version-2 by hand: even the oldest log.* file may be needed. To free space there:${numberSteps(
+    [
+      `On ${name}, copy the ${folders} to another disk.`,
+      `On ${name}, run zkCleanup.sh -n 3. This keeps three snapshots and the logs that they need.`,
+      "Set autopurge.purgeInterval=1 in zoo.cfg, so that old files are purged every hour.",
+      `Start ${name}, if not running.`,
+    ],
+  )}`;
+}

@@ -1,0 +1,158 @@
+/** The English messages of the diagnosis report, combined with the messages of all rules. */
+
+import { list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
+import type { Messages } from "../messages/catalog.ts";
+import { duration, servedAfterRestart, timeOf } from "../messages/phrases.en.ts";
+import { inPast } from "../messages/resolved.en.ts";
+import type { Diagnosis, Doubt, LeaderChange, Leadership } from "../model/diagnosis.ts";
+import type { Severity } from "../model/finding.ts";
+import { messages as clientsMessages } from "../rules/clients/messages.en.ts";
+import { messages as containersMessages } from "../rules/containers/messages.en.ts";
+import { messages as dataMessages } from "../rules/data/messages.en.ts";
+import { messages as electionMessages } from "../rules/election/messages.en.ts";
+import { messages as generalMessages } from "../rules/general/messages.en.ts";
+import { messages as handshakeMessages } from "../rules/handshake/messages.en.ts";
+import { messages as identityMessages } from "../rules/identity/messages.en.ts";
+import { messages as membershipMessages } from "../rules/membership/messages.en.ts";
+import { messages as networkMessages } from "../rules/network/messages.en.ts";
+import { messages as processMessages } from "../rules/process/messages.en.ts";
+import { messages as replicationMessages } from "../rules/replication/messages.en.ts";
+import { messages as settingsMessages } from "../rules/settings/messages.en.ts";
+import { messages as startupMessages } from "../rules/startup/messages.en.ts";
+import { messages as statusMessages } from "../rules/status/messages.en.ts";
+import { messages as storageMessages } from "../rules/storage/messages.en.ts";
+import { messages as topologyMessages } from "../rules/topology/messages.en.ts";
+import { doubtText } from "./doubts.en.ts";
+import { describeUnchecked } from "./unchecked.en.ts";
+
+const findings: Messages = {
+  ...clientsMessages,
+  ...containersMessages,
+  ...dataMessages,
+  ...electionMessages,
+  ...generalMessages,
+  ...handshakeMessages,
+  ...identityMessages,
+  ...membershipMessages,
+  ...networkMessages,
+  ...processMessages,
+  ...replicationMessages,
+  ...settingsMessages,
+  ...startupMessages,
+  ...statusMessages,
+  ...storageMessages,
+  ...topologyMessages,
+};
+
+/** All English messages of a diagnosis. The other languages have the same keys. */
+export const texts = {
+  findings,
+  unchecked: describeUnchecked,
+  /**
+   * Replaces "S-1", the placeholder for an unknown server id, with words such as "the server".
+   *
+   * @param isFirst whether the text is the finding's heading, which says "A server" instead of "The server"
+   */
+  nameless: (text: string, isFirst: boolean) =>
+    text
+      .replace(/^(?:Servers? )?S-1\b/, isFirst ? "A server" : "The server")
+      .replace(/^Leader S-1\b/, isFirst ? "A leader" : "The leader")
+      .replace(/(?<=\. )S-1\b/g, "The server")
+      .replace(/\bleader S-1\b/gi, "the leader")
+      .replace(/\bserver\.-1\b/g, "server.N")
+      .replace(/\bS-1\b/g, "the server"),
+  /** The heading, effect and fix that `diagnose` prints for a problem that was corrected before the logs end. */
+  past: { what: inPast, effect: servedAfterRestart, fix: "No action is needed. The problem is already resolved." },
+  /**
+   * Messages for a problem that stopped before the end of the logs. Nothing shows that it was fixed, so it may return.
+   */
+  over: {
+    effect: (sids: readonly number[]) =>
+      `The problem has ended. ${sids.length === 0 ? "The servers are" : `${servers(sids)} ${pluralForm(sids, "is", "are")}`} serving at the end of the logs.`,
+    fix: (text: string) => `If the problem returns: ${text}`,
+  },
+  effect: (text: string) => `Effect: ${text}`,
+  fix: (text: string) => `Fix: ${text}`,
+  notes: "Notes",
+  /**
+   * Formats the severity line of a finding. `seen` says when the problem was logged, or is "" if that is unknown.
+   * `others` are the other servers that report the same problem.
+   */
+  weight: (severity: Severity, seen: string, others: readonly number[]) => {
+    const weight = [{ error: "Error", warning: "Warning", note: "Note" }[severity], seen].filter(Boolean).join(", ");
+    return others.length === 0
+      ? weight
+      : `${weight}; ${servers(others)} ${pluralForm(others, "reports", "report")} the same problem`;
+  },
+  /** Says when and how often a message was logged, such as "12 times from 10:00:01 to 10:05:30". */
+  seen: (from: string, to: string, count: number) =>
+    count === 1 ? `at ${from}` : `${count} times from ${from} to ${to}`,
+  /**
+   * Returns the summary line: what was read, and how many problems were found. `problems` is null if the diagnosis is
+   * inconclusive.
+   */
+  looked: (
+    problems: number | null,
+    { logs, configs, myids, answers, dataFiles, servers: sids, elections }: Diagnosis["looked"],
+  ) => {
+    const parts = [
+      ...(logs > 0 ? [`${plural(logs, "log")}${sids.length > 0 ? ` of ${plural(sids.length, "server")}` : ""}`] : []),
+      ...(configs > 0 ? [plural(configs, "configuration")] : []),
+      ...(myids > 0 ? [plural(myids, "myid file")] : []),
+      ...(answers > 0 ? [plural(answers, "status output")] : []),
+      ...(dataFiles > 0 ? [plural(dataFiles, "data file")] : []),
+    ];
+    const what = problems === 0 ? "No problem" : plural(problems ?? 0, "problem");
+    return `${problems === null ? "Checked" : `${what} found in`} ${list(parts) || "the input"}${elections > 0 ? ` (${plural(elections, "election")})` : ""}.`;
+  },
+  /** The first line of a report about several ensembles. */
+  ensembles: (names: readonly string[]) =>
+    `The input covers ${names.length} ensembles, which are diagnosed separately: ${list(names.map((name) => `"${name}"`))}.`,
+  ensemble: (name: string) => `Ensemble ${name}`,
+  undecided: (why: string) => `Inconclusive: ${why}`,
+  /** The separator between two sentences. */
+  space: " ",
+  /** Returns sentences that name the leader, its followers, the missing servers and the servers without a log. */
+  service: (service: Leadership) => {
+    const { unlogged } = service;
+    return `${describeLeader(service)}${unlogged.length === 0 ? "" : ` There is no log of ${servers(unlogged)}.`}`;
+  },
+  doubt: (doubt: Doubt, service: Leadership) => doubtText(doubt, service),
+  /** Summarizes many leader changes in one line. */
+  changes: (count: number, from: string, to: string, longestMs: number) =>
+    `The leader changed ${count} times, from ${from} to ${to}.${longestMs === 0 ? "" : ` The longest outage lasted ${duration(longestMs)}.`} Use --json to list every change.`,
+  change: (at: string, { leader, before, recoveryMs }: LeaderChange) =>
+    `${at}  ${before === null ? `S${leader} was elected` : before === leader ? `S${leader} was elected again` : `the leader changed to S${leader}`}${recoveryMs === null ? "" : `; service was back after ${recoveryMs < 10_000 ? `${recoveryMs} ms` : duration(recoveryMs)}`}.`,
+};
+
+function describeLeader({
+  leader,
+  elected,
+  isSeen,
+  following,
+  observing = [],
+  missing,
+  missingSince,
+}: Leadership): string {
+  if (leader === null) {
+    if (elected !== null)
+      return `S${elected} was elected, but these logs do not show that a quorum follows S${elected}.`;
+    return isSeen
+      ? "The status output shows one leader, and the other servers follow."
+      : "These logs do not show a leader with a quorum.";
+  }
+  const source = isSeen ? "At the end of the logs" : "According to its own log";
+  const followers = following.filter((sid) => !observing.includes(sid));
+  const follow =
+    followers.length === 0 ? "" : ` and ${servers(followers)} ${pluralForm(followers, "follows", "follow")}`;
+  const observe =
+    observing.length === 0 ? "" : ` ${servers(observing)} ${pluralForm(observing, "observes", "observe")}.`;
+  const absence =
+    missingSince === null
+      ? `${pluralForm(missing, "is", "are")} missing`
+      : `${pluralForm(missing, "has", "have")} been missing since ${timeOf(missingSince)}`;
+  return `${source}, S${leader} leads${follow}.${observe}${missing.length === 0 ? "" : ` ${servers(missing)} ${absence}.`}`;
+}
+
+/** The messages that a language must provide for a diagnosis. */
+export type DiagnoseMessages = typeof texts;

@@ -1,0 +1,110 @@
+/** Simplified Chinese messages of the diagnosis report, combined with the messages of all rules. */
+
+import { list, padBeforeChinese, servers } from "../../messages/grammar.zh-CN.ts";
+import type { Messages } from "../messages/catalog.ts";
+import { duration, inPast, servedAfterRestart, timeOf } from "../messages/phrases.zh-CN.ts";
+import { messages as clientsMessages } from "../rules/clients/messages.zh-CN.ts";
+import { messages as containersMessages } from "../rules/containers/messages.zh-CN.ts";
+import { messages as dataMessages } from "../rules/data/messages.zh-CN.ts";
+import { messages as electionMessages } from "../rules/election/messages.zh-CN.ts";
+import { messages as generalMessages } from "../rules/general/messages.zh-CN.ts";
+import { messages as handshakeMessages } from "../rules/handshake/messages.zh-CN.ts";
+import { messages as identityMessages } from "../rules/identity/messages.zh-CN.ts";
+import { messages as membershipMessages } from "../rules/membership/messages.zh-CN.ts";
+import { messages as networkMessages } from "../rules/network/messages.zh-CN.ts";
+import { messages as processMessages } from "../rules/process/messages.zh-CN.ts";
+import { messages as replicationMessages } from "../rules/replication/messages.zh-CN.ts";
+import { messages as settingsMessages } from "../rules/settings/messages.zh-CN.ts";
+import { messages as startupMessages } from "../rules/startup/messages.zh-CN.ts";
+import { messages as statusMessages } from "../rules/status/messages.zh-CN.ts";
+import { messages as storageMessages } from "../rules/storage/messages.zh-CN.ts";
+import { messages as topologyMessages } from "../rules/topology/messages.zh-CN.ts";
+import { doubtText } from "./doubts.zh-CN.ts";
+import type { DiagnoseMessages } from "./messages.en.ts";
+import { describeUnchecked } from "./unchecked.zh-CN.ts";
+
+const findings: Messages = {
+  ...clientsMessages,
+  ...containersMessages,
+  ...dataMessages,
+  ...electionMessages,
+  ...generalMessages,
+  ...handshakeMessages,
+  ...identityMessages,
+  ...membershipMessages,
+  ...networkMessages,
+  ...processMessages,
+  ...replicationMessages,
+  ...settingsMessages,
+  ...startupMessages,
+  ...statusMessages,
+  ...storageMessages,
+  ...topologyMessages,
+};
+
+/** All simplified Chinese messages of a diagnosis. */
+export const texts: DiagnoseMessages = {
+  findings,
+  unchecked: describeUnchecked,
+  nameless: (text, isFirst) =>
+    text
+      .replace(/Leader S-1\b/g, "Leader")
+      .replace(/^S-1(?: (?=\p{Script=Han}))?/u, isFirst ? "某台服务器" : "这台服务器")
+      .replace(/server\.-1\b/g, "server.N")
+      .replace(/(?:(?<=\p{Script=Han}) )?S-1(?: (?=\p{Script=Han}))?/gu, "这台服务器"),
+  past: {
+    what: inPast,
+    effect: servedAfterRestart,
+    fix: "无需处理：问题已经解决。",
+  },
+  over: {
+    effect: (sids) =>
+      `问题已经消失，日志结束时${sids.length === 0 ? "各台服务器都" : ` ${servers(sids)} `}在提供服务。`,
+    fix: (text) => `如果再次出现：${text}`,
+  },
+  effect: (text) => `影响：${text}`,
+  fix: (text) => `解决方法：${text}`,
+  notes: "提示",
+  weight: (severity, seen, others) => {
+    const weight = [{ error: "错误", warning: "警告", note: "提示" }[severity], seen].filter(Boolean).join("，");
+    return others.length === 0 ? weight : `${weight}；${servers(others)} 也报告了同样的问题`;
+  },
+  seen: (from, to, count) => (count === 1 ? `时间 ${from}` : `首次 ${from}，末次 ${to}，共 ${count} 次`),
+  looked: (problems, { logs, configs, myids, answers, dataFiles, servers: sids, elections }) => {
+    const parts = [
+      ...(logs > 0 ? [`${sids.length > 0 ? `${sids.length} 台服务器的 ` : ""}${logs} 份日志`] : []),
+      ...(configs > 0 ? [`${configs} 份配置`] : []),
+      ...(myids > 0 ? [`${myids} 个 myid 文件`] : []),
+      ...(answers > 0 ? [`${answers} 份状态输出`] : []),
+      ...(dataFiles > 0 ? [`${dataFiles} 个数据文件`] : []),
+    ];
+    const what = problems === 0 ? "没有发现问题" : `发现 ${problems} 个问题`;
+    if (problems === null) return parts.length === 0 ? "已检查输入。" : `已检查 ${list(parts)}。`;
+    return `在${parts.length === 0 ? "输入" : ` ${list(parts)}`}${elections > 0 ? `（${elections} 次选举）` : ""}中${what}。`;
+  },
+  ensembles: (names) => `输入涉及 ${names.length} 个集群，下面分别诊断：${list(names)}。`,
+  ensemble: (name) => `集群 ${name}`,
+  undecided: (why) => `无法判断：${why}`,
+  space: "",
+  service: ({ leader, elected, isSeen, following, observing = [], missing, missingSince, unlogged }) => {
+    const role = (sids: readonly number[], text: string) => (sids.length === 0 ? "" : `，${servers(sids)} ${text}`);
+    const followers = following.filter((sid) => !observing.includes(sid));
+    const follow = role(followers, "跟随它") + role(observing, "是观察者");
+    const gone = missingSince === null ? "缺席" : `自 ${timeOf(missingSince)} 起缺席`;
+    const away = missing.length === 0 ? "" : `；${servers(missing)} ${gone}`;
+    const led =
+      leader === null
+        ? elected === null
+          ? isSeen
+            ? "状态输出显示有一台 Leader，其他服务器都在跟随。"
+            : "从这些日志看不出有得到过半支持的 Leader。"
+          : `日志结束时 S${elected} 已当选，但看不出有过半的服务器跟随它。`
+        : `${isSeen ? "日志结束时" : "根据其自身的日志"}，S${leader} 是 Leader${follow}${away}。`;
+    return `${led}${unlogged.length === 0 ? "" : `没有 ${servers(unlogged)} 的日志。`}`;
+  },
+  doubt: doubtText,
+  changes: (count, from, to, longestMs) =>
+    `从 ${from} 到 ${to}，Leader 换了 ${count} 次${longestMs === 0 ? "" : `；服务最长中断 ${duration(longestMs)}`}。用 --json 可以列出每一次变更。`,
+  change: (at, { leader, before: was, recoveryMs }) =>
+    `${at}  ${was === null ? `S${leader} 当选` : was === leader ? `S${leader} 再次当选` : `Leader 变为 S${leader}`}${recoveryMs === null ? "" : `；${padBeforeChinese(recoveryMs < 10_000 ? `${recoveryMs} ms` : duration(recoveryMs))}后恢复服务`}。`,
+};

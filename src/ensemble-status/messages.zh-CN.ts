@@ -1,0 +1,103 @@
+/** Simplified Chinese messages of `status`. */
+import { duration, list } from "../messages/grammar.zh-CN.ts";
+import type { StatusMessages } from "./messages.en.ts";
+import type { ResponseError } from "./status-json-types.ts";
+
+const connectErrors: Readonly<Record<string, string>> = {
+  ECONNREFUSED: "连接被拒绝",
+  ETIMEDOUT: "连接超时",
+  ENOTFOUND: "找不到这个主机",
+  EAI_AGAIN: "无法解析主机名",
+};
+
+const errors: Record<ResponseError["kind"], (detail: string) => string> = {
+  connect: (code) => `${connectErrors[code] ?? `无法连接（${code}）`}。`,
+  silent: () => "已连接，但超时前没有应答。进程可能已暂停或负载过高。",
+  closed: () => "连接被关闭，没有应答。",
+  incomplete: () => "只收到一部分应答。",
+  "too-long": () => "应答超过 1 MiB 的上限。",
+  tls: (code) => `TLS 握手失败（${code}）。请检查端口以及 --ca、--cert 和 --key。`,
+  malformed: (start) => `应答不是 ZooKeeper 的状态${start ? `，开头是 "${start}"` : ""}。请检查端口。`,
+  http: (status) => `HTTP 状态码 ${status}。${status.startsWith("3") ? "不会跟随重定向。" : ""}`,
+  refused: () => "srvr 不在 4lw.commands.whitelist 中。",
+};
+
+const assumptions = { members: "如果给出的就是全部成员，", majority: "按简单过半计算，" };
+
+export const texts: StatusMessages = {
+  columns: { sid: "sid", state: "状态", zxid: "zxid", address: "地址" },
+  space: "",
+
+  leader: (name, epoch) => `${name} 是 Leader（epoch ${epoch}）。`,
+  noLeader: "没有服务器报告自己是 Leader。",
+  severalLeaders: (names) => `${list(names)} 都报告自己是 Leader。`,
+  standalone: (name) => `${name} 以单机模式运行，没有选举。`,
+  nothingRead: "没有服务器报告自己的状态。",
+  serving: (serving, given) => {
+    if (given === 1) return "";
+    return serving === given
+      ? `${given} 台服务器都在提供服务。`
+      : `${given} 台服务器中有 ${serving} 台报告正在提供服务。`;
+  },
+
+  error: (names, { kind, detail }) => `${list(names)}：${errors[kind](detail ?? "")}`,
+  notServing: (names) => `${list(names)}：正在运行，但不提供服务。选举期间或无法过半时会这样。`,
+  readOnly: (names) => `${list(names)}：没有加入多数派，只为只读客户端提供服务。`,
+
+  quorum: ({ voters, serving, mayFail, assumes }) => {
+    if (serving === null) return `共有 ${voters} 个投票成员，不知道其中几个在提供服务。`;
+    if (mayFail === null) return `${voters} 个投票成员中已知有 ${serving} 个在提供服务，无法确认是否过半。`;
+    const spare = mayFail === 0 ? "不能再有投票成员宕机" : `还能容忍 ${mayFail} 个投票成员宕机`;
+    return `${assumes ? assumptions[assumes] : ""}${spare}（${voters} 个中有 ${serving} 个在提供服务）。`;
+  },
+  elected: (leader, next, by, isDoubtful) =>
+    `如果 ${leader} 现在宕机，${next} ${isDoubtful ? "可能" : "应该会"}当选：${by === "zxid" ? "它的 zxid 最大" : "zxid 相同，它的 sid 最大"}。`,
+  tie: (leader, names) => `如果 ${leader} 现在宕机，${list(names)} 的 zxid 相同，其中 sid 最大的胜出。`,
+  noQuorum: (leader) => `如果 ${leader} 现在宕机，剩下的服务器无法过半，选不出 Leader。`,
+  noPrediction: "无法预测下一任 Leader。",
+  uncertain: "这个预测不确定。",
+  doubts: {
+    writes: "可能正在写入，查询到的 zxid 可能已经过时。",
+    sids: "不知道各台服务器的 sid。",
+    members: "可能还有未给出的成员。",
+    "not-asked": "有的投票成员未给出地址，因此没有查询；它们可能已宕机或数据落后。",
+    "not-serving": "有的投票成员未见提供服务；预测时没有计入它们，但它们仍可能参与投票。",
+    unsynced: "有的 Follower 没有与 Leader 同步。",
+  },
+
+  severalLeadersHint:
+    "旧 Leader 会在 syncLimit 个 tick 内退位。如果之后仍有多个 Leader，说明给出的地址属于不同的集群，或其中几个指向同一台服务器。",
+  notInEnsemble: (names) => `${list(names)}：以单机模式运行，不属于任何集群。请检查 zoo.cfg 中的 server.N。`,
+  otherLeader: (names) =>
+    `${list(names)}：跟随另一个 Leader，或 epoch 更大。可能刚换了 Leader，或者它们属于不同的集群。`,
+  membersDiffer: "各台服务器列出的投票成员不一致。请用 zk-elect diagnose 比较它们的配置。",
+  membersMismatch: "应答与成员列表不符。请确认这些地址和 zoo.cfg 属于同一个集群。",
+  duplicateSid: (addresses) =>
+    `${list(addresses)} 的 sid 有重复。可能是同一台服务器给了两次，或两台服务器的 myid 相同。`,
+  followersMissing: (synced, followers) => `据 Leader 统计，${followers} 个 Follower 中只有 ${synced} 个已同步。`,
+  leaderNotSeen: (sid) =>
+    `提供服务的服务器仍在跟随 Leader${sid === null ? "" : `（S${sid}）`}，但没有查询到这个 Leader。可能是没有给出它的地址；如果已经给出，则是它没有应答或刚刚宕机。`,
+  notAsked: (count) => `有 ${count} 个成员没有查询：只会连接你给出的地址。`,
+  noSids: (refused) =>
+    refused
+      ? "要查看 sid，请把 conf 加入 4lw.commands.whitelist，或给出 zoo.cfg 或 AdminServer 的 URL。"
+      : "有的服务器没有报告自己的 sid。要查看 sid，请给出 zoo.cfg。",
+  newEpoch: "这个 epoch 还没有写入，所以 zxid 较小不代表落后。",
+  partitionDelay: (ms) =>
+    `发生网络分区后，大约要过 ${ms === null ? "syncLimit 个 tick " : `${duration(ms)}（syncLimit）`}才能在这里看出来。`,
+  maybeTls: "该端口可能要求 TLS。如果是这样，请使用 --tls 或 https。",
+
+  watching: (intervalMs) => `查询间隔：${duration(intervalMs)}。按 Ctrl-C 停止。`,
+  gap: (min, max) => {
+    if (max === null) return min > 0 ? `至少有 ${min} 秒没有看到 Leader。` : "";
+    return min > 0 ? `有 ${min} 到 ${max} 秒没有看到 Leader。` : `切换最多用了 ${max} 秒。`;
+  },
+
+  yaml: {
+    numbered: "不知道 sid，所以按给出的顺序编号。zxid 相同时，真实集群可能选出另一台服务器。",
+    assumedSid: "sid 是假定的",
+    assumedZxid: "zxid 是假定的",
+    impossible:
+      "无法生成场景：需要唯一的 Leader 和每个成员的状态；要查看各服务器报告了什么，请去掉 --format 再运行 status",
+  },
+};

@@ -1,0 +1,486 @@
+import type { Support } from "../trace/cluster/count-votes-toward-quorum.ts";
+import type { StateReason, StepAction } from "../trace/format/events.ts";
+import type { Outage } from "../trace/trackers/outages.ts";
+import { extractNumbers, formatCrashPoint, parseWriteStep } from "./describe-scenario-steps.ts";
+import { formatSpan, type Span } from "./format-numbers.ts";
+import { serverLabel } from "./format-server-lists.ts";
+import {
+  capitalize,
+  duration,
+  explainUnknownQuorum,
+  formatNeededGroups,
+  formatSupport,
+  formatTooFewGroups,
+  list,
+  plural,
+  pluralForm,
+  shortServers,
+} from "./grammar.en.ts";
+import { formatLinks, formatNetwork } from "./links.en.ts";
+import { parseLinkNames } from "./network-link-names.ts";
+import { texts as service } from "./outages.en.ts";
+import { type CandidateCount, isOneVoteEach } from "./vote-count-types.ts";
+
+const writes = (count: number) => plural(count, "write");
+const them = (count: number) => pluralForm(count, "it", "them");
+
+/** A group of writes that a message mentions. `text` lists their zxids, such as "9 and 10". */
+interface WriteList {
+  readonly text: string;
+  readonly count: number;
+}
+
+/**
+ * What the zxids in an election's votes represent:
+ * - `writes`: client writes.
+ * - `nothing`: the servers have no data, so all zxids are 0.
+ * - `epoch`: the start of an epoch in which nothing was written.
+ */
+type ZxidMeaning = "writes" | "nothing" | "epoch";
+
+/** The field that decides which of two votes is better. */
+export type BetterBy = "peerEpoch" | "zxid" | "sid";
+
+/** The reason why a server did not become the leader, although it was the previous leader or had a better vote. */
+export type PassedOverReason =
+  /**
+   * Why a server with a good claim to lead lost the election:
+   * - `late`: it started only after the election.
+   * - `back`: it was down during the election, and came back later.
+   * - `led`: it was the previous leader, but was down during the election.
+   * - `early`: its vote arrived too early, while the later winner was still FOLLOWING.
+   * - `leading`: it was still LEADING, so it did not vote.
+   * - `uncounted`: the winner did not count its vote, for some other reason.
+   * - `weightless`: it has weight 0.
+   */
+  | { readonly kind: "late" | "back" | "led" | "early" | "leading" | "uncounted" | "weightless" }
+  | { readonly kind: "slow"; readonly latency: Span }
+  /** A network partition isolated the server. `side` is the number of votes on its side of the partition. */
+  | { readonly kind: "cut-off"; readonly side: Support };
+
+const staysLeader = "A leader stays until it fails or loses its majority.";
+
+function passedOverText(sid: number, leader: number, why: PassedOverReason): string {
+  switch (why.kind) {
+    case "late":
+      return `It started after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
+    case "back":
+    case "led":
+      return `It came back after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
+    case "early":
+      return `S${sid} voted too early: S${leader} was still FOLLOWING, and only LOOKING servers count votes. S${leader} was later elected without that vote.`;
+    case "leading":
+      return `S${sid} believed that it had won, so it had stopped voting. It was waiting for followers when S${leader} was elected.`;
+    case "uncounted":
+      return `S${leader} already had a majority, and decided without counting the vote of S${sid}.`;
+    case "weightless":
+      return "Its weight is 0, and a server with weight 0 cannot lead.";
+    case "slow":
+      return `The vote of S${sid} takes ${formatSpan(why.latency, " to ")} ms to reach S${leader}, and S${leader} decided without it.`;
+    case "cut-off":
+      return `It was cut off: its side of the network has ${why.side.unit === "votes" ? `only ${formatSupport(why.side)} votes` : formatTooFewGroups(why.side)}.`;
+  }
+}
+
+/** Explains why some lost writes may already have been confirmed to clients. */
+interface PossiblyConfirmedWrites {
+  /**
+   * Why writes that are now lost may have been committed earlier:
+   * - `quorum`: a quorum of servers had the writes.
+   * - `observer`: an observer had the writes, and observers receive only committed writes.
+   * - `members`: the servers without data may be new members. Among the old members, a majority had the writes.
+   */
+  readonly why: "quorum" | "observer" | "members";
+  readonly empty: readonly number[];
+  /**
+   * True if the writes were lost although no disk was wiped. A real ensemble gets into such a state only through a
+   * ZooKeeper bug.
+   */
+  readonly isOddStart: boolean;
+}
+
+function doubtText({ why, empty, isOddStart }: PossiblyConfirmedWrites, count: number): string {
+  const theWrites = pluralForm(count, "the write", "the writes");
+  const they = pluralForm(count, "it", "they");
+  switch (why) {
+    case "observer":
+      return `An observer had ${theWrites}, and observers get only committed writes. So clients were told that ${they} succeeded. Note that the scenario starts in a state that a real ensemble cannot reach.`;
+    case "quorum":
+      return `A quorum had ${theWrites}, so clients may have been told that ${they} succeeded.${isOddStart ? " Note that the scenario starts in a state that a real ensemble can reach only through a bug such as ZOOKEEPER-4643." : ""}`;
+    case "members":
+      return `Clients may have been told that ${theWrites} succeeded. ${shortServers(empty)} had no data, and may have joined the ensemble later. Among the other servers, a quorum had ${theWrites}.`;
+  }
+}
+
+const write = ({ text, count }: WriteList) => `write${pluralForm(count, "", "s")} ${text}`;
+
+const moments = {
+  "epoch-accepted": ", new epoch accepted",
+  "transactions-written": ", data written",
+  "epoch-written": ", epoch written",
+  acknowledged: ", just synchronized",
+};
+
+/** A group of servers that repeatedly choose the same leader and then give up on it. */
+interface FailedLeaderChoice {
+  readonly sids: readonly number[];
+  readonly leader: number | undefined;
+  readonly reason: StateReason;
+  /** True if network faults prevent the server that this group voted for (`leader`) from reaching a quorum. */
+  readonly isCutOff: boolean;
+}
+
+function failedChoiceText({ sids, leader, reason, isCutOff }: FailedLeaderChoice): string {
+  const who = shortServers(sids);
+  if (leader === undefined) return `${who} ${pluralForm(sids, "looks", "look")} for a leader again`;
+  if (sids.includes(leader))
+    return `${who} ${pluralForm(sids, "is", "are")} elected, but too few servers become followers`;
+  const startsAgain = `${pluralForm(sids, "starts", "start")} a new election`;
+  if (reason !== "leader-unreachable") {
+    return `${who} ${pluralForm(sids, "follows", "follow")} S${leader}, ${pluralForm(sids, "loses", "lose")} that leader, and ${startsAgain}`;
+  }
+  const why = isCutOff ? `S${leader} itself receives too few votes` : `S${leader} does not respond as a leader`;
+  return `${who} ${pluralForm(sids, "counts", "count")} enough votes for S${leader}, but ${why}, so ${who} ${startsAgain}`;
+}
+
+/** Returns the election table's row label for a scenario step, such as "S3 fails". */
+function stepText(action: StepAction, leader: number | undefined): string {
+  const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
+  const act = (value: unknown, one: string, many: string) =>
+    `${shortServers(extractNumbers(value))} ${pluralForm(extractNumbers(value), one, many)}`;
+  if (action.failed) return act(action.failed, "fails", "fail");
+  if (start) return act(start, "starts", "start");
+  if (fail) return `${act(fail, "fails", "fail")}${formatCrashPoint(at, moments)}`;
+  if (restart) return act(restart, "is back", "are back");
+  if (pause) return act(pause, "pauses", "pause");
+  if (resume) return act(resume, "continues", "continue");
+  if (wipe) return act(wipe, "loses its data", "lose their data");
+  if (cut) return `messages ${formatLinks(parseLinkNames(cut))} stop`;
+  if (heal) return "the network heals";
+  if (wait !== undefined) return `${Number(wait)} ms pass`;
+  if (write !== undefined) {
+    const { count, reach } = parseWriteStep(write);
+    if (!reach || leader === undefined) return writes(count);
+    if (reach.every((sid) => sid === leader)) return `only S${leader} gets ${writes(count)}`;
+    return `${shortServers([leader, ...reach])} get ${writes(count)}`;
+  }
+  return Array.isArray(partition) ? "the network splits" : "a step";
+}
+
+/** The English messages of the election table. */
+export const texts = {
+  server: (sid: number) => `S${sid}`,
+  /** The heading of a column that stands for several servers, such as "S1-S4". */
+  columns: (sids: readonly number[]) => serverLabel(sids),
+  /**
+   * Words for a server's state in a cell of the election table. Tables for ZooKeeper use its official state names, such
+   * as FOLLOWING, in place of "follows".
+   */
+  holding: {
+    follows: "follows",
+    observes: "observes",
+    leads: "LEADS",
+    off: "off",
+    stopped: "stopped",
+    down: "down",
+    paused: "paused",
+    silent: "silent",
+    unknown: "unknown",
+  },
+  itself: "itself",
+  votesHeading: "votes",
+  /** Formats the votes per candidate, such as "S2: 3, S1: 1". `counts` is sorted with the highest count first. */
+  count: (counts: readonly CandidateCount[], maxCandidates: number, check: string) => {
+    if (isOneVoteEach(counts)) return "1 each";
+    const texts = counts.slice(0, maxCandidates).map(({ vote, have, unit, isEnough }) => {
+      return `S${vote.leader}: ${unit === "groups" ? plural(have, "group") : have}${isEnough ? ` ${check}` : ""}`;
+    });
+    return `${texts.join(", ")}${counts.length > maxCandidates ? " …" : ""}`;
+  },
+
+  /**
+   * Says how many votes a candidate has, such as "3 of 5 votes". Pictures and animations of an election show this text.
+   */
+  votes: ({ have, of: total, unit, guessed }: Support) =>
+    guessed ? plural(have, "vote") : `${have} of ${total} ${unit}`,
+  /**
+   * Labels the pause at the end of an election, when servers wait in case a better vote arrives. Returns two lines of
+   * text.
+   */
+  waited: (ms: number): readonly string[] => [`${duration(ms)} pass:`, "no better vote comes"],
+
+  /** The legend of the election picture: what a solid blue and a solid orange shape mean. */
+  filled: {
+    leader: "Solid blue: the leader at the end.",
+    comparison: "Solid orange: the closest comparison that a vote won.",
+  },
+
+  // Labels for the rows of the election table.
+  first: "at first",
+  step: stepText,
+  /** Appends "S4 joins" to a row label of the election table, or only "and joins" if the label already names S4. */
+  joins: (text: string, sids: readonly number[], same: boolean) =>
+    `${text}${same ? " and" : `: ${shortServers(sids)}`} ${pluralForm(sids, "joins", "join")}`,
+  /**
+   * Labels the row in which servers become LOOKING: the time of day for real logs, or a delay such as "200 ms later".
+   */
+  looking: (afterMs: number, at: string | undefined) => at ?? `${duration(afterMs)} later`,
+  /** The row label for servers that cannot follow the leader because their epoch or data is newer. */
+  ahead: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "is", "are")} ahead of the leader`,
+  /** Labels a row that shows a scenario step and its whole election, such as "S3 fails: S2 wins". */
+  wins: (text: string, leader: number) => `${text}: S${leader} wins`,
+  moreSteps: (from: number, to: number) =>
+    from === to ? `step ${from} is hidden; use --full` : `steps ${from} to ${to} are hidden; use --full`,
+  /** Tells the user that a sequence diagram shows only some of the messages. */
+  someMessages: (drawn: number, total: number) => `${drawn} of ${total} messages are drawn (use --full to draw all)`,
+  /**
+   * Labels a round of votes, such as "round 2". If a new election starts in this round, `newElectionEpoch` is its
+   * election epoch.
+   */
+  round: (round: number, newElectionEpoch?: number) =>
+    `round ${round}${newElectionEpoch === undefined ? "" : `, election ${newElectionEpoch}`}`,
+  elected: (leader: number) => `S${leader} is elected`,
+  withFirstRound: (label: string) => `${label}, round 1`,
+  firstVotes: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "votes", "vote")} too`,
+  giveUp: (time: string, sids: readonly number[]) =>
+    `${time}: ${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up`,
+  goDown: (time: string, sids: readonly number[]) =>
+    `${time}: ${shortServers(sids)} ${pluralForm(sids, "stops", "stop")}`,
+  /**
+   * Labels the election table row in which servers accept a leader: "S1 chooses S3", or "S1 joins S3" if S3 was elected
+   * without S1.
+   */
+  joined: (sids: readonly number[], leader: number | undefined, isJoin: boolean) => {
+    if (leader === undefined) return `${shortServers(sids)} decide`;
+    const verb = isJoin ? pluralForm(sids, "joins", "join") : pluralForm(sids, "chooses", "choose");
+    return `${shortServers(sids)} ${verb} S${leader}`;
+  },
+  nobody: "nobody is elected",
+  noNewLeader: "no new leader",
+  /** The row label for logs that end in the middle of an election. */
+  logsEnd: "the logs end",
+  /** The row label which says that the preceding rows repeat at a fixed interval. */
+  again: (ms: number) => `again every ${duration(ms)}`,
+  lastWrite: "last zxid",
+  epoch: "epoch",
+  /**
+   * Builds the legend that explains the abbreviated cells of a narrow table. Each of the `parts` explains one
+   * abbreviation.
+   */
+  shortCells: (parts: readonly string[]) => `In the cells below, ${parts.join("; ")}.`,
+  shortVote: (leader: number) => `"S${leader}" means a vote for S${leader}`,
+  shortFollower: (arrow: string, leader: number) => `"${arrow}S${leader}" means FOLLOWING S${leader}`,
+  shortStates: "long state names are abbreviated",
+  sides: (sides: readonly (readonly number[])[]) =>
+    `the network splits: ${sides.map((side) => serverLabel(side)).join(" | ")}`,
+
+  // Messages that are printed above the election table.
+  headline: (subject: string | undefined, outcome: string) =>
+    subject === undefined
+      ? `${capitalize(outcome)}.`
+      : `${subject.replace(/[.:]\s*$/, "")}${/[?!]$/.test(subject) ? ` ${capitalize(outcome)}` : `: ${outcome}`}.`,
+  subject: capitalize,
+  sentences: (texts: readonly string[]) => texts.join(" "),
+  failsWithLeader: (leader: number, others: readonly number[]) =>
+    others.length === 0 ? `Leader S${leader} fails` : `Leader S${leader} fails together with ${shortServers(others)}`,
+  /** Describes the server start or restart that caused an election in real logs. */
+  startsUp: (sids: readonly number[], again: boolean) =>
+    `${shortServers(sids)} ${again ? pluralForm(sids, "restarts", "restart") : pluralForm(sids, "starts", "start")}`,
+  /** Describes how the leader was lost before an election, such as "Leader S3 goes down". */
+  leaderLeaves: (leader: number, how: "exits" | "down" | "silent" | "gives-up") =>
+    `Leader S${leader} ${{ exits: "stops", down: "goes down", silent: "falls silent", "gives-up": "gives up" }[how]}`,
+  leaderDeserted: (leader: number) => `Leader S${leader} loses its majority`,
+  nothingHappens: (leader: number) =>
+    `This scenario has no election. ${staysLeader} To see an election, add --fail ${leader}`,
+  leaderOutcome: {
+    stays: (leader: number) => `S${leader} stays the leader`,
+    is: (leader: number) => `S${leader} is the leader`,
+    becomes: (leader: number) => `S${leader} becomes the leader`,
+    "becomes-again": (leader: number) => `S${leader} is later elected again`,
+    "becomes-and-stays": (leader: number) => `S${leader} becomes and stays the leader`,
+    last: (leader: number) => `S${leader} leads in the end`,
+    "without-majority": (leader: number) => `S${leader} is LEADING, but no majority follows it`,
+  },
+  severalLeaders: (sids: readonly number[]) => `${shortServers(sids)} are LEADING at the same time`,
+  noLeaderOutcome: {
+    none: "there is no leader",
+    deserted: "there is no working leader",
+    open: "the logs end before a leader is elected",
+    unknown: "the logs do not show who the leader is",
+  },
+  /** The row label that lists the ensemble's members after a reconfiguration. */
+  members: (at: string | undefined, sids: readonly number[]) =>
+    `${at === undefined ? "" : `${at}: `}members now ${shortServers(sids)}`,
+  /**
+   * States how many votes are needed after a reconfiguration. `voters` are the voting servers of the new configuration.
+   */
+  neededSince: (voters: readonly number[], { need }: Support) =>
+    `After the membership change, ${pluralForm(voters, "the only voter is", "the voters are")} ${shortServers(voters)}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`,
+  /** Reports servers that are running but are not in the ensemble's server list. */
+  strangers: (sids: readonly number[]) =>
+    `${shortServers(sids)} ${pluralForm(sids, "is not a member and has", "are not members and have")} no vote.`,
+  /**
+   * States how many servers there are and how many votes a leader needs. `groups` lists the servers of each group if
+   * the quorum is hierarchical.
+   */
+  needed: (
+    voters: number,
+    { observers, weightless }: { readonly observers: number; readonly weightless: readonly number[] },
+    support: Support,
+    groups: readonly (readonly number[])[],
+  ) => {
+    const { need, unit, of: total, guessed } = support;
+    const who = plural(voters, observers + weightless.length > 0 ? "voting server" : "server");
+    if (guessed) return explainUnknownQuorum(voters, guessed);
+    const aside = [
+      observers > 0
+        ? ` There ${pluralForm(observers, "is", "are")} also ${plural(observers, "observer")}, which cannot vote.`
+        : "",
+      weightless.length > 0
+        ? ` ${shortServers(weightless)} ${pluralForm(weightless, "has weight 0, so it cannot lead and its vote does", "have weight 0, so they cannot lead and their votes do")} not count.`
+        : "",
+    ].join("");
+    if (unit === "groups") {
+      const which = groups.map((sids) => serverLabel(sids)).join(" | ");
+      return `${who} in ${plural(total, "group")} (${which}). A leader needs a weighted majority in ${total === 1 ? "this group" : formatNeededGroups(support)}.${aside}`;
+    }
+    return `${who}, so ${need} vote${pluralForm(need, " is", "s are")} needed.${aside}`;
+  },
+  vote: (vote: string, leader: number, zxid: string, epoch: number | undefined) =>
+    `${vote} is a vote for S${leader}, whose zxid is ${zxid}${epoch === undefined ? "" : ` and whose epoch is ${epoch}`}.`,
+  split: (epoch: bigint, counter: bigint) =>
+    counter === 0n
+      ? `The zxid ${epoch}:0 marks the start of epoch ${epoch}; it is not a write.`
+      : epoch === 0n
+        ? `The zxid 0:${counter} is write ${counter}. The number before the colon is the epoch of the write.`
+        : `The zxid ${epoch}:${counter} is write ${counter} of epoch ${epoch}; each new leader begins an epoch.`,
+  rule: "The higher epoch wins, then the higher zxid (last write), then the higher sid.",
+  notServing: (isLog: boolean): string =>
+    isLog
+      ? "(LEADING) marks an elected server. The logs do not show that it served clients."
+      : "(LEADING) marks an elected server that is not serving clients yet.",
+  unknownState: '"unknown" means that the logs do not show the state of that server.',
+
+  network: formatNetwork,
+  chosenDelays: "The message delays in this run were chosen by zk-elect check.",
+
+  // Messages that are printed below the election table.
+  /** Explains why servers changed their votes, such as "S1 changed its vote to S2: higher zxid (8 > 7)". */
+  reason: (
+    rule: BetterBy | "restart",
+    sids: readonly number[],
+    to: number | undefined,
+    numbers: string | undefined,
+  ) => {
+    const why = {
+      peerEpoch: "higher epoch",
+      zxid: "higher zxid",
+      sid: "same zxid, higher server id",
+      restart: "a newer election had begun",
+    }[rule];
+    const changed = `${shortServers(sids)} changed ${pluralForm(sids, "its vote", "their votes")}`;
+    return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
+  },
+  /**
+   * Returns a one-line summary for below the election table. It is used if votes changed in several elections, and
+   * always for the same reason, such as a higher zxid.
+   */
+  always: (rule: BetterBy | "restart", held: ZxidMeaning) =>
+    ({
+      peerEpoch: "Votes always changed to a server with a higher epoch",
+      zxid: "Votes always changed to a server with a higher zxid",
+      sid: `Votes always changed to a higher server id, because the zxids were ${held === "nothing" ? "all 0" : "equal"}`,
+      restart: "Votes changed only because a newer election had begun",
+    })[rule],
+  overlap: (sids: readonly number[], ms: number, isOver: boolean) =>
+    isOver
+      ? `${shortServers(sids)} were LEADING at the same time for ${duration(ms)}.`
+      : `${shortServers(sids)} are LEADING at the same time.`,
+  /** Explains that two servers in state LEADING are not a split brain, because only one can have a majority. */
+  overlapMeaning: (isLog: boolean) =>
+    `${isLog ? "If all servers have the same member list, only" : "Only"} one leader can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
+  lateVotes: (sids: readonly number[], leader: number, isPast: boolean) =>
+    `The ${pluralForm(sids, "vote", "votes")} of ${shortServers(sids)} ${isPast ? "changed" : pluralForm(sids, "changes", "change")} nothing, because S${leader} ${isPast ? "was" : "is"} already the leader.`,
+  passedOver: (sid: number, leader: number, by: BetterBy | undefined, why: PassedOverReason) => {
+    const question =
+      why.kind === "led" || by === undefined
+        ? `Why does S${sid} not lead again?`
+        : `Why not S${sid}, whose ${by === "peerEpoch" ? "epoch" : by} is higher?`;
+    return `${question} ${passedOverText(sid, leader, why)}`;
+  },
+  and: (texts: readonly string[]) => list(texts),
+  range: (from: string, to: string) => `${from} to ${to}`,
+  sends: (leader: number, sids: readonly number[], { text, count }: WriteList, snapshot: boolean) =>
+    `${shortServers(sids)} lacked the ${pluralForm(count, "write with zxid", "writes with zxids")} ${text} and got ${them(count)} ${snapshot ? "in a snapshot " : ""}from S${leader}.`,
+  /** The summary sentence for a leader that sent several followers their missing writes. */
+  sendsAll: (leader: number, sids: readonly number[], maxMissingWrites: number) =>
+    `S${leader} sent ${shortServers(sids)} the writes that they were missing (at most ${maxMissingWrites} per server).`,
+  /**
+   * The sentence about servers that voted again because another server was already in a later election (a higher
+   * electionEpoch).
+   */
+  newerElection: (sids: readonly number[], epoch: number, sidInNewerElection: number | undefined) =>
+    `${sidInNewerElection === undefined ? "Another server" : `S${sidInNewerElection}`} was already in election ${epoch}, so ${shortServers(sids)} moved to that election and voted again. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
+  /** Describes a step in which the same failed election repeats forever. */
+  repeats: (ms: number, choices: readonly FailedLeaderChoice[]) =>
+    `This repeats forever, every ${duration(ms)}: ${choices.map(failedChoiceText).join("; ")}.`,
+  fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
+    `${shortServers(sids)} got zxid ${zxid} from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}. That zxid marks the start of an epoch, not a write.`,
+  /**
+   * Explains how a single client write in `epoch` would affect the election. All voters would then have the same zxid,
+   * so the highest sid would win.
+   */
+  afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
+    `S${wins} would ${isSame ? "also win" : "win instead"} if all voters had received a write in epoch ${epoch}. Their zxids would then be equal, so the highest server id would decide.`,
+  deleted: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
+    const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}`;
+    return doubt
+      ? `${deletes}. ${doubtText(doubt, written.count)}`
+      : `${deletes}: no other server ever had ${them(written.count)}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
+  },
+  /**
+   * Explains that a deleted write is still visible to clients. The server removed the write from its log, but not from
+   * its snapshot (ZOOKEEPER-1549).
+   */
+  staysInTree: (written: WriteList, sids: readonly number[]) =>
+    `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}. But the last snapshot still contains ${write(written)}, so clients that read from ${shortServers(sids)} keep seeing ${them(written.count)} (ZOOKEEPER-1549).`,
+  /** Reports a server that fails the epoch check at startup, in QuorumPeer.loadDataBase. */
+  cannotStart: (sid: number, zxid: string) =>
+    `S${sid} does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid ${zxid}). It exits at once and does not vote.`,
+  /**
+   * Explains why an uncommitted write reappears. The leader still has the write in memory, so the write gets into the
+   * snapshot that the leader sends to followers.
+   */
+  comesBack: (written: WriteList, leader: number, sids: readonly number[]) =>
+    `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still has ${pluralForm(written.count, "the write", "the writes")} in memory, and includes ${them(written.count)} in the snapshot that it sends to ${shortServers(sids)}.`,
+  lost: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
+    const lost = `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost`;
+    const had = `${shortServers(sids)} had ${them(written.count)}`;
+    return doubt
+      ? `${lost}, although ${had}. ${doubtText(doubt, written.count)}`
+      : `${lost}: only ${had}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
+  },
+  /**
+   * Explains a loss of committed writes (ZOOKEEPER-4643). A server that lacked the writes won the election, because
+   * votes are compared by epoch first and by zxid second.
+   */
+  undone: (written: WriteList, leader: number, left: readonly number[]) =>
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${left.length > 0 ? ` A leftover copy remains only on ${shortServers(left)}.` : ""} S${leader} lacked ${pluralForm(written.count, "the write", "the writes")} but won, because S${leader} had a higher epoch, which counts more than the zxid. This loss can happen if a server saves a new epoch and crashes before it saves the data. The bug is ZOOKEEPER-4643, in releases up to 3.8.4 and 3.9.1.`,
+  survived: (written: WriteList, leader: number, sids: readonly number[]) =>
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not lost: ${shortServers(sids)} had already logged ${them(written.count)}, and the new leader S${leader} is one of these servers.`,
+  open: (written: WriteList, sids: readonly number[]) =>
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not committed: only ${shortServers(sids)} ${pluralForm(sids, "has", "have")} ${them(written.count)}, and no client has been told that ${pluralForm(written.count, "it", "they")} succeeded.`,
+  /** Reports committed writes that are lost because the disks of the servers in `wiped` were erased. */
+  committedLost: (written: WriteList, wiped: readonly number[]) =>
+    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded. ${shortServers(wiped)} had ${them(written.count)}, but ${pluralForm(wiped, "its disk was", "their disks were")} erased.`,
+  kept: "Every write that reached a majority is kept.",
+  ends: (text: string) => `${capitalize(text)}.`,
+  expected: (leader: number | null) =>
+    leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,
+  noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,
+  /** Printed below the table for one scenario step, when the ensemble is unavailable after that step. */
+  noServiceNow: "Clients cannot write now.",
+  noServiceAnyMore: "From then on clients cannot write.",
+};
+
+export type ElectionTableMessages = typeof texts;

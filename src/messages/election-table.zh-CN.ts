@@ -1,0 +1,276 @@
+import type { StepAction } from "../trace/format/events.ts";
+import { extractNumbers, formatCrashPoint, parseWriteStep } from "./describe-scenario-steps.ts";
+import type { ElectionTableMessages, PassedOverReason } from "./election-table.en.ts";
+import { formatSpan } from "./format-numbers.ts";
+import { serverLabel } from "./format-server-lists.ts";
+import { duration, explainUnknownQuorum, list, servers } from "./grammar.zh-CN.ts";
+import { linksText, networkText } from "./links.zh-CN.ts";
+import { parseLinkNames } from "./network-link-names.ts";
+import { texts as service } from "./outages.zh-CN.ts";
+import { isOneVoteEach } from "./vote-count-types.ts";
+
+const moments = {
+  "epoch-accepted": "刚接受新 epoch 就",
+  "transactions-written": "刚写完数据就",
+  "epoch-written": "刚写入 epoch 就",
+  acknowledged: "刚同步完就",
+};
+
+function stepText(action: StepAction, leader: number | undefined): string {
+  const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
+  if (action.failed) return `${servers(extractNumbers(action.failed))} 宕机`;
+  if (start) return `${servers(extractNumbers(start))} 启动`;
+  if (fail) return `${servers(extractNumbers(fail))} ${formatCrashPoint(at, moments)}宕机`;
+  if (restart) return `${servers(extractNumbers(restart))} 重启`;
+  if (pause) return `${servers(extractNumbers(pause))} 暂停`;
+  if (resume) return `${servers(extractNumbers(resume))} 继续运行`;
+  if (wipe) return `${servers(extractNumbers(wipe))} 换上空磁盘`;
+  if (cut) return `${linksText(parseLinkNames(cut))}的消息中断`;
+  if (heal) return "网络恢复";
+  if (wait !== undefined) return `等待 ${Number(wait)} ms`;
+  if (write !== undefined) {
+    const { count, reach } = parseWriteStep(write);
+    if (!reach || leader === undefined) return `${count} 次写入`;
+    return `${count} 次写入，仅 ${servers([leader, ...reach])} 有`;
+  }
+  return Array.isArray(partition) ? "网络分区" : "一个步骤";
+}
+
+function failedChoiceText({
+  sids,
+  leader,
+  reason,
+  isCutOff,
+}: Parameters<ElectionTableMessages["repeats"]>[1][number]): string {
+  const who = servers(sids);
+  if (leader === undefined) return `${who} 重新寻找 Leader`;
+  if (sids.includes(leader)) return `${who} 当选，但跟随它的服务器不够`;
+  if (reason !== "leader-unreachable") return `${who} 跟随 S${leader}，又失去它，于是重新选举`;
+  const why = isCutOff ? "但它收到的票不够，不能当 Leader" : "但它没有以 Leader 的身份应答";
+  return `${who} 统计到 S${leader} 的得票已足够，${why}，于是重新选举`;
+}
+
+function doubtText({ why, empty, isOddStart }: NonNullable<Parameters<ElectionTableMessages["lost"]>[2]>): string {
+  switch (why) {
+    case "observer":
+      return "观察者只会收到已提交的写入，所以客户端已得到确认。真实的集群不会出现本场景的初始状态。";
+    case "quorum":
+      return `过半服务器都有，所以可能已向客户端确认过。${isOddStart ? "除非遇到 ZOOKEEPER-4643 这类缺陷，真实的集群不会出现本场景的初始状态。" : ""}`;
+    case "members":
+      return `这些写入可能已向客户端确认过：${servers(empty)} 没有数据，也许是新加入的成员，而其余服务器中有过半保存了这些写入。`;
+  }
+}
+
+const staysLeader = "只有 Leader 宕机或失去过半支持，才会重新选举。";
+
+function passedOverText(sid: number, leader: number, why: PassedOverReason): string {
+  switch (why.kind) {
+    case "late":
+      return `它启动时 S${leader} 已经当选，投给自己的票不起作用。${staysLeader}`;
+    case "back":
+    case "led":
+      return `它恢复时 S${leader} 已经当选，投给自己的票不起作用。${staysLeader}`;
+    case "early":
+      return `S${sid} 的选票到得太早，当时 S${leader} 还处于 FOLLOWING 状态，之后 S${leader} 没有统计这张票就当选了。`;
+    case "leading":
+      return `S${leader} 当选时，S${sid} 已认为自己是 Leader，正在等待跟随者，所以没有参加投票。`;
+    case "uncounted":
+      return `S${leader} 得票过半，在统计到 S${sid} 的选票之前就作出了决定。`;
+    case "weightless":
+      return "它的权重为 0，不能当选。";
+    case "slow":
+      return `S${sid} 的选票要 ${formatSpan(why.latency, " 至 ")} ms 才能送到 S${leader}，S${leader} 没有等到就当选了。`;
+    case "cut-off":
+      return `它被网络分区隔开，所在一侧只有 ${why.side.have}/${why.side.of} ${why.side.unit === "votes" ? "票" : "组"}。`;
+  }
+}
+
+/** The simplified Chinese messages of the election table. */
+export const texts: ElectionTableMessages = {
+  server: (sid) => `S${sid}`,
+  columns: (sids) => serverLabel(sids),
+  holding: {
+    follows: "跟随",
+    observes: "观察",
+    leads: "Leader",
+    off: "未启动",
+    stopped: "已停止",
+    down: "宕机",
+    paused: "暂停",
+    silent: "无响应",
+    unknown: "未知",
+  },
+  itself: "投自己",
+  votesHeading: "得票",
+  count: (counts, maxCandidates) => {
+    if (isOneVoteEach(counts)) return "各 1 票";
+    const texts = counts.slice(0, maxCandidates).map(({ vote, have, unit, isEnough }) => {
+      return `S${vote.leader}: ${have}${unit === "groups" ? " 组" : ""}${isEnough ? " 过半" : ""}`;
+    });
+    return `${texts.join(", ")}${counts.length > maxCandidates ? " …" : ""}`;
+  },
+
+  votes: ({ have, of, unit, guessed }) => (guessed ? `${have} 票` : `${have}/${of} ${unit === "votes" ? "票" : "组"}`),
+  waited: (ms) => [`再等 ${duration(ms)}：`, "没有更优的选票"],
+
+  filled: { leader: "实心蓝色：最终的 Leader。", comparison: "实心橙色：epoch、zxid 或 sid 差距最小的一次比较。" },
+  first: "起初",
+  step: stepText,
+  joins: (text, sids, same) => `${text}，${same ? "" : `${servers(sids)} `}加入`,
+  looking: (afterMs, at) => at ?? `${duration(afterMs)}后`,
+  ahead: (sids) => `${servers(sids)} 比 Leader 还新`,
+  wins: (text, leader) => `${text}：S${leader} 当选`,
+  moreSteps: (from, to) => `第 ${from === to ? from : `${from} 到 ${to}`} 步从略（--full 可全部显示）`,
+  someMessages: (drawn, of) => `共 ${of} 条消息，只画出 ${drawn} 条（--full 可全部显示）`,
+  round: (round, newElectionEpoch) =>
+    `第 ${round} 轮交换${newElectionEpoch === undefined ? "" : `，选举 ${newElectionEpoch}`}`,
+  elected: (leader) => `S${leader} 当选`,
+  withFirstRound: (label) => `${label}，第 1 轮交换`,
+  firstVotes: (sids) => `${servers(sids)} 也投票`,
+  giveUp: (time, sids) => `${time}：${servers(sids)} 放弃`,
+  goDown: (time, sids) => `${time}：${servers(sids)} 停止`,
+  joined: (sids, leader, isJoin) =>
+    `${servers(sids)} ${leader === undefined ? "作出决定" : `${isJoin ? "跟随" : "选定"} S${leader}`}`,
+  again: (ms) => `每隔 ${duration(ms)}重复`,
+  nobody: "无人当选",
+  noNewLeader: "没有新 Leader",
+  logsEnd: "日志结束",
+  lastWrite: "最新 zxid",
+  epoch: "epoch",
+  shortCells: (parts) => `下表中，${parts.join("；")}。`,
+  shortVote: (leader) => `“S${leader}”表示投给 S${leader}`,
+  shortFollower: (arrow, leader) => `“${arrow}S${leader}”表示 FOLLOWING S${leader}`,
+  shortStates: "其他状态用缩写",
+  sides: (sides) => `网络分区：${sides.map((side) => serverLabel(side)).join(" | ")}`,
+
+  headline: (subject, outcome) =>
+    subject === undefined
+      ? `${outcome}。`
+      : `${subject.replace(/[。：.:]\s*$/, "")}${/[？！?!]$/.test(subject) ? "" : "："}${outcome}。`,
+  subject: (text) => text,
+  sentences: (texts) => texts.join(""),
+  failsWithLeader: (leader, others) =>
+    others.length === 0 ? `Leader S${leader} 宕机` : `Leader S${leader} 宕机，${servers(others)} 也宕机`,
+  startsUp: (sids, again) => `${servers(sids)} ${again ? "重启" : "启动"}`,
+  leaderLeaves: (leader, how) =>
+    `Leader S${leader} ${{ exits: "退出", down: "停止运行", silent: "无响应", "gives-up": "放弃领导" }[how]}`,
+  leaderDeserted: (leader) => `Leader S${leader} 失去过半的跟随者`,
+  nothingHappens: (leader) => `这个场景没有发生选举。${staysLeader}想看选举，请加上 --fail ${leader}`,
+  leaderOutcome: {
+    stays: (leader) => `Leader 仍是 S${leader}`,
+    is: (leader) => `Leader 是 S${leader}`,
+    becomes: (leader) => `S${leader} 当选 Leader`,
+    "becomes-again": (leader) => `S${leader} 再次当选`,
+    "becomes-and-stays": (leader) => `S${leader} 当选 Leader，之后没有再换`,
+    last: (leader) => `最后的 Leader 是 S${leader}`,
+    "without-majority": (leader) => `S${leader} 处于 LEADING 状态，但跟随它的服务器没有过半`,
+  },
+  severalLeaders: (sids) => `${servers(sids)} 同时处于 LEADING 状态`,
+  noLeaderOutcome: {
+    none: "没有 Leader",
+    deserted: "没有能正常工作的 Leader",
+    open: "日志结束时选举还在进行",
+    unknown: "从日志看不出谁是 Leader",
+  },
+  members: (at, sids) => `${at === undefined ? "" : `${at} `}成员变为 ${servers(sids)}`,
+  neededSince: (voters, { need }) => `成员变更后，由 ${servers(voters)} 投票，需要 ${need} 票。`,
+  strangers: (sids) => `${servers(sids)} 不是成员，没有投票权。`,
+  needed: (voters, { observers, weightless }, { need, unit, of, guessed }, groups) => {
+    if (guessed) return explainUnknownQuorum(voters, guessed);
+    const others = [
+      ...(observers > 0 ? [`${observers} 台观察者，没有投票权`] : []),
+      ...(weightless.length > 0 ? [`${servers(weightless)} 权重为 0，既不能当选，选票也不计`] : []),
+    ];
+    const aside = others.length > 0 ? `（另有 ${others.join("；")}）` : "";
+    if (unit === "groups") {
+      const which = groups.map((sids) => serverLabel(sids)).join(" | ");
+      return `${voters} 台服务器分 ${of} 组（${which}）${aside}：需要 ${need} 组的票，每组的得票权重须过半。`;
+    }
+    return `${voters} 台服务器${aside}，需要 ${need} 票。`;
+  },
+  vote: (vote, leader, zxid, epoch) =>
+    `${vote} 表示投给 S${leader}，它的 zxid 是 ${zxid}${epoch === undefined ? "" : `，epoch 是 ${epoch}`}。`,
+  split: (epoch, counter) =>
+    counter === 0n
+      ? `${epoch}:0 是 epoch ${epoch} 的起点，不是写入。`
+      : epoch === 0n
+        ? `0:${counter} 是第 ${counter} 次写入；冒号前的数是这次写入的 epoch。`
+        : `${epoch}:${counter} 是 epoch ${epoch} 的第 ${counter} 次写入；每任新 Leader 开始一个新 epoch。`,
+  network: networkText,
+  chosenDelays: "这次运行中的延迟由 zk-elect check 选定。",
+  rule: "先比 epoch，再比 zxid（最新的事务 ID），最后比 sid（myid），大的胜出。",
+  notServing: (isLog) =>
+    isLog ? "(LEADING) 表示已经当选，但日志没有显示它对外服务。" : "(LEADING) 表示已经当选，但还没有对外服务。",
+  unknownState: "“未知”表示从日志看不出这台服务器的状态。",
+
+  reason: (rule, sids, to, numbers) => {
+    const why = {
+      peerEpoch: "epoch 更大",
+      zxid: "zxid 更大",
+      sid: "zxid 相同，sid 更大",
+      restart: "进入新的选举轮次，重新投票",
+    }[rule];
+    return `${servers(sids)} 改投${to === undefined ? "" : ` S${to}`}：${why}${numbers === undefined ? "" : `（${numbers}）`}`;
+  },
+  always: (rule, held) =>
+    ({
+      peerEpoch: "每次都改投 epoch 更大的服务器",
+      zxid: "每次都改投 zxid 更大的服务器",
+      sid: `zxid ${held === "nothing" ? "都是 0" : "相同"}，所以每次都改投 sid 更大的服务器`,
+      restart: "每次改投都是因为进入了新的选举轮次",
+    })[rule],
+  overlap: (sids, ms, isOver) =>
+    isOver
+      ? `${servers(sids)} 曾同时处于 LEADING 状态，共 ${duration(ms)}。`
+      : `${servers(sids)} 同时处于 LEADING 状态。`,
+  overlapMeaning: (isLog) =>
+    `${isLog ? "如果它们的服务器列表相同，那么" : ""}只有一台能得到过半支持并提交事务；得不到过半支持的 Leader 会在 initLimit 或 syncLimit 超时后放弃。`,
+  lateVotes: (sids, leader, isPast) =>
+    `${servers(sids)} 投给自己的票不起作用，因为 S${leader} ${isPast ? "当时" : ""}已经是 Leader。`,
+  passedOver: (sid, leader, by, why) => {
+    const question =
+      why.kind === "led" || by === undefined
+        ? `S${sid} 为什么没有重新成为 Leader？`
+        : `S${sid} 的 ${by === "peerEpoch" ? "epoch" : by} 更大，为什么没有当选？`;
+    return `${question}${passedOverText(sid, leader, why)}`;
+  },
+  and: (texts) => list(texts),
+  range: (from, to) => `${from} 到 ${to}`,
+  sends: (leader, sids, { text }, snapshot) =>
+    `${servers(sids)} 缺少 zxid 为 ${text} 的事务，由 S${leader} ${snapshot ? "通过快照" : ""}同步补齐。`,
+  sendsAll: (leader, sids, maxMissingWrites) =>
+    `${servers(sids)} 最多缺少 ${maxMissingWrites} 个事务，由 S${leader} 同步补齐。`,
+  newerElection: (sids, epoch, sidInNewerElection) =>
+    `${sidInNewerElection === undefined ? "有服务器" : `S${sidInNewerElection} `}已在选举 ${epoch} 中，${servers(sids)} 便加入它，重新投票。${epoch} 是选举轮次（日志中的 n.round），不决定谁胜出。`,
+  repeats: (ms, choices) =>
+    `如果不加干预，每隔 ${duration(ms)}就会重复一次，没有尽头：${choices.map(failedChoiceText).join("；")}。`,
+  fromSnapshot: (zxid, sids, leader) =>
+    `没有哪次写入的 zxid 是 ${zxid}：${servers(sids)} 加入时收到 S${leader} 的快照，zxid 由此而来。`,
+  afterAnyWrite: (epoch, wins, isSame) =>
+    `如果参加投票的服务器都收到过 epoch ${epoch} 中的写入，它们的 zxid 就会相同，那时 S${wins} ${isSame ? "同样" : ""}会因 sid 更大而当选。`,
+  deleted: ({ text, count }, sids, doubt) =>
+    doubt
+      ? `${servers(sids)} 删除 zxid 为 ${text} 的事务。${doubtText(doubt)}`
+      : `${servers(sids)} 删除 zxid 为 ${text} 的事务：其他服务器都没有这${count > 1 ? "些" : "个"}事务，也从未向客户端确认过。`,
+  staysInTree: ({ text }, sids) =>
+    `${servers(sids)} 把 zxid 为 ${text} 的事务从日志中截掉，但最近的快照里仍有这些数据，所以从 ${servers(sids)} 读取的客户端会一直看到（ZOOKEEPER-1549）。`,
+  cannotStart: (sid, zxid) =>
+    `S${sid} 无法启动：currentEpoch 文件里的 epoch 小于它最后一个事务（zxid ${zxid}）的 epoch。它会立即退出，不参加投票。`,
+  comesBack: ({ text }, leader, sids) =>
+    `zxid 为 ${text} 的事务从未提交，却又出现了：S${leader} 的数据里还留着，并以快照发给 ${servers(sids)}。`,
+  lost: ({ text }, sids, doubt) =>
+    `zxid 为 ${text} 的事务丢失${doubt ? `，尽管 ${servers(sids)} 保存过。${doubtText(doubt)}` : `：只有 ${servers(sids)} 有，也从未向客户端确认过。`}`,
+  undone: ({ text }, leader, left) =>
+    `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：S${leader} 缺少这些数据，但 epoch 更大，而选举先比 epoch，所以仍然当选。在 3.8.4、3.9.1 及以前的版本中，服务器保存了 epoch、还没保存数据就崩溃，可能导致这种情况（ZOOKEEPER-4643）。${left.length > 0 ? `只有 ${servers(left)} 还留着。` : ""}`,
+  survived: ({ text }, leader, sids) =>
+    `zxid 为 ${text} 的事务没有丢失：此前 ${servers(sids)} 都已记录，当选的 S${leader} 就是其中之一。`,
+  open: ({ text }, sids) => `zxid 为 ${text} 的事务尚未提交：只有 ${servers(sids)} 有，也没有向客户端确认。`,
+  committedLost: ({ text }, wiped) =>
+    `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：${servers(wiped)} 原本有，但磁盘已被清空。`,
+  kept: "过半服务器已有的写入，都没有丢失。",
+  ends: (text) => `${text}。`,
+  expected: (leader) => `预期的是${leader === null ? "没有 Leader" : ` S${leader}`}。`,
+  noService: (outages) => `${service.noService(outages)}。`,
+  noServiceNow: "此时客户端无法写入。",
+  noServiceAnyMore: "此后客户端一直无法写入。",
+};

@@ -1,0 +1,336 @@
+import type { SidSummary } from "../errors/error-codes.ts";
+import type { MessagePart } from "../errors/expected-and-found-value-types.ts";
+import { type ErrorMessages, formatByCode } from "./error-message-types.ts";
+import { phrases } from "./error-parts.en.ts";
+import { flagExample } from "./example-simulate-command.ts";
+import { list, plural, pluralForm, servers } from "./grammar.en.ts";
+
+const formatPart = (phrase: MessagePart) => formatByCode(phrases, phrase);
+const sidsText = (sids: SidSummary) =>
+  "from" in sids ? `${sids.from} to ${sids.to}` : `${sids.first.join(", ")}${sids.more ? ", …" : ""}`;
+const havingServers = (sids: readonly number[]) =>
+  `${pluralForm(sids, "server", "servers")} ${list(sids)} ${pluralForm(sids, "has", "have")}`;
+const countElections = (total: number) => (total === 0 ? "no elections" : plural(total, "election"));
+const didYouMean = (words: readonly string[]) =>
+  `did you mean ${words.length > 1 ? "one of " : ""}${words.join(", ")}?`;
+
+/** English messages for every input error, keyed by error code. */
+export const texts: ErrorMessages = {
+  // Errors about a whole file.
+  emptyFile: "this input is empty",
+  empty: "this input is empty; expected a scenario (JSON, YAML or zoo.cfg)",
+  notUtf8: "this line is not valid UTF-8; save the file as UTF-8",
+  ownMessage:
+    "this input starts with a note or error message instead of a trace; pipe only standard output, without 2>&1",
+  isTrace: "this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
+  notLog: "this input is neither a server log nor a configuration",
+  isLog: "this input is a server log, not a scenario; read it with zk-elect trace or zk-elect diagnose",
+  isStatus: "this input is a server's status output, not a scenario; read it with zk-elect diagnose",
+  isKraft: (command) =>
+    `this input configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: ${command}`,
+  unfilledVariable: (name) =>
+    `this input reads its server list from the variable ${name}, but no .env file in the same folder sets this variable; pass the output of docker compose config instead`,
+  isTemplate: (place) =>
+    `this input is a template: the placeholder ${place} has not been replaced. Pass the zoo.cfg from a server instead. If a server really uses this file, ZooKeeper takes the text ${place} as the value`,
+  isKeeper: (command) =>
+    `this input configures ClickHouse Keeper, which supports ZooKeeper clients but elects its leader with Raft; to see a Raft election, run: ${command}`,
+  isDescription: "this input is a scenario, not a log; use zk-elect explain to see which server it elects",
+  brokenArchive: "this input is a damaged or truncated compressed file; copy it again",
+  isBoard:
+    "this input is a printed election table, which cannot be read back; save a trace with zk-elect simulate --json instead",
+  isMarkup: "this input is a web page or XML, not a scenario; save it as plain text",
+  noDescription: (line) =>
+    `expected a scenario (YAML, JSON, a table or zoo.cfg), found ${line}; try describing the cluster with flags, for example: ${flagExample}`,
+  isImage: (kind) => `this input is an image (${kind}); only text files can be read`,
+  isData: (which) =>
+    `this input is a ZooKeeper ${which === "log" ? "transaction log" : "snapshot"}, which holds only data; pass the server's log instead: zookeeper*.out, zookeeper.log, or the output of docker logs, kubectl logs or journalctl`,
+  notText: "this input is not a text file",
+  isDocument: (kind) =>
+    `this input is a document (${kind}), not a text file; save it as plain text, or as CSV if it is a table`,
+  tooLong: (max) => `this input has more than ${max} characters, too many for a scenario`,
+  longConfig: (maxMiB) => `this configuration is larger than ${maxMiB} MiB; shorten it, or name it with --config`,
+  refused: (reason) => formatPart(reason),
+  notWritten: (reason) => `cannot write to standard output: ${formatPart(reason)}`,
+  cannotWrite: (reason) => `cannot write: ${formatPart(reason)}`,
+
+  // Errors in parsing an input, mostly syntax errors in JSON, YAML and tables.
+  badJson: (expected, found) => `not valid JSON: expected ${formatPart(expected)}, found ${formatPart(found)}`,
+  badJsonText: "not valid JSON: a string is unterminated or has an invalid escape",
+  deepJson: (max) => `not valid JSON: more than ${max} levels deep`,
+  moreFiles: (count) => `and ${count} more files with the same problem`,
+  moreProblems: (count) => `and ${count} more problems`,
+  fullWidthSign: (found, plain) => `found the full-width character "${found}"; expected "${plain}"`,
+  noBlankBehindColon: (field) => `no space after "${field}:"; expected "${field}: "`,
+  noBlankBehindDash: 'no space after the dash; expected "- "',
+  equalsSign: (field) => `found "=" after ${field}; expected YAML syntax, "${field}: "`,
+  yamlTab: "this line is indented with a tab; expected spaces",
+  yamlIndent: "this line is not indented like the lines around it",
+  yamlColon: "the line has a second colon; put quotes around a value that contains a colon",
+  yamlQuote: "a quoted string has no closing quote",
+  yamlBracket: (bracket) => `a closing ${bracket} is missing before this position`,
+  yamlSign: (sign) => `a value that begins with ${sign} must be quoted`,
+  yamlUnexpected: (found) => `not valid YAML: ${formatPart(found)} is not expected here`,
+  severalFields: "several fields on one line; expected one field per line, or { sid: 1, zxid: 8 }",
+  yamlComma: "a comma is missing before this position",
+  aliasesForTooMuch: "not valid YAML: too many nested aliases",
+  aliasInItself: "not valid YAML: an alias refers to the node that contains it",
+  deepYaml: (max) => `this input is nested more than ${max} levels deep`,
+  commentOrServer: (row) =>
+    `the row ${row} could be a server or a comment. If it is a server, remove the "#". If it is a comment, add a space after the "#"`,
+  secondTable: "found a second table of servers; expected only one per file",
+  secondDocument: "found a second YAML document; expected only one scenario per file",
+  givenTwice: (field) => `field ${field} is given twice`,
+  maybeZxids: (column) =>
+    `the column ${column} may contain zxids. If it does, rename the column to zxid. Otherwise, remove the column`,
+
+  // Errors in a scenario's fields and values.
+  unknown: (kind, word) => `unknown ${kind} ${word}`,
+  unknownOf: (kind, word, known) => `unknown ${kind} ${word}; known: ${known.join(", ")}`,
+  fieldOf: (field, owner) => `the field ${field} is not allowed at the top level; it belongs inside ${owner}`,
+  unknownNear: (kind, word, words) => `unknown ${kind} ${word}; ${didYouMean(words)}`,
+  electsBy: (system, protocol) =>
+    `unknown protocol ${system}; its election is based on ${protocol}, so use ${protocol} instead`,
+  missing: "this field is missing",
+  missingField: (expected) => `no value was given for this field; expected ${formatPart(expected)}`,
+  expected: (what, found) => `expected ${formatPart(what)}, found ${formatPart(found)}`,
+  tooManyItems: (max, found) => `expected at most ${max} items, found ${found}`,
+  tooManySteps: (max, found) => `expected at most ${max} steps, found ${found}`,
+  noAction: (known) => `the step has no action; add one of: ${known.join(", ")}`,
+  severalActions: (actions) => `this step has more than one action (${actions.join(", ")}); use one step per action`,
+  largeZxid: (zxid, max) => `${zxid} does not fit in 64 bits (0x0 to ${max})`,
+  largeHalf: (zxid, max) => `${zxid} is out of range; the epoch and the counter must each fit in 32 bits (0 to ${max})`,
+  inexactZxid: (zxid, hex) => `${zxid} loses precision as a number; write it as a string, "${hex}"`,
+  latencyReversed: (min, max) => `expected [min, max] with min not larger than max, found [${min}, ${max}]`,
+  linkNowhere: 'the network link names no server; expected the field "from", the field "to", or both',
+  linkToItself: "the network link goes from a server to itself; expected two different servers",
+  linkAsUsual: "the slow network link has no settings; expected latency, loss, or both",
+  slowHeartbeat: (heartbeat, least) =>
+    `the heartbeat interval is ${heartbeat} ms; expected less than the shortest electionTimeout, ${least} ms`,
+  intervalsReversed: (min, max) => `minNotificationInterval (${min}) is larger than maxNotificationInterval (${max})`,
+
+  // The following messages are about references to something that does not exist, invalid server lists, and a server's
+  // inconsistent epochs or zxids.
+  noStep: (step, total) => `no step ${step}; ${total === 0 ? "the scenario has no steps" : `the last one is ${total}`}`,
+  noRound: (round, last) => `no round ${round}; ${last === 0 ? "no vote was cast" : `the last one is ${last}`}`,
+  noServer: (sid, known) =>
+    `no server ${sid}; ${"first" in known ? pluralForm(known.first, "the only server is", "servers are") : "servers are"} ${sidsText(known)}`,
+  noOtherZxid:
+    'the zxid is "-" (unknown), and no other server has a zxid to use instead; give the zxid of at least one server',
+  sameId: (id, containers, variable, isUnset) =>
+    `${list(containers)} have the same id, ${id}${isUnset ? ` (the default if ${variable} is not set)` : ""}; give each its own ${variable}`,
+  idNotListed: (container, id, sids) =>
+    `${container} has the id ${id}, but its server list has only ${list(sids)}; correct the id or the list`,
+  listsDiffer: (containers, sids) =>
+    `${list(containers)} have server lists that differ for ${servers(sids)}; use the same list everywhere`,
+  podsUnlisted: (replicas, listed) =>
+    `the replicas field asks for ${replicas} pods, but the server list names only ${listed} of them; make the two numbers match`,
+  sidTaken: (sid, by) => `server id ${sid} is already used by ${formatPart(by)}`,
+  onlyObservers: "every server is an observer; expected at least one participant",
+  observerWith: (sid, field) => `server ${sid} is an observer; only participants have a ${field}`,
+  groupless: (sids) =>
+    `${pluralForm(sids, "server", "servers")} ${sids.join(", ")} ${pluralForm(sids, "has", "have")} no group; if one server has a group, every participant needs one`,
+  weightAlone: "weights apply only with groups; give every participant a group",
+  acceptedBehind: (accepted, current) =>
+    `the accepted epoch (${accepted}) must not be less than the current epoch (${current}), because a server accepts an epoch before it uses that epoch`,
+  noTransaction: (zxid) =>
+    `zxid ${zxid} cannot be in a transaction log, because the transactions of each epoch are numbered from 1`,
+  logDescends: (zxid, before) =>
+    `zxid ${zxid} is listed after zxid ${before}; expected the log's zxids in ascending order, without duplicates`,
+  logGap: (expected, before, zxid) => `expected zxid ${expected} after zxid ${before}, found zxid ${zxid}`,
+  epochBegins: (epoch, expected, zxid) =>
+    `expected zxid ${expected} as the first transaction of epoch ${epoch}, found zxid ${zxid}`,
+  otherThanLog: (zxid, last) =>
+    `the zxid field is ${zxid}, but the server's transaction log ends at zxid ${last}; set the field to ${last}, or remove it`,
+  snapshotAhead: (snapshot, zxid) =>
+    `the snapshot (zxid ${snapshot}) must not be newer than the server's last write (zxid ${zxid})`,
+  snapshotGap: (expected, first, snapshot) =>
+    `the snapshot ends at zxid ${snapshot}, but the log begins at ${first}, which leaves a gap; the snapshot must reach at least ${expected}`,
+  committedNowhere: (zxid) => `zxid ${zxid} is marked as committed, but no server has it`,
+  committedShort: (zxid, have, total, need) =>
+    `zxid ${zxid} is marked as committed, but it is on only ${have} of ${total} participants; a commit needs ${need}`,
+  committedAhead: (zxid, leader) =>
+    `zxid ${zxid} is marked as committed, but the leader, server ${leader}, does not have it`,
+
+  // The following messages are about invalid Kafka partitions in a scenario.
+  partitionTaken: (name, index) => `the name ${name} is already used by partitions[${index}]`,
+  notReplica: (sid, replicas) =>
+    `server ${sid} has no replica of this partition; the servers with a replica are: ${sidsText(replicas)}`,
+  noInSync: (replicas) =>
+    `the partition has no in-sync replica; list at least one of its replicas (${"first" in replicas ? pluralForm(replicas.first, "server", "servers") : "servers"} ${sidsText(replicas)})`,
+  tooFewBrokers: (factor, brokers) =>
+    `a replication factor of ${factor} needs that many servers, but the cluster has ${brokers}`,
+
+  // The following message is about an Elasticsearch scenario that cannot elect its first master.
+  tooFewEligible: (need, have) =>
+    `electing the initial master needs ${need} master-eligible nodes, but the cluster has ${have}`,
+
+  // Errors in a zoo.cfg file.
+  notInZooCfg: "this is a scenario field, not a zoo.cfg setting; use a flag or a scenario file instead",
+  commentBehind: "a comment after a value becomes part of the value; move the comment to its own line",
+  noServerLine: "no server.N line was found, so this is a standalone server, which has no election",
+  serversElsewhere: (file) => `the servers are listed in another file, ${file}; pass that file instead`,
+  sidAfterDot: (max) => `expected a server id from 0 to ${max} after "server."`,
+  groupAfterDot: (max) => `expected a group number from 0 to ${max} after "group."`,
+  sidOnLine: (sid, line) => `server id ${sid} is already used on line ${line}`,
+  groupAgain: (group) => `group ${group} is already defined`,
+  twiceInGroup: (sid) => `server ${sid} is in this group twice`,
+  inOtherGroup: (sid, group) => `server ${sid} is already in group ${group}`,
+  weightAgain: (sid) => `server ${sid} already has a weight`,
+
+  // The following messages are about a scenario's steps and initial leader, scenarios written in sentences, and the
+  // limits of the simulation.
+  listedTwice: (sid) => `server ${sid} is in this list twice`,
+  startUnclear: (found) =>
+    `${formatPart(found)} is ambiguous. To start the servers together, write start: [1, 2]. To start them in turn, use one step per server`,
+  alreadyUp: (sid) => `server ${sid} is already up`,
+  alreadyDown: (sid) => `server ${sid} is already down`,
+  alreadyPaused: (sid) => `server ${sid} is already paused`,
+  notStarted: (sid) => `server ${sid} has not started`,
+  isDown: (sid) => `server ${sid} is down`,
+  isUp: (sid) => `server ${sid} must be down for this step, but it has not crashed`,
+  isNotPaused: (sid) => `server ${sid} is not paused`,
+  startInstead: (sid, word = "start") => `server ${sid} has not started yet; to start it, use ${word}`,
+  resumeInstead: (sid, word = "resume") =>
+    `server ${sid} is paused and has not crashed; to let it continue, use ${word}`,
+  restartCrashed: (sid, word = "restart") => `server ${sid} has crashed; to start it again, use ${word}`,
+  failFirst: (sids, flags) =>
+    `${havingServers(sids)} not crashed; crash ${pluralForm(sids, "it", "them")} first: ${flags}`,
+  pauseFirst: (sids, flags) =>
+    `${havingServers(sids)} not been paused; pause ${pluralForm(sids, "it", "them")} first: ${flags}`,
+  notFailedAtStart: (sid) =>
+    `"failed" belongs in the first step, and lists only servers that are not running; to crash server ${sid}, use a fail step`,
+  momentOfMany: (sids) =>
+    `this step crashes ${sids.length} servers, but the field "at" works only in a step that crashes one server`,
+  reachObserver: (sid, participants) =>
+    `server ${sid} is an observer, so it receives no proposals; choose from the participants: ${sidsText(participants)}`,
+  restartDown: (sid, word = "restart") => `server ${sid} is down, not paused; to start it again, use ${word}`,
+  leaderObserves: (sid) => `server ${sid} is an observer and cannot lead`,
+  leaderWeightless: (sid) => `server ${sid} has weight 0 and cannot lead`,
+  allDown: "all servers are down, so there is nothing to run; leave at least one server out of this list",
+  leaderStarts: (sid, by) =>
+    `server ${sid} is the initial leader, so it is already up and ${formatPart(by)} cannot start it; remove either ${formatPart(by)} or the initial leader`,
+  unclearSentence: (found) =>
+    `${found} is not understood; reword it, or use flags. A command with flags looks like this: ${flagExample}`,
+  whichUnsaid: (found) => `${found} does not say which servers are meant; name them by their ids`,
+  tooMuchSaid: (max) =>
+    `the text has more than ${max} statements about the servers; shorten it, or write a YAML scenario instead`,
+  tooWordy: (max) =>
+    `this input has more than ${max} characters, too many for a scenario written in sentences; shorten it`,
+  longSentence: (max) => `this sentence has more than ${max} characters; split it, or write a YAML scenario instead`,
+  longVoteList: (max) => `this list of votes has more than ${max} characters; write a table or a YAML scenario instead`,
+  tooManyInSentences: (max, found) =>
+    `sentences can describe at most ${max} servers, found ${found}; use --servers, or write a YAML scenario instead`,
+  leaderUnsaid: "the text does not name the leader; add, for example: S3 is the leader.",
+  leaderDown: (sid) => `server ${sid} is down after the last step, so it cannot be the expected leader`,
+  unsettled: (events, ms) =>
+    `the simulation reached its limit of ${events} events at ${ms} ms, before the cluster settled; add the field \`for\` to a step to limit its duration`,
+  electionTooLarge: (servers, maxEvents) =>
+    `an election among ${servers} servers would take the simulation past its limit of ${maxEvents} events; use fewer servers`,
+  waitTooLong: (step, ms, maxEvents) =>
+    `step ${step} lasts ${ms} ms, which would take the simulation past its limit of ${maxEvents} events; reduce \`wait\` or \`for\` in that step`,
+  waitTraceTooLong: (step, ms, maxLines) =>
+    `step ${step} lasts ${ms} ms, which would add too many lines to the trace (the limit is ${maxLines}); reduce \`wait\` or \`for\` in that step`,
+
+  // Errors in command-line arguments, and in the logs and archives that the arguments name.
+  noServers: "no servers given; pass --servers, a file, or the name of a built-in scenario",
+  flagTwice: (first, second) => `this option is given twice, as ${first} and as ${second}; give it only once`,
+  valueCount: (values, servers, sids) =>
+    `${values} values for ${servers} servers (${sidsText(sids)}); expected one value for all, or one per server`,
+  noScenario: (name) => `no scenario or file ${name}; zk-elect scenarios lists the built-in ones`,
+  noScenarioTerm: (name, command) => `no scenario or file ${name}; to look up this term, run: ${command}`,
+  noScenarioNumber: (name, option) => `no scenario or file ${name}; did you mean ${option}?`,
+  fieldAsOption: (option, field, example) =>
+    `unknown option ${option}; set the field ${field} in a scenario file instead. For an example file, run: zk-elect scenarios ${example}`,
+  noScenarioNear: (name, meant) => `no scenario or file ${name}; ${didYouMean(meant)}`,
+  noBuiltin: (name) => `no built-in scenario ${name}; zk-elect scenarios lists them`,
+  noBuiltinNear: (name, meant) => `no built-in scenario ${name}; ${didYouMean([meant])}`,
+  noTrace: "no trace was given; pass a trace file, or use a pipe: zk-elect simulate --json | zk-elect table",
+  otherThanTrace: (kind, command) =>
+    `this input is ${kind === "log" ? "a server log, not a trace; to see its elections" : "a scenario, not a trace; to run it"}: ${command}`,
+  scenarioAsTrace: (name, command) => `${name} is a built-in scenario, not a trace; to run it: ${command}`,
+  wholeTrace: (format) => `--rounds and --server apply only to tables, so they cannot be used with --format ${format}`,
+  onlyScenario: "this option applies only to a scenario, but the input is a trace or a log",
+  notIn: (protocol) => `this feature works only for ZooKeeper's own election, not for protocol ${protocol}`,
+  changedTwice: (target) => `${target} is changed more than once; keep only one of these changes`,
+  takesNoValue: (found) => `the changes up and down take no value, found ${found}`,
+  nobodyStarts: (leader) =>
+    `the scenario has no start order to change, because server ${leader} is the leader from the beginning. You can still change which servers are up or down`,
+  nobodyToStart: "no server is left to start",
+  severalEnsembles: (commands) =>
+    `these logs come from ${commands.length} ensembles; pass one ensemble at a time: ${commands.join(", or ")}`,
+  packed: (kind, command) =>
+    `this input is compressed with ${kind}, which is not supported; unpack it first: ${command}`,
+  innerArchive: (command) =>
+    `this input is compressed inside another archive; unpack the outer archive first: ${command}`,
+  encrypted: (command) => `this input is encrypted; unpack it first, with its password: ${command}`,
+  archivePart: (command) => `this input is one part of a split archive; join the parts first: ${command}`,
+  newestFirstTooLarge: (maxMiB) =>
+    `this input has the newest line first, and is too large to reverse in memory (over ${maxMiB} MiB); export the log with the oldest line first, or export a shorter period`,
+  unpacksToMore: (command) =>
+    `this input unpacks to more than 250 times its size, which is unusual for logs; if you trust it, unpack it yourself: ${command}`,
+  longPipe: (megabytes) =>
+    `this archive is too large to read from a pipe (over ${megabytes} MB); save it to a file and pass the file name`,
+  noLogFiles:
+    "this input contains no logs: no file has a log name (*.log, *.out, optionally .gz) or begins with log lines",
+  notServerLog: "this input is not a ZooKeeper server log, or contains nothing about elections",
+  noFileNear: (meant) => `no such file or directory; ${didYouMean([meant])}`,
+  noLogs: "no logs given; expected files, directories or patterns, or logs on standard input",
+  noElectionThen: (total) => `no election in that period; the logs have ${countElections(total)} (see --list)`,
+  noLinesThen: (first, last) => `no log lines in that period; the logs cover ${first} to ${last}`,
+  noElection: (number, total) =>
+    `election ${number} is not in these logs; they have ${countElections(total)} (see --list)`,
+  counterexampleRerun:
+    "this trace comes from the command zk-elect check, and cannot be simulated again: the simulator cannot repeat its message delays",
+  nothingToCheck:
+    "the scenario has no election to check; add a step that causes one, such as --fail with the leader's server id",
+  tooManyVoters: (found, max) => `check handles at most ${max} voting servers, but the scenario has ${found}`,
+  onlySimulated:
+    "an election from real logs cannot be simulated again; expected a scenario, or the trace of a simulation",
+  pixels: (ending) => `cannot write ${ending} images; use .svg, or use .html and click "Save as PNG" on the page`,
+  otherFormat: (ending, format) => `the file name ends in ${ending}, but the format is ${format}`,
+  outputIsInput: "the output would overwrite this file, which is also an input; nothing was written",
+  goesNotWith: (option) => `this cannot be used with ${option}`,
+  goesOnlyWith: (option) => `this option can be used only with ${option}`,
+  questionAsCommand: (text, command) => `unknown command ${text}; to look it up, run: ${command}`,
+  inputAsCommand: (name, command) => `unknown command ${name}; to use it as input, run: ${command}`,
+  fileBehindOption: (command) => `pass the file as an argument, without an option: ${command}`,
+  isAddress: (command) =>
+    `this input is a network address, but only files can be read; save its content to a file first: ${command}`,
+  commandFirst: (command) => `put options after the command: ${command}`,
+  flagWithValue: (option, value) => `option ${option} takes no value, found ${value}`,
+  valuesApart: (option) => `write the values of an option without spaces between them: ${option}`,
+  optionOf: (option, commands) => `unknown option ${option}; it works only with ${commands.join(", ")}`,
+  formatAsFile: (name, format) =>
+    `${name} is a format, not a file; use --format ${format}. If you do mean a file, write ./${name}`,
+  noCommand: (name) => `unknown command ${name}; zk-elect help lists the commands`,
+  noArgument: (name) => `the required argument ${name} is missing`,
+  noOptionArgument: (option) => `option ${option} needs a value`,
+  tooManyArguments: (command, expected, found) =>
+    `too many arguments for ${command}; expected ${plural(expected, "argument")} but got ${found}`,
+  wrongUsage: (text) => text,
+
+  // Errors of the `status` command.
+  noAddress: "no server address was given; for example, run zk-elect status zk1:2181,zk2:2181,zk3:2181",
+  tooManyAddresses: (found, max) => `${found} addresses were given; expected at most ${max}`,
+  notWithWatch: (option) =>
+    `--watch cannot be combined with ${option}; --watch only prints text or JSON to standard output`,
+  notPem: (label) => `this file has no ${label} block; expected a PEM file, not a JKS or PKCS #12 store`,
+  keyWithoutCert: "--key needs --cert",
+  unusableKey: (code) => `cannot use --cert with this key (${code}); expected a matching key without a passphrase`,
+
+  // Error messages for an invalid trace file.
+  headless: (header) =>
+    `the trace is missing its header line, ${header}; if you filter a trace, keep its first line (the header) and its last line (the result)`,
+  otherDocument: (type) =>
+    `this input is JSON of type ${type}, not a trace; to create a trace, run zk-elect simulate --json`,
+  notTrace: (header) =>
+    `this input is not a trace; a trace begins with the header ${header}, like the output of zk-elect simulate --json`,
+  emptyTrace: "the trace is empty; a trace must begin with a header line",
+  cutTrace: 'the trace is cut short after this line; a complete trace ends with a line of type "result"',
+  cutLine: "this line is not JSON, or is cut short; expected one JSON object per line",
+  noType: "expected an object with a type field",
+  secondHeader: "a second trace begins on this line; expected only one trace",
+  afterResult: 'the trace continues after its "result" line, which must be the last line',
+
+  internalError: (text) => `internal error: ${text} (set ZK_ELECT_DEBUG=1 to see the stack trace)`,
+};

@@ -1,0 +1,297 @@
+import type { SidSummary, UnknownNameKind } from "../errors/error-codes.ts";
+import type { MessagePart } from "../errors/expected-and-found-value-types.ts";
+import { type ErrorMessages, formatByCode } from "./error-message-types.ts";
+import { phrasesZhCN } from "./error-parts.zh-CN.ts";
+import { flagExample } from "./example-simulate-command.ts";
+import { list, padAfterChinese, padBeforeChinese, padWithinChinese, servers } from "./grammar.zh-CN.ts";
+
+const formatPart = (phrase: MessagePart) => formatByCode(phrasesZhCN, phrase);
+const mustBe = (what: MessagePart) => `应为${padAfterChinese(formatPart(what))}`;
+const found = (what: MessagePart) => `实际是${padAfterChinese(formatPart(what))}`;
+const sidsText = (sids: SidSummary) =>
+  "from" in sids ? `${sids.from} 到 ${sids.to}` : `${list(sids.first)}${sids.more ? "……" : ""}`;
+const didYouMean = (words: readonly string[]) => `是否想写 ${list(words)}？`;
+
+const unknown: Record<UnknownNameKind, string> = {
+  command: "未知命令",
+  field: "未知字段",
+  format: "未知格式",
+  language: "未知语言",
+  option: "未知选项",
+  finding: "未知问题种类",
+  partition: "未知分区",
+  shell: "未知 shell",
+  protocol: "未知协议",
+  step: "未知步骤",
+  term: "未知术语",
+};
+
+/** Simplified Chinese messages for every input error, keyed by error code. */
+export const texts: ErrorMessages = {
+  emptyFile: "内容为空",
+  empty: "内容为空，应为场景描述（JSON、YAML 或 zoo.cfg）",
+  notUtf8: "此处不是 UTF-8；请把文件存为 UTF-8",
+  ownMessage: "开头是提示或错误信息，不是 trace：管道只接标准输出，不要加 2>&1",
+  isTrace: "是 trace，不是场景描述；请用 zk-elect table 显示，用 zk-elect explain 解释",
+  notLog: "既不是服务器日志，也不是配置文件",
+  isLog: "是服务器日志，不是场景描述；请用 zk-elect trace 转成 trace，用 zk-elect diagnose 诊断",
+  isStatus: "是服务器的状态输出，不是场景描述；请用 zk-elect diagnose 诊断",
+  isKraft: (command) =>
+    `是 KRaft 模式的 Kafka 配置，它使用 Raft 而不是 ZooKeeper；要查看 Raft 选举，请运行：${command}`,
+  unfilledVariable: (name) =>
+    `服务器列表来自变量 ${name}，同目录的 .env 没有设置它；请给出 docker compose config 的输出`,
+  isTemplate: (place) =>
+    `是模板，其中的 ${place} 还没有填入；请给出服务器上实际的 zoo.cfg。如果服务器用的就是这个文件，ZooKeeper 会把它原样当作值`,
+  isKeeper: (command) =>
+    `是 ClickHouse Keeper 的配置：它兼容 ZooKeeper 客户端，但用 Raft 选举 Leader；要查看 Raft 选举，请运行：${command}`,
+  isDescription: "是场景描述，不是日志；要查看哪台服务器当选，请用 zk-elect explain",
+  brokenArchive: "是压缩文件，但已损坏或不完整；请重新复制",
+  isBoard: "是打印出来的选举过程表，无法再次读取；请改用 zk-elect simulate --json 保存 trace",
+  isMarkup: "是网页或 XML，不是场景描述；请只保存其中的文字",
+  noDescription: (line) =>
+    `应为场景描述（YAML、JSON、表格或 zoo.cfg），实际是 ${line}；可以改用选项描述集群，例如：${flagExample}`,
+  isImage: (kind) => `是 ${kind} 图片，只能读取文字`,
+  isData: (which) =>
+    `是 ZooKeeper 的${which === "log" ? "事务日志" : "快照"}，只存数据，看不出服务器的状况；请给出服务器的运行日志：zookeeper*.out、zookeeper.log，或 docker logs、kubectl logs、journalctl 的输出`,
+  notText: "不是文本文件",
+  isDocument: (kind) => `是 ${kind} 文档，不是纯文本；请另存为纯文本，表格存为 CSV`,
+  tooLong: (max) => `超过 ${max} 个字符，作为场景描述太长`,
+  longConfig: (maxMiB) => `配置文件超过 ${maxMiB} MiB；请删减内容，或用 --config 指定它`,
+  refused: (reason) => formatPart(reason),
+  notWritten: (reason) => `无法写入标准输出：${formatPart(reason)}`,
+  cannotWrite: (reason) => `无法写入：${formatPart(reason)}`,
+
+  badJson: (what, seen) => `不是有效的 JSON：${mustBe(what)}，${found(seen)}`,
+  badJsonText: "不是有效的 JSON：字符串没有结束，或含有错误的转义",
+  deepJson: (max) => `不是有效的 JSON：嵌套超过 ${max} 层`,
+  moreFiles: (count) => `还有 ${count} 个文件也是如此`,
+  moreProblems: (count) => `还有 ${count} 个问题`,
+  fullWidthSign: (found, plain) => `全角符号 "${found}"；应为 "${plain}"`,
+  noBlankBehindColon: (field) => `"${field}:" 后缺少空格；应为 "${field}: "`,
+  noBlankBehindDash: '短横线后缺少空格；应为 "- "',
+  equalsSign: (field) => `${field} 后面是 "="；应写成 YAML："${field}: "`,
+  yamlTab: "用制表符缩进；应使用空格",
+  yamlIndent: "缩进与上下行不一致",
+  yamlColon: "一行中出现第二个冒号；含冒号的值要加引号",
+  yamlQuote: "字符串缺少结尾的引号",
+  yamlBracket: (bracket) => `此处之前缺少右括号 ${bracket}`,
+  yamlSign: (sign) => `以 ${sign} 开头的值要加引号`,
+  yamlUnexpected: (found) => `不是有效的 YAML：此处不应有 ${formatPart(found)}`,
+  severalFields: "一行中有多个字段；应每行一个，或写成 { sid: 1, zxid: 8 }",
+  yamlComma: "此处之前缺少逗号",
+  aliasesForTooMuch: "不是有效的 YAML：别名嵌套太多",
+  aliasInItself: "不是有效的 YAML：别名位于它自己的锚点之内",
+  deepYaml: (max) => `嵌套超过 ${max} 层`,
+  commentOrServer: (row) =>
+    `无法判断 ${row} 这一行是服务器还是注释；如果是服务器，请去掉 "#"；如果是注释，请在 "#" 后面加一个空格`,
+  secondTable: "出现第二个表格；一个文件只能有一个",
+  secondDocument: "出现第二个 YAML 文档；一个文件只能有一个场景描述",
+  givenTwice: (field) => `字段 ${field} 出现了两次`,
+  maybeZxids: (column) => `${column} 这一列可能是 zxid；如果是，请把列名改为 zxid，否则请删去这一列`,
+
+  unknown: (kind, word) => `${unknown[kind]} ${word}`,
+  unknownOf: (kind, word, known) => `${unknown[kind]} ${word}；可用：${list(known)}`,
+  fieldOf: (field, owner) => `字段 ${field} 不能写在顶层；应写在 ${owner} 里`,
+  unknownNear: (kind, word, words) => `${unknown[kind]} ${word}；${didYouMean(words)}`,
+  electsBy: (system, protocol) => `没有协议 ${system}；它的选举基于 ${protocol}，请改用 ${protocol}`,
+  missing: "缺少该字段",
+  missingField: (what) => `没有给出该字段的值，${mustBe(what)}`,
+  expected: (what, seen) => `${mustBe(what)}，${found(seen)}`,
+  tooManyItems: (max, count) => `最多 ${max} 项，实际有 ${count} 项`,
+  tooManySteps: (max, count) => `最多 ${max} 个步骤，实际有 ${count} 个`,
+  noAction: (known) => `这个步骤没有动作；请添加其中之一：${list(known)}`,
+  severalActions: (actions) => `这个步骤有多个动作（${list(actions)}）；请每个动作写一个步骤`,
+  largeZxid: (zxid, max) => `${zxid} 超出 64 位（0x0 到 ${max}）`,
+  largeHalf: (zxid, max) => `${zxid} 超出范围；epoch 和 counter 都不能超过 32 位（0 到 ${max}）`,
+  inexactZxid: (zxid, hex) => `${zxid} 作为数字不精确，请写成字符串 "${hex}"`,
+  latencyReversed: (min, max) => `应为 [min, max]，且 min 不大于 max，实际是 [${min}, ${max}]`,
+  linkNowhere: '没有指明链路的任何一端；应给出字段 "from"、"to" 或两者',
+  linkToItself: "链路两端是同一台服务器；应为两台不同的服务器",
+  linkAsUsual: "没有说明链路的状况；应给出 latency、loss 或两者",
+  slowHeartbeat: (heartbeat, least) => `心跳间隔是 ${heartbeat} ms，应小于最短的 electionTimeout，即 ${least} ms`,
+  intervalsReversed: (min, max) => `minNotificationInterval（${min}）大于 maxNotificationInterval（${max}）`,
+
+  noStep: (step, of) => `没有第 ${step} 步；${of === 0 ? "没有步骤" : `最后是第 ${of} 步`}`,
+  noRound: (round, last) => `没有第 ${round} 轮交换；${last === 0 ? "没有投过票" : `最后是第 ${last} 轮`}`,
+  noServer: (sid, known) =>
+    "first" in known && known.first.length === 1
+      ? `没有服务器 ${sid}；只有服务器 ${sidsText(known)}`
+      : `没有服务器 ${sid}；现有服务器 ${sidsText(known)}`,
+  noOtherZxid: 'zxid 是 "-"（未知），而其他服务器也没有可参照的 zxid；请至少给出一台服务器的 zxid',
+  sameId: (id, containers, variable, isUnset) =>
+    `${list(containers)} 的 ID 都是 ${id}${isUnset ? `（未设置 ${variable} 时的默认值）` : ""}；请为每台设置不同的 ${variable}`,
+  idNotListed: (container, id, sids) =>
+    `${container} 的 ID 是 ${id}，而它的服务器列表里只有 ${list(sids)}；请修改 ID 或列表`,
+  listsDiffer: (containers, sids) =>
+    `${list(containers)} 的服务器列表不一致，差别在 ${servers(sids)}；请改成相同的列表`,
+  podsUnlisted: (replicas, listed) => `replicas 是 ${replicas}，而服务器列表里只有其中 ${listed} 个 Pod；请改成一致`,
+  sidTaken: (sid, by) => `sid ${sid} 已被${padWithinChinese(formatPart(by))}使用`,
+  onlyObservers: "所有服务器都是观察者，至少要有一个参与者",
+  observerWith: (sid, field) => `服务器 ${sid} 是观察者，只有参与者才有 ${field}`,
+  groupless: (sids) => `服务器 ${list(sids)} 没有 group；只要有一台写了 group，所有参与者都要写`,
+  weightAlone: "weight 只在分组时有效，请给每个参与者写上 group",
+  acceptedBehind: (accepted, current) =>
+    `已接受的 epoch（${accepted}）不能小于当前 epoch（${current}），因为服务器总是先接受一个 epoch，然后才使用它`,
+  noTransaction: (zxid) => `事务日志中不会有 zxid ${zxid}，因为每个 epoch 的事务都从 1 开始编号`,
+  logDescends: (zxid, before) => `zxid ${zxid} 排在 zxid ${before} 之后；事务日志里的 zxid 应从小到大，且不重复`,
+  logGap: (what, before, zxid) => `zxid ${before} 之后应为 ${what}，实际是 ${zxid}`,
+  epochBegins: (epoch, what, zxid) => `epoch ${epoch} 的第一个事务应为 zxid ${what}，实际是 ${zxid}`,
+  otherThanLog: (zxid, last) =>
+    `zxid 字段是 ${zxid}，但事务日志的最后一个 zxid 是 ${last}；请把该字段改为 ${last}，或将其删除`,
+  snapshotAhead: (snapshot, zxid) => `快照（zxid ${snapshot}）不能比该服务器最后一次写入（zxid ${zxid}）更新`,
+  snapshotGap: (what, first, snapshot) =>
+    `快照截至 zxid ${snapshot}，而事务日志从 ${first} 开始，中间有缺口；快照至少应包含到 ${what}`,
+  committedNowhere: (zxid) => `zxid ${zxid} 标记为已提交，但没有一台服务器有这个事务`,
+  committedShort: (zxid, have, of, need) =>
+    `zxid ${zxid} 标记为已提交，但 ${of} 个参与者中只有 ${have} 个有这个事务；提交需要 ${need} 个`,
+  committedAhead: (zxid, leader) => `zxid ${zxid} 标记为已提交，但 Leader（服务器 ${leader}）没有这个事务`,
+
+  partitionTaken: (name, index) => `名称 ${name} 已被 partitions[${index}] 使用`,
+  notReplica: (sid, replicas) => `服务器 ${sid} 上没有该分区的副本；副本在 ${sidsText(replicas)} 上`,
+  noInSync: (replicas) => `该分区没有同步副本；请至少列出它的一个副本（服务器 ${sidsText(replicas)}）`,
+  tooFewBrokers: (factor, brokers) => `每个分区 ${factor} 个副本，就需要同样多的服务器；现在有 ${brokers} 台`,
+  tooFewEligible: (need, have) => `选出初始 master 需要 ${need} 个有资格成为 master 的节点；现在有 ${have} 个`,
+
+  notInZooCfg: "这是场景的字段，不是 zoo.cfg 的配置项；请改用选项或场景文件",
+  commentBehind: "写在值后面的注释会成为值的一部分；请让注释独占一行",
+  noServerLine: "没有 server.N 行，因此是单机模式，没有选举",
+  serversElsewhere: (file) => `服务器写在另一个文件 ${file} 里，请改用那个文件`,
+  sidAfterDot: (max) => `"server." 之后应为 0 到 ${max} 的服务器 ID`,
+  groupAfterDot: (max) => `"group." 之后应为 0 到 ${max} 的组号`,
+  sidOnLine: (sid, line) => `sid ${sid} 已被第 ${line} 行使用`,
+  groupAgain: (group) => `组 ${group} 重复定义`,
+  twiceInGroup: (sid) => `服务器 ${sid} 在这个组里出现了两次`,
+  inOtherGroup: (sid, group) => `服务器 ${sid} 已在组 ${group} 中`,
+  weightAgain: (sid) => `服务器 ${sid} 已经有权重了`,
+
+  listedTwice: (sid) => `服务器 ${sid} 在这个列表里出现了两次`,
+  startUnclear: (found) =>
+    `${formatPart(found)} 可能指同时启动，也可能指依次启动；同时：start: [1, 2]；依次：每台写一个 start 步骤`,
+  alreadyUp: (sid) => `服务器 ${sid} 已在运行`,
+  alreadyDown: (sid) => `服务器 ${sid} 已经宕机`,
+  alreadyPaused: (sid) => `服务器 ${sid} 已经暂停`,
+  notStarted: (sid) => `服务器 ${sid} 尚未启动`,
+  isDown: (sid) => `服务器 ${sid} 已宕机`,
+  isUp: (sid) => `这一步要求服务器 ${sid} 已经宕机，但它没有宕机`,
+  isNotPaused: (sid) => `服务器 ${sid} 没有暂停`,
+  startInstead: (sid, word = "start") => `服务器 ${sid} 尚未启动；要启动它，请用 ${word}`,
+  resumeInstead: (sid, word = "resume") => `服务器 ${sid} 只是暂停，没有宕机；要让它恢复运行，请用 ${word}`,
+  restartCrashed: (sid, word = "restart") => `服务器 ${sid} 已宕机；要重新启动它，请用 ${word}`,
+  failFirst: (sids, flags) => `服务器 ${list(sids)} 没有宕机；先让它宕机：${flags}`,
+  pauseFirst: (sids, flags) => `服务器 ${list(sids)} 没有暂停；先让它暂停：${flags}`,
+  restartDown: (sid, word = "restart") => `服务器 ${sid} 已宕机，不是暂停；要重新启动它，请用 ${word}`,
+  notFailedAtStart: (sid) =>
+    `"failed" 只能写在第一个步骤中，且只能列出没有运行的服务器；要让服务器 ${sid} 宕机，请使用 fail 步骤`,
+  momentOfMany: (sids) => `带 "at" 字段的 fail 步骤只能让一台服务器宕机，这里写了 ${sids.length} 台`,
+  reachObserver: (sid, participants) =>
+    `服务器 ${sid} 是观察者，收不到提案；提案只发给参与者 ${sidsText(participants)}`,
+  leaderObserves: (sid) => `服务器 ${sid} 是观察者，不能当 Leader`,
+  leaderWeightless: (sid) => `服务器 ${sid} 的权重为 0，不能当 Leader`,
+  allDown: "所有服务器都已宕机，无法运行；请至少从列表中去掉一台",
+  leaderStarts: (sid, by) =>
+    `服务器 ${sid} 在第一个步骤之前已是 Leader，${padBeforeChinese(formatPart(by))}却又启动它；请去掉${padWithinChinese(formatPart(by))}或 Leader`,
+  unclearSentence: (found) =>
+    `没有读懂${found}；请换一种说法，或改用选项。选项的写法示例（与本题无关）：${flagExample}`,
+  whichUnsaid: (found) => `${found}没有说明是哪几台服务器；请写明它们的编号`,
+  tooMuchSaid: (max) => `到这里为止，文字对服务器的说明已超过 ${max} 条；请删去无关的句子，或改写成 YAML 场景`,
+  tooWordy: (max) => `超过 ${max} 个字符，作为文字描述太长；请删去无关的句子`,
+  longSentence: (max) => `这句话超过 ${max} 个字符；请拆成几句，或改写成 YAML 场景`,
+  longVoteList: (max) => `选票列表超过 ${max} 个字符；请改写成表格或 YAML 场景`,
+  tooManyInSentences: (max, count) =>
+    `文字描述最多支持 ${max} 台服务器，实际有 ${count} 台；请改用 --servers，或改写成 YAML 场景`,
+  leaderUnsaid: "没有说明谁是 Leader；请补充，例如：S3 是 Leader。",
+  leaderDown: (sid) => `服务器 ${sid} 在最后一个步骤之后没有运行，不能作为预期的 Leader`,
+  unsettled: (events, ms) =>
+    `模拟在第 ${ms} ms 达到 ${events} 个事件的上限，集群仍未稳定；请给步骤加上 \`for\` 字段来限制时长`,
+  electionTooLarge: (servers, maxEvents) =>
+    `${servers} 台服务器的选举将超过模拟的 ${maxEvents} 个事件上限；请减少服务器数量`,
+  waitTooLong: (step, ms, maxEvents) =>
+    `第 ${step} 步持续 ${ms} ms，模拟将超过 ${maxEvents} 个事件的上限；请缩短这一步的 \`wait\` 或 \`for\``,
+  waitTraceTooLong: (step, ms, maxLines) =>
+    `第 ${step} 步持续 ${ms} ms，等待期间产生的 trace 将超过内存中最多保留的 ${maxLines} 行；请缩短这一步的 \`wait\` 或 \`for\``,
+
+  noServers: "没有服务器；请给出 --servers、文件或内置场景的名称",
+  flagTwice: (first, second) => `给了两次（${first} 和 ${second}），只应给一次`,
+  valueCount: (values, servers, sids) =>
+    `${servers} 台服务器（${sidsText(sids)}）给了 ${values} 个值；应为共用一个，或每台一个`,
+  noScenario: (name) => `没有场景或文件 ${name}；zk-elect scenarios 可列出内置场景`,
+  noScenarioTerm: (name, command) => `没有场景或文件 ${name}；要查询这个术语，请运行：${command}`,
+  noScenarioNumber: (name, option) => `没有场景或文件 ${name}；是否想写 ${option}？`,
+  fieldAsOption: (option, field, example) =>
+    `未知选项 ${option}；${field} 是场景文件里的字段，写法见 zk-elect scenarios ${example}`,
+  noScenarioNear: (name, meant) => `没有场景或文件 ${name}；${didYouMean(meant)}`,
+  noBuiltin: (name) => `没有内置场景 ${name}；zk-elect scenarios 列出全部`,
+  noBuiltinNear: (name, meant) => `没有内置场景 ${name}；${didYouMean([meant])}`,
+  noTrace: "没有 trace；请给出文件，或通过管道输入：zk-elect simulate --json | zk-elect table",
+  otherThanTrace: (kind, command) =>
+    `不是 trace，而是${kind === "log" ? "服务器日志；查看其中的选举" : "场景描述；运行它"}：${command}`,
+  scenarioAsTrace: (name, command) => `${name} 是内置场景，不是 trace；运行它：${command}`,
+  wholeTrace: (format) => `--rounds 和 --server 只用于表格；trace 总是完整的（--format ${format}）`,
+  onlyScenario: "只适用于场景，而输入是 trace 或日志",
+  notIn: (protocol) => `不适用于协议 ${protocol}，只用于 ZooKeeper 自己的选举`,
+  changedTwice: (target) => `有多项改动都设置了 ${target}；请只保留一项`,
+  takesNoValue: (seen) => `这项改动不带值，实际是 ${seen}`,
+  nobodyStarts: (leader) =>
+    `场景没有 start 步骤，无法改变启动顺序：服务器 ${leader} 一开始就是 Leader；请改用 up 或 down 指定某台服务器在线或宕机`,
+  nobodyToStart: "已没有可以启动的服务器",
+  severalEnsembles: (commands) =>
+    `这些日志来自 ${commands.length} 个集群；请只给出其中一个的：${commands.join("，或 ")}`,
+  packed: (kind, command) => `以 ${kind} 压缩，无法直接读取；请先解压：${command}`,
+  innerArchive: (command) => `是压缩包里的压缩包；请先解压外层：${command}`,
+  encrypted: (command) => `已加密；请先用密码解压：${command}`,
+  archivePart: (command) => `是分卷压缩包的一部分；请先合并：${command}`,
+  newestFirstTooLarge: (maxMiB) =>
+    `日志按时间倒序排列且超过 ${maxMiB} MiB，无法在内存中反转；请按时间正序导出，或缩短导出的时间范围`,
+  unpacksToMore: (command) => `解压后超过原大小的 250 倍，不像正常的日志；如果确认文件可信，请自行解压：${command}`,
+  longPipe: (megabytes) => `压缩包超过 ${megabytes} MB，无法从管道读取；请先存成文件，再指定该文件`,
+  noLogFiles: "其中没有日志：没有文件以日志命名（*.log、*.out，也可以是 .gz），也没有文件开头像日志",
+  notServerLog: "不是 ZooKeeper 服务器的日志，或其中没有与选举有关的内容",
+  noFileNear: (meant) => `没有这个文件或目录；${didYouMean([meant])}`,
+  noLogs: "没有给出日志；应为文件、目录或通配模式，或从标准输入读取",
+  noElectionThen: (of) => `那段时间里没有选举；这些日志${of === 0 ? "一次也没有" : `共有 ${of} 次`}（--list 列出全部）`,
+  noLinesThen: (first, last) => `这些日志没有那段时间的内容；时间范围是 ${first} 到 ${last}`,
+  noElection: (number, of) =>
+    `这些日志里没有第 ${number} 次选举；${of === 0 ? "一次也没有" : `共有 ${of} 次`}（--list 列出全部）`,
+  counterexampleRerun: "这份 trace 无法重新模拟：其中的消息延迟由 zk-elect check 选定，模拟器无法重现",
+  nothingToCheck: "场景中没有可检查的选举；请添加一个会引发选举的步骤，例如用 --fail 让 Leader 宕机",
+  tooManyVoters: (found, max) => `check 最多支持 ${max} 台有投票权的服务器，场景中有 ${found} 台`,
+  onlySimulated: "真实日志中的选举无法重新模拟；应为场景，或模拟得到的 trace",
+  pixels: (ending) => `不支持输出 ${ending} 图片；请用 .svg，或 .html（页面上有保存 PNG 的按钮）`,
+  otherFormat: (ending, format) => `文件名以 ${ending} 结尾，但输出格式是 ${format}`,
+  outputIsInput: "是本命令读取的文件，写入会将其覆盖；没有写入任何内容",
+  goesNotWith: (option) => `不能与 ${option} 同时使用`,
+  goesOnlyWith: (option) => `只能与 ${option} 同时使用`,
+  questionAsCommand: (text, command) => `未知命令 ${text}；要查询它，请运行：${command}`,
+  inputAsCommand: (name, command) => `未知命令 ${name}；要把它作为输入，请运行：${command}`,
+  fileBehindOption: (command) => `文件名前不需要选项：${command}`,
+  isAddress: (command) => `是网络地址；这里只读取文件，请先保存其内容：${command}`,
+  commandFirst: (command) => `选项写在命令之后：${command}`,
+  flagWithValue: (option, value) => `选项 ${option} 不带值，实际是 ${value}`,
+  valuesApart: (option) => `一个选项的多个值连在一起写，中间不留空格：${option}`,
+  optionOf: (option, commands) => `未知选项 ${option}；它只适用于 ${list(commands)}`,
+  formatAsFile: (name, format) => `${name} 是格式，不是文件；请用 --format ${format}，若文件名就是它，写成 ./${name}`,
+  noCommand: (name) => `未知命令 ${name}；zk-elect help 可列出所有命令`,
+  noArgument: (name) => `缺少参数 ${name}`,
+  noOptionArgument: (option) => `选项 ${option} 缺少值`,
+  tooManyArguments: (command, expected, given) => `${command} 的参数太多；应为 ${expected} 个，实际有 ${given} 个`,
+  wrongUsage: (text) => `用法错误：${text}`,
+
+  noAddress: "没有给出服务器地址；例如：zk-elect status zk1:2181,zk2:2181,zk3:2181",
+  tooManyAddresses: (found, max) => `给出了 ${found} 个地址，最多只能有 ${max} 个`,
+  notWithWatch: (option) => `--watch 不能与 ${option} 同时使用；--watch 只向标准输出写文本或 JSON`,
+  notPem: (label) => `其中没有 ${label}；应为 PEM 文件，而不是 JKS 或 PKCS #12`,
+  keyWithoutCert: "--key 需要与 --cert 一起使用",
+  unusableKey: (code) => `--cert 无法使用这个私钥（${code}）；私钥应与证书匹配，且没有密码`,
+
+  headless: (header) => `缺少 trace 的第一行 ${header}；过滤 trace 时请保留第一行（文件头）和最后一行（结果）`,
+  otherDocument: (type) => `是类型为 ${type} 的 JSON，不是 trace；zk-elect simulate --json 可以生成 trace`,
+  notTrace: (header) => `不是 trace；开头应为 zk-elect simulate --json 所写的文件头 ${header}`,
+  emptyTrace: "trace 为空，第一行应为文件头",
+  cutTrace: 'trace 在这一行之后被截断；完整的 trace 以类型为 "result" 的一行结尾',
+  cutLine: "不是 JSON 或被截断，每行应为一个 JSON 对象",
+  noType: "应为带 type 的对象",
+  secondHeader: "从这一行开始是第二份 trace；应只有一份",
+  afterResult: '类型为 "result" 的一行之后还有内容；这一行应是 trace 的最后一行',
+
+  internalError: (text) => `内部错误：${text}（设置 ZK_ELECT_DEBUG=1 可查看调用栈）`,
+};

@@ -1,0 +1,8 @@
+import type { ErrorCode } from "../errors/error-codes.ts";
+import { type ErrorMessages, formatByCode } from "./error-message-types.ts";
+import { texts as en } from "./errors.en.ts";
+
+/** Formats an error code as a message, in English unless another catalogue is given. */
+export function formatErrorCode(fault: ErrorCode, messages: ErrorMessages = en): string {
+  return formatByCode(messages, fault);
+}

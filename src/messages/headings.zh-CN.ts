@@ -1,0 +1,13 @@
+import { servers } from "./grammar.zh-CN.ts";
+import type { ExplanationMessages } from "./headings.en.ts";
+
+/** Simplified Chinese headings and helpers that the explanations of all protocols share. */
+export const texts: ExplanationMessages = {
+  happened: "经过",
+  whyNot: "为什么不是其他服务器",
+  whyNobody: "为什么无人当选",
+  unknown: "trace 未能显示的信息",
+  cut: (line) => `trace 在第 ${line} 行之后中断，以下只说明此前的部分。`,
+  sentences: (texts) => texts.join(""),
+  servers,
+};

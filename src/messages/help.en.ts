@@ -1,0 +1,360 @@
+/** An example command line and a short note about it. The note may be empty. */
+export type Example = readonly [command: string, note: string];
+
+/** The `--help` text of one command. Arguments and options are keyed by name, without the leading `--`. */
+export interface CommandHelp {
+  readonly description: string;
+  readonly arguments: Readonly<Record<string, string>>;
+  /** Descriptions of the command's own options. They override the shared descriptions. */
+  readonly options: Readonly<Record<string, string>>;
+  readonly examples: readonly Example[];
+}
+
+const input = "a trace, server logs, a scenario file, a built-in scenario, or - for standard input";
+const scenario = "a scenario file (YAML, JSON, zoo.cfg), a built-in scenario, or - for standard input";
+
+/** English help messages. Their type defines the keys for the other languages. */
+export const texts = {
+  /** Translations of the section headings that the Commander library prints, and the groups of commands. */
+  titles: {
+    "Usage:": "Usage:",
+    "Arguments:": "Arguments:",
+    "Options:": "Options:",
+    learn: "Learn the election:",
+    experiment: "Experiment:",
+    operate: "Examine your own ensemble:",
+    other: "Other commands:",
+  },
+  examples: "Examples:",
+  choices: (names: readonly string[]) => `choices: ${names.join(", ")}`,
+  byDefault: (value: string) => `default: ${value}`,
+  /** Formats the details that follow an option's description, such as its choices. */
+  extra: (texts: readonly string[]) => ` (${texts.join("; ")})`,
+
+  /** The description of each schema in the list that `zk-elect schema` prints. */
+  schemas: {
+    cluster: "a scenario file, as read by simulate, explain and compare",
+    trace: "one line of the output of simulate --json or of the trace command",
+    explanation: "the output of explain --json (also with --why-not or --what-if)",
+    diagnosis: "the output of diagnose --json",
+    status: "the output of status --json",
+    comparison: "the output of compare --json",
+    check: "the output of check --json",
+    elections: "the output of trace --list --json",
+    replay: "the output of trace --replay --json",
+    quiz: "the output of quiz --json",
+    lessons: "the output of learn --json",
+    lesson: "the output of learn N --json",
+    rules: "the output of rules --json (also with a term, --myths or --source)",
+    scenarios: "the output of scenarios --json",
+  },
+
+  program: {
+    description: "See how a ZooKeeper ensemble elects its leader, vote by vote.",
+    start: "Start here:",
+    topics: (names: readonly string[]) => `More: zk-elect help TOPIC (topics: ${names.join(", ")})`,
+    examples: [
+      ["zk-elect simulate", "the classic example: five servers, two fail"],
+      ["zk-elect explain", "why that server won"],
+      ["zk-elect learn", "learn the election in fifteen short lessons"],
+      ["zk-elect scenarios", "list the built-in examples"],
+      ["zk-elect diagnose logs/", "find problems in your own ensemble"],
+      ["zk-elect explain logs/", "explain your ensemble's last election"],
+    ] as readonly Example[],
+  },
+
+  /** Descriptions of the options that several commands share. */
+  options: {
+    version: "print the version",
+    quiet: "hide notes, hints and progress (works with every command)",
+    "no-pager": "do not send long output to a pager (works with every command)",
+    help: "print this help",
+    lang: "language of the output",
+    output: "write to a file instead of standard output",
+    ascii: "use only ASCII symbols",
+    "no-color": "no colour, even on a terminal",
+    format: "output format",
+    json: "print JSON (the same as --format json)",
+    tz: "time zone of the logs, such as Asia/Shanghai or +08:00 (default: UTC)",
+
+    servers: "number of servers (5), or their server ids (1,2,4)",
+    zxid: "last zxid of each server (8,8,7), or one zxid for all. Write a zxid as 8, 0x100000008 or 1:8 (epoch:counter). Write - for an unknown zxid",
+    epoch: "currentEpoch of each server, or one for all",
+    observers: "servers that do not vote: 4,5",
+    leader: "the initial leader",
+    down: "servers that are down from the start: 3,5",
+    start: "servers to start, in order; 1+2,3 starts 1 and 2 together",
+    fail: "servers that crash together; repeat the option to crash them in turn",
+    restart: "crashed servers to restart",
+    pause: "servers to pause, as in a long garbage collection",
+    resume: "paused servers to resume",
+    heal: "restore all network links",
+    write: "number of writes to commit",
+    wipe: "erase the data of these servers, which must be down",
+    partition: "split the network into these groups of servers: 1,2,3/4,5",
+    seed: "seed for random latency and loss",
+    latency: "one-way latency in ms, fixed or a range: 1, 1-20",
+    loss: "probability that a notification is lost, 0 to 1",
+    protocol: "election protocol, such as zookeeper or raft",
+    set: "set a timing or protocol option, such as timing.tickTime=500 or release=3.9.3; can be repeated",
+
+    messages: "show every vote that was sent, round by round",
+    step: "show only this step of the scenario",
+    full: "show every step, even in a long scenario",
+    rounds: "show only these rounds, such as 2 or 1-2 (implies --messages)",
+    server: "show only these servers, such as 1,4 (implies --messages)",
+    phases: "also show discovery, synchronization and broadcast (implies --messages)",
+  } as Readonly<Record<string, string>>,
+
+  commands: {
+    simulate: {
+      description: "simulate an election and show the votes, one column per server",
+      arguments: { scenario },
+      options: {
+        play: "show one row at a time; press Enter for the next",
+        json: "print the trace (the same as --format ndjson)",
+      },
+      examples: [
+        ["zk-elect simulate", "five servers, of which two fail"],
+        [
+          "zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3,5",
+          "the same run, using options",
+        ],
+        ["zk-elect simulate --servers 5 --start 1,2,3,4,5", "start servers in turn"],
+        ["zk-elect simulate zoo.cfg --zxid 9,8,8", "your own ensemble"],
+        ["zk-elect simulate late-joiner --json | jq .type", "JSON for scripts"],
+      ],
+    },
+    explain: {
+      description: "explain the result of an election",
+      arguments: { input },
+      options: {
+        "why-not": "explain why this server lost, and what would make it win",
+        "what-if":
+          'compare the result before and after a change, such as "4.zxid=9" (give S4 zxid 9) or "5.up" (S5 is up)',
+        server: "explain from the viewpoint of these servers, such as 1,4",
+        round: "explain only these rounds, such as 2 or 1-2",
+        full: "show every vote and every comparison",
+        brief: "print only the answer, in one line",
+        source: "name the Java class and method for each step",
+        json: "print the explanation as JSON (the same as --format json)",
+      },
+      examples: [
+        ["zk-elect explain late-joiner", ""],
+        ["zk-elect explain --servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3,5", ""],
+        ["zk-elect explain five-server-restart --why-not 4", ""],
+        ['zk-elect explain five-server-restart --what-if "4.zxid=9"', ""],
+        ["zk-elect simulate late-joiner --json | zk-elect explain --server 5", ""],
+        ["zk-elect explain logs/", ""],
+      ],
+    },
+    table: {
+      description: "show a saved trace as an election table, as simulate does",
+      arguments: { trace: "a trace file (NDJSON or a JSON array), or - for standard input (the default in a pipe)" },
+      options: { json: "print the trace as one JSON document (the same as --format json)" },
+      examples: [
+        ["zk-elect simulate late-joiner --json | zk-elect table", ""],
+        ["zk-elect table trace.ndjson --format markdown", ""],
+      ],
+    },
+    trace: {
+      description: "convert server logs to a trace of their elections",
+      arguments: {
+        logs: "log files (plain or gzip), directories, archives, glob patterns, or - for standard input (the default in a pipe)",
+      },
+      options: {
+        list: "list the elections in the logs, one per line",
+        election: "select an election by its number in --list",
+        since: "skip elections that ended before this time, such as 09:54 or 2026-11-22T09:54",
+        until: "select elections that began before this time",
+        all: "select all elections (default: the last one, and any still in progress)",
+        replay: "check the logged votes against the election algorithm; exit 1 if they differ",
+        config: "the ensemble's zoo.cfg; without it, the members are inferred from the logs",
+        json: "print the trace (the same as --format ndjson); with --list or --replay, print one JSON document",
+      },
+      examples: [
+        ["zk-elect trace logs/*.log | zk-elect explain", ""],
+        ["zk-elect trace logs --list", ""],
+        ["zk-elect trace logs --election 2 --format table", ""],
+        ["docker compose logs --no-color | zk-elect trace - --format table", ""],
+        ["zk-elect trace logs --replay", ""],
+      ],
+    },
+    diagnose: {
+      description: "find problems in an ensemble from its logs and configuration",
+      arguments: {
+        paths:
+          "server logs, zoo.cfg, dynamic and myid files, docker-compose files, saved srvr output, directories or archives of these, or - for standard input",
+      },
+      options: {
+        json: "print the findings (the same as --format json)",
+        since: "skip problems that ended before this time, such as 09:54 or 2026-11-22T09:54",
+        until: "ignore log lines after this time",
+        ignore: "kinds of findings to ignore, such as slow-disk,even-ensemble; can be repeated",
+      },
+      examples: [
+        ["zk-elect diagnose /var/log/zookeeper", ""],
+        ["zk-elect diagnose zk*/zookeeper.log zk*/zoo.cfg zk*/myid", ""],
+        ["kubectl logs --prefix --tail=-1 -l app=zk | zk-elect diagnose -", ""],
+        ["zk-elect diagnose conf/ --format github --ignore even-ensemble", ""],
+      ],
+    },
+    status: {
+      description: "ask running servers who leads, and predict the next leader",
+      arguments: { servers: "a connect string such as zk1:2181,zk2:2181, AdminServer URLs, or a zoo.cfg" },
+      options: {
+        timeout: "how long to wait for each answer, in ms (default: 2000)",
+        watch: "ask again at this interval in seconds, and print each change (default: 1)",
+        tls: "connect to the client ports with TLS",
+        ca: "trust the CA certificates in this PEM file (implies --tls)",
+        cert: "send the client certificate in this PEM file (implies --tls)",
+        key: "the PEM file with the private key of --cert",
+        json: "print JSON (the same as --format json); with --watch, one line per change",
+      },
+      examples: [
+        ["zk-elect status zk1:2181,zk2:2181,zk3:2181", ""],
+        ["zk-elect status http://zk1:8080 http://zk2:8080 http://zk3:8080", ""],
+        ["zk-elect status conf/zoo.cfg --watch", ""],
+        ["zk-elect status zk1,zk2,zk3 -f yaml | zk-elect simulate - --fail 3", ""],
+      ],
+    },
+    lab: {
+      description: "run a scenario on real ZooKeeper servers on this machine, and compare it with the simulation",
+      arguments: { scenario },
+      options: {
+        keep: "keep the configurations, data and logs in this new or empty folder",
+        stay: "leave the servers running until Ctrl-C, and print their connect string",
+        zookeeper: "an unpacked ZooKeeper release (default: $ZOOKEEPER_HOME, or else Debian's libzookeeper-java)",
+        set: "set a timing option, such as timing.tickTime=1000; can be repeated",
+        json: "print the trace of the real logs (the same as --format ndjson)",
+      },
+      examples: [
+        ["zk-elect lab five-server-restart", ""],
+        ["zk-elect lab partition --keep run", 'keep the logs in the folder "run"'],
+        ["zk-elect lab --servers 3 --stay", "three servers to experiment with"],
+      ],
+    },
+    compare: {
+      description: "compare how election protocols handle the same failure",
+      arguments: { scenario },
+      options: {
+        protocols: "protocols to compare, such as zookeeper,raft",
+        runs: "run n times with different seeds; show medians, worst cases and histograms",
+        json: "print the comparison as one JSON document (the same as --format json)",
+      },
+      examples: [
+        ["zk-elect compare five-server-restart", ""],
+        ["zk-elect compare no-quorum --protocols zookeeper,curator", ""],
+        ["zk-elect compare --servers 5 --leader 3 --fail 3", ""],
+        ["zk-elect compare five-server-restart --runs 1000", ""],
+        ["zk-elect compare five-server-restart --set raft.preVote=true", ""],
+      ],
+    },
+    check: {
+      description: "try every order of messages in an election: who can win, and can two servers lead?",
+      arguments: { scenario: `${scenario} (default: three servers without data)` },
+      options: {
+        wait: "when a server may stop waiting for votes: at any time (any), only when no message is on its way to that server (own), or only when no message is on its way to any server (all)",
+        slow: "try fewer message orders, to save time: at most k connections may delay messages (default: 2 for five or more voters, unless you pass --wait or --walks)",
+        faults: "maximum number of each kind of fault in a run, such as loss=1,timeout=1,crash=1",
+        property: "check only these properties: agreement, one-leader, best-vote",
+        states:
+          "stop the search after n states, with exit code 4 (default: 8000000, or fewer if they would need more than 500 MB)",
+        walks: "try n random message orders instead of all orders",
+        counterexample: "print the shortest run that violates this property, as a trace",
+        seed: "seed for --walks, or else for random latency and loss before the election",
+      },
+      examples: [
+        ["zk-elect check", "check 3 servers; votes may be late"],
+        ["zk-elect check --wait own --faults loss=1", "what if one vote is lost?"],
+        ["zk-elect check five-server-restart", ""],
+        ["zk-elect check --counterexample one-leader | zk-elect explain", ""],
+        ["zk-elect check --servers 7 --walks 10000 --seed 1", ""],
+      ],
+    },
+    learn: {
+      description: "fifteen short lessons on elections, each with questions",
+      arguments: { n: "lesson number, 1 to 15; omit it to see the list and your progress" },
+      options: {
+        "no-save":
+          "do not save your progress (normally saved in zk-elect/learn.json, under $XDG_STATE_HOME or %LOCALAPPDATA%)",
+        json: "print JSON (the same as --format json)",
+      },
+      examples: [
+        ["zk-elect learn", ""],
+        ["zk-elect learn 3 -o lesson.md", "a handout for a class"],
+      ],
+    },
+    quiz: {
+      description: "answer questions about what happens next in an election",
+      arguments: { scenario: input },
+      options: {
+        random: "keep asking about random elections; use --seed to repeat the same elections",
+        questions: "maximum number of questions",
+        answers: "grade these answers, such as a,c,b (- skips a question); exit 1 unless all are right",
+        json: "print questions and answers as one JSON document (the same as --format json)",
+        seed: "seed for --random, or else for random latency and loss",
+      },
+      examples: [
+        ["zk-elect quiz five-server-restart", ""],
+        ["zk-elect quiz --random", ""],
+        ["zk-elect quiz logs/", "the last election in your logs"],
+        ["zk-elect quiz late-joiner -o quiz.md", "a worksheet for a class"],
+        ["zk-elect quiz late-joiner --answers b,a", "grade two answers"],
+      ],
+    },
+    rules: {
+      description: "print the rules of the election, and common misunderstandings",
+      arguments: { term: "a term such as epoch, a name from ZooKeeper's source such as lookForLeader, or a question" },
+      options: {
+        myths: "list all common misunderstandings",
+        source: "show a tour of ZooKeeper's source, from startup to the end of an election",
+      },
+      examples: [
+        ["zk-elect rules --lang zh-CN", ""],
+        ["zk-elect rules epoch", ""],
+        ["zk-elect rules --myths", ""],
+        ["zk-elect rules --json", ""],
+      ],
+    },
+    completion: {
+      description: "print a shell completion script for commands, options and scenarios",
+      arguments: { shell: "bash, zsh or fish" },
+      options: {},
+      examples: [
+        ["source <(zk-elect completion bash)", "add to ~/.bashrc (zsh: ~/.zshrc)"],
+        ["zk-elect completion fish | source", "add to ~/.config/fish/config.fish"],
+      ],
+    },
+    scenarios: {
+      description: "list the built-in scenarios, print one as YAML, or export them as an interactive page",
+      arguments: { name: "the scenario to print" },
+      options: { json: "print JSON" },
+      examples: [
+        ["zk-elect scenarios late-joiner > mine.yaml", "copy one to edit"],
+        ["zk-elect simulate mine.yaml", "run your copy"],
+        ["zk-elect scenarios -o playground.html", "an interactive page"],
+      ],
+    },
+    schema: {
+      description: "print the JSON Schema of a format, or list the formats",
+      arguments: { name: "a format, such as cluster, trace or explanation; omit it to list all" },
+      options: { json: "print JSON; without a name, print all schemas" },
+      examples: [
+        ["zk-elect schema", ""],
+        ["zk-elect schema cluster -o cluster.schema.json", "for an editor"],
+      ],
+    },
+    help: {
+      description: "show help for a command or topic",
+      arguments: { command: "a command or topic" },
+      options: {},
+      examples: [],
+    },
+  } satisfies Record<string, CommandHelp>,
+};
+
+/** The help messages that every language must define. */
+export type HelpMessages = Omit<typeof texts, "commands"> & {
+  readonly commands: Readonly<Record<keyof typeof texts.commands, CommandHelp>>;
+};

@@ -1,0 +1,66 @@
+/** A `NAME.<language>.ts` file. The build adds `traditional` to the simplified Chinese ones. */
+interface MessageModule<Texts> {
+  readonly texts: Texts;
+  readonly traditional?: Texts;
+}
+
+interface LanguageEntry<Code> {
+  /**
+   * Matches the names for this language in `--lang` or in a locale, such as `zh_CN` (without `.UTF-8`). When a name
+   * matches several entries of the language list, the later entry is used.
+   */
+  readonly called: RegExp;
+  /** Gives the messages that this language lacks, converted to `script` if that is set. */
+  readonly fallback?: Code;
+  readonly script?: "traditional";
+}
+
+const languageTable = defineLanguages({
+  en: { called: /^en([-_][a-z]{2})?$/i },
+  "zh-CN": { called: /^zh([-_]Hans)?([-_](CN|SG|TW|HK|MO))?$/i, fallback: "en" },
+  "zh-TW": { called: /^zh([-_]Hant([-_]\w+)?|[-_](TW|HK|MO))$/i, fallback: "zh-CN", script: "traditional" },
+});
+
+/** The code of a supported language, such as "en" or "zh-CN" (a BCP 47 tag). */
+export type Language = keyof typeof languageTable;
+
+export const languages = Object.keys(languageTable) as readonly Language[];
+
+function defineLanguages<Code extends string>(all: Readonly<Record<Code, LanguageEntry<NoInfer<Code>>>>) {
+  return all;
+}
+
+/** Returns the language that a name refers to, or undefined. For example, `zh` and `zh_CN` both give zh-CN. */
+export function parseLanguageName(name: string): Language | undefined {
+  return languages.findLast((language) => languageTable[language].called.test(name));
+}
+
+/** Returns the language of a POSIX locale such as `zh_TW.UTF-8`, or English if it is not supported. */
+export function languageOfLocale(locale: string): Language {
+  const [name = ""] = locale.split(/[.@]/);
+  const [withoutRegion = ""] = name.split(/[-_]/);
+  return parseLanguageName(name) ?? parseLanguageName(withoutRegion) ?? "en";
+}
+
+/**
+ * Creates a function that returns the messages for a language, or for its fallback if there is no translation.
+ *
+ * @param modules one module per language; English is required
+ */
+export function createMessageLookup<Texts>(
+  modules: { readonly en: MessageModule<Texts> } & { readonly [Code in Language]?: MessageModule<Texts> },
+): (language: Language) => Texts {
+  return (language) => resolveMessages(language, (code) => modules[code], modules.en);
+}
+
+function resolveMessages<Texts>(
+  language: Language,
+  moduleOf: (code: Language) => MessageModule<Texts> | undefined,
+  english: MessageModule<Texts>,
+): Texts {
+  const { fallback, script } = languageTable[language];
+  const own = moduleOf(language);
+  if (own) return own.texts;
+  if (fallback === undefined) return english.texts;
+  return (script && moduleOf(fallback)?.[script]) ?? resolveMessages(fallback, moduleOf, english);
+}

@@ -1,0 +1,48 @@
+import type { Outage } from "../trace/trackers/outages.ts";
+import { shortServers } from "./grammar.en.ts";
+import {
+  formatOutagePhases,
+  type OutagePhaseMessages,
+  type RevivedOutages,
+  type SyncTimeout,
+  splitOutages,
+  sumOutages,
+} from "./outage-message-types.ts";
+
+const parts: OutagePhaseMessages = {
+  noticed: (ms, patience) => `${ms} ms until the failure was noticed${patience && ` (${patience})`}`,
+  tooFew: (ms) => `${ms} ms until enough servers were back`,
+  vain: (ms) => `${ms} ms spent on a leader that never served clients`,
+  votes: (ms) => `${ms} ms voting`,
+  wait: (ms) => `${ms} ms waiting for a better vote`,
+  serving: (ms, leader) => `${ms} ms until S${leader} served clients`,
+};
+
+function timeText(outages: readonly Outage[]): string {
+  const { ms, times, areAllEqual, isLowerBound } = sumOutages(outages);
+  const time = `for ${isLowerBound ? "at least " : ""}${ms} ms`;
+  return times === 1 ? time : `${times} times, ${time} ${areAllEqual ? "each time" : "in total"}`;
+}
+
+function revivedText({ sids, endedByServers, ms, times, areAllEqual }: RevivedOutages): string {
+  const who = sids.length > 0 ? shortServers(sids) : "enough servers";
+  const what = endedByServers ? "came back" : "reached each other again";
+  const after = ms === "0" ? "" : `, and for ${areAllEqual ? "" : "up to "}${ms} ms after that`;
+  return `until ${who} ${what}${after}${times === 1 ? "" : ` (${times} times)`}`;
+}
+
+/**
+ * English messages about how long clients could not write. ZooKeeper's election table and short explanation share them.
+ */
+export const texts = {
+  noService: (outages: readonly Outage[]) => {
+    const { timed, revived } = splitOutages(outages);
+    const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
+    return `clients could not write ${texts.join(", and again ")}`;
+  },
+  /** Describes one outage and how long each of its phases took. */
+  outage: (outage: Outage, patience?: SyncTimeout) =>
+    `${texts.noService([outage])}: ${formatOutagePhases(outage, patience, parts).join(", ")}`,
+};
+
+export type OutageMessages = typeof texts;

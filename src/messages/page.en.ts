@@ -1,0 +1,96 @@
+/** English labels of the interactive HTML page. The page replaces placeholders such as `{name}`. */
+export const texts = {
+  /** The language's own name, shown in the list of languages. */
+  name: "English",
+  language: "Language",
+  /**
+   * The page's default heading. It is used if a run has no title and zk-elect cannot derive one, such as "S3 fails". It
+   * is shown until the animation reaches the result.
+   */
+  untitled: "Leader election",
+
+  // Labels of the buttons that move through the animation.
+  back: "Back",
+  next: "Next",
+  play: "Play",
+  stop: "Stop",
+  scene: "Scene",
+  steps: "Go to a step",
+  contents: "Choose a step of the scenario, or start with the first step.",
+  keys: "← or PageUp: back · → or PageDown: next · Home: first · End: last · Space: play · p: quiz me",
+
+  // Labels in the drawing of the cluster.
+  cluster: "Cluster",
+  electionTable: "Election table: the state of each server, step by step",
+  /** The label for a server's last zxid. Keep it short: it is drawn on the edge of the server's circle. */
+  log: "log {zxid}",
+  logMeaning: "“log” is the zxid of a server's last write.",
+  arrowMeaning: "“→” points to the leader that a server follows.",
+  quorum: "quorum",
+  candidate: "For {name}:",
+  eachCandidate: "Each candidate:",
+  waits: "Waiting {time}",
+  fates: {
+    sent: "sent",
+    adopted: "wins",
+    rejected: "loses",
+    counted: "same vote: counted",
+    reply: "reply that names the leader",
+    lost: "does not arrive",
+  },
+  compared: "The server compares the received vote with its own, in this order:",
+  known: "Votes known to this server:",
+  source: "In FastLeaderElection.lookForLeader:",
+
+  // Labels for the quiz on the HTML page.
+  ask: "Quiz me",
+  /**
+   * A quiz question. `{name}` is the server, `{own}` is its current vote, and `{vote}` is the vote that it receives.
+   */
+  askVote: "The vote of {name} is {own}, and it receives the vote {vote}. What is its vote now?",
+  askLeader: "Who will be the leader?",
+  right: "Right.",
+  wrong: "Wrong.",
+
+  // Labels of the controls that change the scenario. `{name}` is the selected server.
+  tryIt: "Click a server to change what happens to it at this point in the run.",
+  start: "Start {name}",
+  fail: "Fail {name}",
+  restart: "Restart {name}",
+  pause: "Pause {name}",
+  resume: "Resume {name}",
+  cut: "Cut a link",
+  pickOtherEnd: "Click the server at the other end of the network link.",
+  split: "Split network",
+  pickSide: "Click the servers on one side of the network partition.",
+  confirmSplit: "Split now",
+  cancel: "Cancel",
+  heal: "Heal network",
+  undo: "Undo",
+  initialZxid: "Initial zxid",
+  runAgain: "Run again",
+  badZxid: "This scenario cannot start with that zxid. Enter a zxid such as 9 or 1:9.",
+  skippedChanges: "Some changes to the scenario in this URL could not be applied and were skipped.",
+
+  // Labels of the controls that share or export a run.
+  share: "Share",
+  link: "Link to this moment",
+  command: "Command that repeats this run",
+  copy: "Copy",
+  copied: "Copied",
+  saveScenario: "Save scenario",
+  saveTrace: "Save trace",
+  traceIsFor: "Open the file with zk-elect explain or zk-elect table",
+  savePng: "Save as PNG",
+  close: "Close",
+
+  // Labels of the controls that select an example or a lesson.
+  scenario: "Example or lesson",
+  examples: "Examples",
+  lessons: "Lessons",
+  see: "Watch",
+  questions: "Questions",
+  nextLesson: "Next lesson",
+};
+
+export type PageMessages = typeof texts;

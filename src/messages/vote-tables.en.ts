@@ -1,0 +1,281 @@
+import type { Support } from "../trace/cluster/count-votes-toward-quorum.ts";
+import type { ServerState, StateReason, StepAction } from "../trace/format/events.ts";
+import {
+  type CrashPointMessages,
+  extractNumbers,
+  formatCrashPoint,
+  formatStepCommand,
+  parseWriteStep,
+} from "./describe-scenario-steps.ts";
+import type { Span } from "./format-numbers.ts";
+import { formatServerRanges } from "./format-server-lists.ts";
+import {
+  capitalize,
+  formatNeededSupport,
+  formatSupport,
+  plural,
+  pluralForm,
+  sentence,
+  servers,
+  span,
+  spellOutCount,
+} from "./grammar.en.ts";
+import { formatLinks } from "./links.en.ts";
+import { parseLinkNames } from "./network-link-names.ts";
+
+/** Servers grouped by their state, with each group in sid order. */
+export type ServersByState = readonly { readonly state: ServerState; readonly sids: readonly number[] }[];
+
+/** Groups of servers that enter the same new state, each with the leader that they now follow, if any. */
+export type StateTransitions = readonly {
+  readonly state: ServerState;
+  readonly sids: readonly number[];
+  readonly leader?: number;
+}[];
+
+/** A vote that a sentence mentions. */
+export interface NamedVote {
+  /** The vote as a table shows it, such as "(2, 8)". */
+  readonly pair: string;
+  /** The sid of the proposed leader. Null for an empty vote. */
+  readonly sid: number | null;
+}
+
+const nameVote = ({ pair, sid }: NamedVote) => (sid === null ? "the empty vote" : `the vote ${pair} for S${sid}`);
+
+const are = (sids: readonly number[], verb: string) => `${servers(sids)} ${pluralForm(sids, "is", "are")} ${verb}`;
+
+/** Builds a clause with the right verb form: "S3 fails", "S1 and S2 fail". */
+function does(sids: unknown, verb: string): string {
+  const those = extractNumbers(sids);
+  return `${servers(those)} ${verb}${pluralForm(those, "s", "")}`;
+}
+
+/** Describes the leader's support: "all five vote for it, 3 were enough", "3 of 5 vote for it". */
+function votedText(voted: Support, { need }: Support): string {
+  if (voted.unit === "groups") return `${formatSupport(voted)} vote for it`;
+  const who = voted.have === voted.of && voted.of > 2 ? `all ${spellOutCount(voted.of)}` : formatSupport(voted);
+  return `${who} ${pluralForm(voted.have, "votes", "vote")} for it${voted.have > need ? `, ${need} were enough` : ""}`;
+}
+
+/** Returns a phrase for each moment at which a server can crash, such as "as soon as it has written currentEpoch". */
+function crashPointMessages(sids: readonly number[]): CrashPointMessages {
+  const have = ` as soon as ${pluralForm(sids, "it has", "they have")}`;
+  return {
+    "epoch-accepted": `${have} written acceptedEpoch`,
+    "transactions-written": `${have} written the received transactions`,
+    "epoch-written": `${have} written currentEpoch`,
+    acknowledged: `${have} acknowledged NEWLEADER`,
+  };
+}
+
+/** Describes a step's action as a clause without a full stop. */
+function stepText(action: StepAction): string {
+  if (action.failed) return does(action.failed, "fail");
+  if (action.start) return does(action.start, "start");
+  if (action.fail)
+    return `${does(action.fail, "fail")}${formatCrashPoint(action.at, crashPointMessages(extractNumbers(action.fail)))}`;
+  if (action.restart) return does(action.restart, "restart");
+  if (action.pause) return does(action.pause, "pause");
+  if (action.resume) return does(action.resume, "resume");
+  if (action.wipe) return `${does(action.wipe, "get")} an empty disk`;
+  if (action.cut) return `messages ${formatLinks(parseLinkNames(action.cut))} stop`;
+  if (action.heal) return "the network recovers";
+  if (action.write !== undefined) return writeText(action.write);
+  if (action.wait !== undefined) return `${Number(action.wait)} ms pass`;
+  if (Array.isArray(action.partition)) {
+    return `the network splits: ${action.partition.map((group) => formatServerRanges(extractNumbers(group), " to ").join(", ")).join(" | ")}`;
+  }
+  if (action.command) return `the scenario runs the command ${formatStepCommand(action.command)}`;
+  return "a step";
+}
+
+function writeText(write: unknown): string {
+  const { count, reach } = parseWriteStep(write);
+  const text = `${plural(count, "transaction is", "transactions are")} written`;
+  if (!reach) return text;
+  const them = count === 1 ? "it" : "them";
+  if (reach.length === 0) return `${text}, but only the leader has ${them} before the next step`;
+  return `${text}, but only ${servers(reach)} ${pluralForm(reach, "receives", "receive")} ${them} before the next step`;
+}
+
+const stateReasons: Record<StateReason, string> = {
+  start: "started",
+  restart: "restarted",
+  crash: "crashed",
+  "leader-lost": "leader lost",
+  "leader-silent": "leader silent",
+  "leader-unreachable": "leader unreachable",
+  "quorum-lost": "lost its quorum",
+  "quorum-never": "never had a quorum",
+  "sync-timeout": "not synchronized in time",
+  "leader-behind": "ahead of the leader",
+  "epoch-behind": "currentEpoch file out of date",
+  "zxid-rollover": "zxid counter overflowed",
+  elected: "elected",
+  joined: "joined",
+  left: "gave up",
+  reconfigured: "members changed",
+  exited: "exited",
+  heard: "as reported",
+};
+
+/** English messages for the round-by-round tables of `simulate --messages`. */
+export const texts = {
+  columns: {
+    server: "server",
+    servers: "servers",
+    held: "before",
+    votes: "votes",
+    received: "received",
+    holds: "after",
+    /** The heading used when a table's "before" and "after" columns of votes are merged into one. */
+    heldAndHolds: "before, after",
+    tally: "counted",
+    best: "best vote received",
+  },
+
+  sentences: (texts: readonly string[]) => texts.join(" "),
+  legend: (parts: readonly string[]) => parts.map(sentence).join(" "),
+  /** Formats a labelled group of servers with optional reasons: "LOOKING: S1 and S2 (started)". */
+  group: (label: string, sids: readonly number[], why: readonly string[]) =>
+    `${label}: ${servers(sids)}${why.length === 0 ? "" : ` (${why.join(", ")})`}`,
+
+  amount: formatSupport,
+  ensemble: (voters: number, observers: number, support: Support) =>
+    `${plural(voters, "server", "servers")}${observers > 0 ? ` and ${plural(observers, "observer", "observers")}` : ""}, quorum: ${formatNeededSupport(support)}`,
+  inOffice: (leader: number) => `S${leader} is the leader at the start`,
+  step: (number: number, of: number, action: StepAction) =>
+    of === 1 ? capitalize(stepText(action)) : `Step ${number} of ${of}: ${stepText(action)}`,
+  later: (ms: number) => `After ${ms} ms`,
+  at: (ms: number) => `at ${ms} ms`,
+  /** Formats "election epoch 2", with an optional synonym (`also`) in brackets. */
+  election: (epoch: number, also = "") => `election epoch ${epoch}${also && ` (${also})`}`,
+  looking: "LOOKING",
+  /**
+   * Says why and how soon a server changed its state, such as "leader lost, became LOOKING after 200 ms". Returns
+   * "" if neither is known.
+   *
+   * @param detail the reason as a log states it
+   */
+  because: (reason: StateReason, afterMs: Span, detail = "") => {
+    const why =
+      reason === "left" && detail === "" ? [] : [`${stateReasons[reason] ?? reason}${detail && `: ${detail}`}`];
+    return [...why, ...(afterMs[1] > 0 ? [`became LOOKING after ${span(afterMs)} ms`] : [])].join(", ");
+  },
+  stillLooking: "still LOOKING",
+  down: "down",
+  notStarted: "not started",
+  quorum: (support: Support) => `quorum: ${formatNeededSupport(support)}`,
+
+  notation: {
+    votes: (epochShown: boolean): string =>
+      epochShown
+        ? "A vote is written as (server id, zxid, epoch). Epoch 2 is written as e2"
+        : "A vote is written as (server id, zxid)",
+    everyEpoch: (epoch: number) => `all votes have epoch ${epoch}`,
+    splitZxid: "a zxid such as 1:9 means epoch 1, transaction 9",
+    shortZxid: "the zxids are written without their epoch, as in most tutorials",
+    changed: "a * marks changed votes",
+  },
+
+  round: (round: number) => `Round ${round}`,
+  ownVotes: "each votes for itself",
+  votesArrive: "servers compare votes by epoch, then zxid, then sid",
+  counting: "The votes are counted",
+  /**
+   * Heading for the messages that a server receives when it joins an ensemble that already has a leader. They are its
+   * peers' replies, and votes left over from the earlier election.
+   */
+  answers: "The other servers answer",
+  noChange: "no server changes its vote",
+  noChangeLate: "no server changes its vote; a server with a quorum counts no more votes",
+
+  wins: (sign: string) => `wins, ${sign}`,
+  loses: (sign: string) => `loses, ${sign}`,
+  agrees: "agrees",
+  /**
+   * Label for a vote that came too late to count. The receiver votes for the same candidate, but already had a quorum.
+   */
+  agreesLate: "agrees late",
+  /**
+   * Adds "old" to the label of a vote, as in "agrees (old)". A vote is old if its sender has found a leader since
+   * sending it.
+   */
+  old: (comparisonText: string) => `${comparisonText} (old)`,
+  oldVotes: '"old" marks a vote sent before its sender found a leader',
+  weightless: "loses, weight 0",
+  rule: { peerEpoch: "epoch", zxid: "zxid", sid: "sid" },
+  newerElection: (epoch: number, comparison: string) => `from later election ${epoch}; ${comparison}`,
+  olderElection: (epoch: number) => `ignored, from earlier election ${epoch}`,
+  ignored: {
+    observer: "ignored",
+    member: "ignored, not a voting member",
+    "zxid-unknown": "ignored, zxid unknown",
+  },
+  reports: (state: ServerState, leader: number | null, otherEpoch: number | undefined) =>
+    `${state}${state === "LEADING" ? "" : ` ${leader === null ? "nobody" : `S${leader}`}`}${otherEpoch === undefined ? "" : `, epoch ${otherEpoch}`}`,
+  observer: "observer, answered",
+  first: "wins over empty vote",
+  noVote: "none",
+  /**
+   * Shown in place of a server's vote count if the server has counted no votes. The server has instead received replies
+   * to its own vote, which tell it who already leads.
+   */
+  answersInstead: "answers instead",
+  quorumReached: "quorum",
+  /** Formats a vote count with the servers that were counted: "2 of 5: S1,S4". */
+  counted: (amount: string, servers: string) => `${amount}: ${servers}`,
+  ownVoteEach: "its own",
+  nothingBetter: "nothing better",
+  told: (leader: number) => `S${leader} leads`,
+
+  triedAgain: (sids: readonly number[], from: number, to: number) =>
+    `${servers(sids)} received no new votes for ${from === to ? `${from} ms` : `${from} to ${to} ms`} and tried again to exchange votes.`,
+  finalized: (ms: number) => `${ms} ms pass without a better vote.`,
+  become: (becoming: StateTransitions) =>
+    `${becoming.map(({ state, sids, leader }) => are(sids, leader === undefined ? state : `${state} S${leader}`)).join("; ")}.`,
+  joins: (sids: readonly number[], leader: number, reporters: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, based on the ${pluralForm(reporters, "answer", "answers")} of ${servers(reporters)}.`,
+  established: (epoch: number) => `Epoch ${epoch} begins: a quorum now follows the leader.`,
+  commit: (count: number, leader: number, zxid: string, on: readonly number[]) =>
+    `Leader S${leader} commits ${plural(count, "transaction", "transactions")} on ${servers(on)}. ${pluralForm(count, "Its zxid is", "The last one has zxid")} ${zxid}.`,
+  nothingCommitted: "There is no active leader, so nothing is written.",
+  nothingHappens: "No server starts an election.",
+  decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
+    `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader} as the leader, but S${leader} is ${state === "DOWN" ? "down" : state === "LEADING" ? state : `${state}, not LEADING`}.`,
+  /** The summary sentence of an election with a winner: who leads, with how many votes, and how long it took. */
+  leads: (
+    leader: number,
+    election: number | undefined,
+    support: Support,
+    voted: Support,
+    rounds: number,
+    ms: number,
+  ) => {
+    const where = election === undefined ? "" : ` (election epoch ${election})`;
+    return `S${leader} leads${where}: ${votedText(voted, support)}. The election took ${ms} ms and ${plural(rounds, "round", "rounds")} of votes.`;
+  },
+  follows: (sids: readonly number[], leader: number, reporters: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}, based on the ${pluralForm(reporters, "answer", "answers")} of ${servers(reporters)}. There is no new election.`,
+  undecided: (sids: readonly number[] | undefined, vote: NamedVote, support: Support, ms: number) =>
+    `${sids ? `${servers(sids)} ${pluralForm(sids, "finds", "find")} no leader` : `No leader after ${ms} ms`}: ${nameVote(vote)} has the support of ${formatSupport(support)}${support.unit === "votes" && !support.guessed ? " servers" : ""}, but a quorum is ${formatNeededSupport(support)}.`,
+  pending: (vote: NamedVote, support: Support, ms: number, waitMs: number) =>
+    `No decision yet after ${ms} ms. ${capitalize(nameVote(vote))} has a quorum (${formatSupport(support)}), but the ${waitMs} ms wait for a better vote is not over.`,
+  noLeader: (sids: readonly number[]) => `No leader: ${servers(sids)} ${pluralForm(sids, "is", "are")} LOOKING.`,
+  turnedAway: (sid: number, accepted: number, leader: number, epoch: number) =>
+    `S${sid} has already accepted epoch ${accepted}, but leader S${leader} is in the older epoch ${epoch}. S${leader} will therefore keep rejecting S${sid}.`,
+  end: (leader: number | null, byState: ServersByState) =>
+    `In the end ${leader === null ? "nobody leads" : `S${leader} leads`}: ${byState
+      .map(({ state, sids }) => are(sids, state))
+      .join("; ")}.`,
+  /** Reports a livelock: a step that repeats the same cycle and never settles. */
+  repeats: (ms: number) => `Without intervention, this repeats forever, once every ${ms} ms.`,
+  expected: (met: boolean, leader: number | null, found: number | null) => {
+    const wanted = leader === null ? "no leader" : `leader S${leader}`;
+    return met ? `As expected: ${wanted}.` : `Expected ${wanted}, found ${found === null ? "none" : `S${found}`}.`;
+  },
+};
+
+/** The table messages that every language must define. */
+export type TableCatalog = typeof texts;

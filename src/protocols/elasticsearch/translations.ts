@@ -1,0 +1,15 @@
+import { createMessageLookup, type Language } from "../../messages/languages.ts";
+import type { FactMessages } from "../api/protocol-output-interface.ts";
+import type { ZenFact } from "./explain/explanation-types.ts";
+import * as en from "./messages.en.ts";
+import * as zhCN from "./messages.zh-CN.ts";
+
+export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
+
+/** Returns the messages of Elasticsearch's full explanation. Call `say(fact)` on the result to format one sentence. */
+export function fullMessagesOf(language: Language) {
+  const { words } = messagesOf(language);
+  return { ...words, say: (fact: ZenFact) => (words.facts as FactMessages<ZenFact>)[fact.kind](fact as never) };
+}
+
+export type ZenFactFormatter = ReturnType<typeof fullMessagesOf>;

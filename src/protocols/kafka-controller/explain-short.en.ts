@@ -1,0 +1,204 @@
+import { formatThousands } from "../../messages/format-numbers.ts";
+import { orderedLabel } from "../../messages/format-server-lists.ts";
+import { list, plural, pluralForm, servers, serversInOrder } from "../../messages/grammar.en.ts";
+import type { StepAction } from "../../trace/format/events.ts";
+import type { ShortFactMessages } from "../api/protocol-output-interface.ts";
+import type { Absence as Away } from "../zookeeper-clients/explain/why-participant-missed-election.ts";
+import { texts as sessions } from "../zookeeper-clients/explain-short.en.ts";
+import type { Alike, KafkaFact, ReplicaState } from "./explain/explanation-types.ts";
+import { describeDataLoss, describeLostTotal, words } from "./explain-full.en.ts";
+
+/**
+ * Why a broker is not the controller:
+ * - `late`: it lost the race to create /controller
+ * - `taken`: /controller already existed
+ * - `before`: it is a former controller
+ * - `back`: it was down during the last election, and restarted later
+ */
+export type LossReason = Away | "late" | "taken" | "before" | "back";
+
+/** The translatable strings for Kafka's default output: a short explanation and a table of the election. */
+export interface KafkaShortMessages {
+  readonly facts: ShortFactMessages<KafkaFact>;
+  readonly why: (why: LossReason) => string;
+  /** Describes a scenario step's command, such as "S2 shuts down cleanly". Undefined if the step has no command. */
+  readonly command: (action: StepAction) => string | undefined;
+  /**
+   * Returns a short form of a scenario step's command, to label its table row. Undefined if the step has no command.
+   */
+  readonly label: (action: StepAction) => string | undefined;
+  /** The lines that state the election rule. They are printed above the election table. */
+  readonly above: (withEpochs: boolean) => readonly string[];
+  readonly partitionLeaders: string;
+  readonly partitionsLed: (count: number) => string;
+  /** Cell text with a partition's leader and in-sync replicas. */
+  readonly partition: (leader: number | null, inSync: readonly number[]) => string;
+}
+
+const partitions = ({ count, names }: Alike) =>
+  count <= names.length ? list(names) : `${count} partitions (${names.join(", ")} …)`;
+
+/**
+ * Reports how many Kafka partitions have a leader at the end of the run, and how many records were lost. The returned
+ * text starts with a space.
+ */
+function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
+  const led =
+    offline > 0
+      ? ` ${offline} of ${plural(all, "partition")} ${pluralForm(offline, "has", "have")} no leader.`
+      : all === 1
+        ? " The cluster's only partition has a leader."
+        : ` ${all === 2 ? "Both" : `All ${all}`} partitions have a leader.`;
+  return lost === 0 ? led : `${led} ${describeLostTotal(lost)}`;
+}
+
+type Changed = Extract<KafkaFact, { kind: "changed" }>;
+
+/** Describes a partition's new leader. The selection rule is explained only the first time it applies. */
+function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
+  const { partitions: which, was, fromBefore, leader, replicas, reason } = fact;
+  const led =
+    leader === null
+      ? "there is no leader now"
+      : was === leader
+        ? `S${leader} ${fromBefore ? "leads, because ZooKeeper already listed it as the leader" : "still leads"}`
+        : was === null
+          ? `S${leader} becomes the leader`
+          : `S${leader} replaces S${was} as leader`;
+  const change = `${partitions(which)}: ${led}.`;
+  if (!isNew(`changed ${reason}`)) return change;
+  const replicaList = replicas === null ? "the replica list" : `the replica list (${serversInOrder(replicas)})`;
+  const rules: Record<Changed["reason"], string> = {
+    "in-sync": `S${leader} is the first live, in-sync broker in ${replicaList}.`,
+    unclean: `No in-sync replica is live, but unclean election is allowed. S${leader} is the first live broker in ${replicaList}.`,
+    "no-isr-live": "No in-sync replica is live, and out-of-sync replicas are not allowed to lead.",
+    "no-replica-live": `No broker in ${replicaList} is live.`,
+    "replica-gone": "The failed replica is removed from the in-sync list.",
+    preferred: `S${leader} is the preferred replica, the first in ${replicaList}.`,
+    reassigning: "The move to other brokers waits until the new replicas are in sync.",
+    reassigned:
+      was === leader
+        ? "The old replicas are removed."
+        : "The new replicas are in sync, and the old replicas are removed.",
+    "shutting-down":
+      was === leader
+        ? "The broker that is shutting down is removed from the in-sync list."
+        : `S${leader} is the first in-sync broker in ${replicaList} that is not shutting down.`,
+  };
+  return `${change} ${rules[reason]}`;
+}
+
+function commandText({ command }: StepAction): string | undefined {
+  const given = (command ?? {}) as Readonly<Record<string, unknown>>;
+  if (Array.isArray(given["shut-down"])) {
+    const sids = given["shut-down"] as number[];
+    return `${servers(sids)} ${pluralForm(sids, "shuts", "shut")} down cleanly`;
+  }
+  if (given["preferred-election"])
+    return "Kafka is asked to make each partition's preferred (first) replica the leader";
+  if (!given["reassign"]) return undefined;
+  const moves = Object.entries(given["reassign"] as Readonly<Record<string, readonly number[]>>);
+  return list(moves.map(([name, sids]) => `partition ${name} is reassigned to ${list(sids.map((sid) => `S${sid}`))}`));
+}
+
+export const texts: KafkaShortMessages = {
+  command: commandText,
+  label: (action) => {
+    const { "preferred-election": preferred, reassign } = (action.command ?? {}) as Readonly<Record<string, unknown>>;
+    if (preferred) return "preferred election";
+    return reassign ? `reassign ${Object.keys(reassign).join(", ")}` : commandText(action);
+  },
+  above: (withEpochs) => [
+    "The controller owns the ZooKeeper znode /controller. The other brokers watch it.",
+    "The controller picks the first live in-sync replica as each partition's leader.",
+    ...(withEpochs ? ["Each new controller has a higher epoch, so brokers can reject an old controller."] : []),
+  ],
+  partitionLeaders: "Partition leaders",
+  partitionsLed: (count) => `Partitions led by each broker (${count} in total)`,
+  partition: (leader, inSync) =>
+    `${leader === null ? "nobody" : `S${leader}`}${inSync.length === 0 ? "" : ` (in sync: ${orderedLabel(inSync)})`}`,
+  facts: {
+    step: ({ action }) => sessions.step(action, commandText(action)),
+    wonRace: ({ sid, tried, ...end }) =>
+      `S${sid} is the controller: ${servers(tried)} tried to create /controller, and S${sid} was first.${describeFinalTotals(end)}`,
+    alone: ({ sid, ...end }) =>
+      `S${sid} is the controller: it created /controller before any other broker tried.${describeFinalTotals(end)}`,
+    stayed: ({ sid, ...end }) =>
+      `S${sid} stays the controller: its session is alive, so it keeps /controller.${describeFinalTotals(end)}`,
+    before: () =>
+      "The controller is the broker that owns the znode /controller in ZooKeeper. The controller picks the leader of each partition.",
+    ended({ sid, how, ms, controller }, isNew) {
+      const gone = controller ? ", and /controller is deleted" : "";
+      if (how === "closed") return `S${sid} closes its session${gone}.`;
+      return isNew("session")
+        ? `ZooKeeper does not notice a failure at once: S${sid}'s session expires after ${formatThousands(ms)} ms${gone}.`
+        : `S${sid}'s session expires after ${formatThousands(ms)} ms${gone}.`;
+    },
+    woken: ({ woken, followers, partitions: count }, isNew) =>
+      isNew("woken") && count > 100
+        ? `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. In a design without a controller, every follower would watch its partition's leader. That design would need ${formatThousands(followers)} watches, and many would fire at once (the herd effect).`
+        : undefined,
+    race: ({ tried, winner, epoch }) =>
+      `${servers(tried)} try to create /controller. S${winner} is first, and becomes the controller (epoch ${epoch}).`,
+    unopposed: ({ sid, epoch }) => `S${sid} creates /controller and becomes the controller (epoch ${epoch}).`,
+    vacant: ({ ms }) => `There was no controller for ${formatThousands(ms)} ms.`,
+    stale: ({ sid, ms, step }) =>
+      `S${sid} does not know that it has been replaced, and considers itself the controller ${ms !== null ? `for ${formatThousands(ms)} ms` : step !== null ? `until step ${step}` : "until the run ends"}.`,
+    resigned: ({ sid, reason }) =>
+      reason === "session-expired"
+        ? `S${sid} learns that its session has expired: it is no longer the controller.`
+        : reason === "shut-down"
+          ? undefined
+          : `S${sid} owns /controller, but resigns as controller: another broker has raised the controller epoch.`,
+    changed: changedText,
+    kept: () => undefined,
+    told: ({ by, underway }) =>
+      underway ? `S${by}'s messages to the brokers are still in transit when the next step begins.` : undefined,
+    fenced: ({ from, by, rpcs, epoch, current }) =>
+      `${plural(rpcs, "delayed message")} from S${from} ${pluralForm(rpcs, "arrives", "arrive")} with the old controller epoch ${epoch}. ${servers(by)} ${pluralForm(by, "refuses", "refuse")} the ${pluralForm(rpcs, "message", "messages")}, because the current epoch is ${current}.`,
+    inSync: ({ joined, fell }) => {
+      const parts = [
+        ...(joined.length > 0 ? [`${servers(joined)} ${pluralForm(joined, "is", "are")} in sync now`] : []),
+        ...(fell.length > 0 ? [`${servers(fell)} ${pluralForm(fell, "is", "are")} no longer in sync`] : []),
+      ];
+      return `${parts.join(", and ")}.`;
+    },
+    notWritten: words.notWritten,
+    written: (fact) =>
+      fact.committed === fact.records && fact.twoLeaders === 0
+        ? `${plural(fact.records, "record")} ${pluralForm(fact.records, "is", "are")} committed: every in-sync replica has ${pluralForm(fact.records, "it", "them")}.`
+        : words.written(fact),
+    dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
+      `${partitions(which)}: ${describeDataLoss(sid, which, committedLost, lost)}`,
+    truncated: ({ sid, records }) => `S${sid} deletes ${plural(records, "record")} that its new leader does not have.`,
+    registered: () => undefined,
+    "not-started": ({ sid }) =>
+      `S${sid} starts too soon: the znode from its previous session still exists. S${sid} cannot register, and its process exits. S${sid} must be started again after its previous session has expired.`,
+    left: ({ sid, remaining }) =>
+      remaining === 0
+        ? undefined
+        : `After three attempts to shut down cleanly, S${sid} still leads ${plural(remaining, "partition")}, because no other replica is in sync.`,
+    kraft: () => "Kafka 4.0 no longer uses ZooKeeper: its controllers elect a leader with Raft (KRaft).",
+    defaults: () => undefined,
+    rebalance: ({ asked }, isNew) =>
+      asked && isNew("rebalance")
+        ? "Real Kafka also checks every 300 s whether each partition's preferred (first) replica should lead again (auto.leader.rebalance.enable). The simulation has no such check."
+        : undefined,
+    epochs: () => undefined,
+    model: () => undefined,
+  },
+  why: (why) => {
+    switch (why) {
+      case "late":
+        return "lost the race";
+      case "taken":
+        return "joined the cluster when /controller already existed";
+      case "before":
+        return "was the controller until its session ended";
+      case "back":
+        return "down during the election, and restarted later";
+      default:
+        return sessions.away(why);
+    }
+  },
+};

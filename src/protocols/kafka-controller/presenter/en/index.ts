@@ -1,9 +1,0 @@
-/** Kafka's messages in English. */
-
-import { decides, office, tableWords, words } from "./explain-full.ts";
-import { en as short } from "./explain-short.ts";
-
-export const texts = { decides, office, short, tableWords, words };
-
-/** The Kafka messages that every language must provide. */
-export type KafkaMessages = typeof texts;

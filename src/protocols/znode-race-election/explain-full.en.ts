@@ -1,0 +1,145 @@
+import { list, plural, pluralForm, servers, serversInOrder } from "../../messages/grammar.en.ts";
+import type { FactMessages } from "../api/protocol-output-interface.ts";
+import { texts as sessions } from "../zookeeper-clients/explain-full.en.ts";
+import type { RaceFact } from "./explain/explanation-types.ts";
+
+/**
+ * One row in the timeline of servers competing to create a leader znode, such as "watch fires". Servers that do the
+ * same thing at the same time share a row.
+ */
+export type Row =
+  | { readonly kind: "crash" | "connects" | "fires" | "first" | "leads" | "learns" | "watches" }
+  | { readonly kind: "late" | "reads"; readonly leader: number | null }
+  | { readonly kind: "breaks"; readonly of: number; readonly dropped: number }
+  /**
+   * A server's ZooKeeper session expired. The field `of` is the server's id, and `znodes` is the number of znodes
+   * deleted with the session.
+   */
+  | { readonly kind: "expires"; readonly of: number; readonly znodes: number };
+
+/**
+ * The translatable strings for tables and `explain --full`, for the election in which servers race to create a znode.
+ */
+export interface RaceFullMessages {
+  readonly facts: FactMessages<RaceFact>;
+  readonly decides: string;
+  /** The lines that state the election rule. They are printed above the election table. */
+  readonly above: (partitions: number) => readonly string[];
+  readonly table: {
+    readonly head: readonly string[];
+    readonly row: (row: Row) => string;
+    readonly nothing: string;
+    readonly firstPartition: (path: string) => string;
+    readonly allPartitions: (partitions: number) => string;
+    readonly numbersHead: readonly string[];
+    readonly numbers: Readonly<Record<"fired" | "held" | "tried" | "refused" | "messages" | "won" | "views", string>>;
+  };
+}
+
+const watches = (n: number) => (n === 1 ? "1 watch" : `${n} watches`);
+
+export const texts: RaceFullMessages = {
+  facts: {
+    ...sessions,
+    leads({ leader, tried, partitions, led }) {
+      const serverLeads = partitions === 1 ? `S${leader} leads` : `S${leader} leads partition 1`;
+      const total = partitions === 1 ? "" : ` In total, S${leader} leads ${led} of the ${partitions} partitions.`;
+      if (tried === 0) return `${serverLeads}: it never lost the leader znode.${total}`;
+      if (tried === 1) return `${serverLeads}: no other server tried to create the leader znode.${total}`;
+      return `${serverLeads}: ${tried} servers tried to create the leader znode, and S${leader}'s request reached ZooKeeper first. The order of the requests is random, so a different --seed may give a different winner.${total}`;
+    },
+    nobody: ({ down }) =>
+      down
+        ? "There is no leader: every server is down."
+        : "There is no leader: the leader znode does not belong to any server that is running and can reach ZooKeeper.",
+    herd({ fired, partitions, woken, before, after }) {
+      const perServer =
+        partitions > 1 && fired === partitions * woken.length
+          ? ` ${pluralForm(woken, "This server", "Each of these servers")} was watching all ${partitions} leader znodes, one per partition.`
+          : "";
+      const held =
+        before === after
+          ? `Afterwards, ZooKeeper holds ${watches(after)} again.`
+          : `ZooKeeper held ${watches(before)} before this step, and now holds ${after}.`;
+      return `Herd effect: ${watches(fired)} fired and woke ${servers(woken)}.${perServer} ${held}`;
+    },
+    race({ order, winner }) {
+      if (order.length === 1)
+        return `${serversInOrder(order)} ${winner === null ? "tried to create /partition-1/leader, but the znode already existed" : "created /partition-1/leader. No other server tried to create it"}.`;
+      const won =
+        winner === null
+          ? "The znode already existed, so every request failed with NodeExists."
+          : `S${winner} created the znode. Every other server got the error NodeExists and set a watch.`;
+      return `The requests to create /partition-1/leader arrived in the order ${serversInOrder(order)}. ${won}`;
+    },
+    "own-znode": ({ sid }) =>
+      `The leader znode from S${sid}'s earlier session still exists. S${sid} finds itself named as the leader in that znode, and so considers itself the leader.`,
+    spread({ won, tried, refused }) {
+      if (won.length === 0)
+        return `Across all partitions, the servers sent ${tried} requests to create a leader znode, and all failed.`;
+      const shares = won.map(([sid, partitions]) => `S${sid} won ${plural(partitions, "partition")}`);
+      return `Across all partitions, the servers sent ${tried} requests to create a leader znode, and ${refused} failed. ${list(shares)}.`;
+    },
+    views({ first, last, ms, worst, partitions }) {
+      const most =
+        partitions === 1 || worst === ms ? "" : ` For other partitions, the disagreement lasted up to ${worst} ms.`;
+      return `For ${ms} ms, the servers disagreed about who the leader was. S${first} already knew that it had won, but S${last} had not yet read the leader znode.${most}`;
+    },
+    load: ({ messages, held, replicas, partitions }) =>
+      `The race to become leader took ${messages} messages between the servers and ZooKeeper. ZooKeeper now holds ${watches(held)} on the leader ${partitions === 1 ? "znode" : `znodes of the ${partitions} partitions${held === replicas * partitions ? ` (${replicas} per partition)` : ""}`}.`,
+    choice: () =>
+      "ZooKeeper's own recipe for leader election avoids the herd effect. The clients form a queue of znodes, and each client watches only the znode just before its own. Curator's LeaderLatch uses this recipe (--protocol curator).",
+    kafka: () =>
+      "In an early design of Kafka's replication, the replicas of each partition raced to create a leader znode, as they do here. In the released design, one controller chooses the leaders of all partitions (--protocol kafka-controller). Today Kafka uses KRaft, without ZooKeeper.",
+  },
+  above: (partitions) => [
+    "The server that creates the leader znode in ZooKeeper leads until its session ends. All other servers watch that znode.",
+    ...(partitions === 1
+      ? []
+      : [`Each of the ${partitions} partitions has its own znode. The table shows partition 1.`]),
+  ],
+  decides: "the first server to create the leader znode",
+  table: {
+    head: ["after", "server", "what happens"],
+    row(row) {
+      switch (row.kind) {
+        case "crash":
+          return "crashes";
+        case "connects":
+          return "opens a session";
+        case "breaks":
+          return `S${row.of} disconnects: loses ${watches(row.dropped)}, keeps its session`;
+        case "expires":
+          if (row.znodes === 0) return `S${row.of}'s session expires`;
+          return `S${row.of}'s session expires, its ${pluralForm(row.znodes, "znode is deleted", "znodes are deleted")}`;
+        case "fires":
+          return "watch fires";
+        case "first":
+          return "creates the znode";
+        case "late":
+          return `cannot create the znode${row.leader === null ? "" : `: S${row.leader} owns it`} (NodeExists)`;
+        case "leads":
+          return "leads";
+        case "reads":
+          return `reads the leader znode: ${row.leader === null ? "no leader" : `S${row.leader} leads`}`;
+        case "learns":
+          return "learns that its session has expired";
+        case "watches":
+          return "sets a watch";
+      }
+    },
+    nothing: "Nothing changed.",
+    firstPartition: (path) => `Partition 1: ${path}`,
+    allPartitions: (partitions) => `All ${partitions} partitions`,
+    numbersHead: ["count", ""],
+    numbers: {
+      fired: "watches fired",
+      held: "watches held",
+      tried: "create requests",
+      refused: "failed with NodeExists",
+      messages: "messages",
+      won: "partitions won",
+      views: "longest disagreement about the leader",
+    },
+  },
+};

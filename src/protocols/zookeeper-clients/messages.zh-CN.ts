@@ -1,0 +1,6 @@
+/** Simplified Chinese messages shared by the protocols that use the ZooKeeper service. */
+
+import { texts as electionTable } from "./election-table.zh-CN.ts";
+import type { ZnodeMessages } from "./messages.en.ts";
+
+export const texts: ZnodeMessages = { electionTable };

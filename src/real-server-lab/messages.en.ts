@@ -1,0 +1,93 @@
+/** The English messages of `zk-elect lab`, the command that runs a scenario on real ZooKeeper servers. */
+import { plural } from "../messages/grammar.en.ts";
+import type { LabProblem } from "./error-types.ts";
+
+const install = "sudo apt-get install default-jre-headless libzookeeper-java";
+
+function describeProblem(problem: LabProblem): string {
+  switch (problem.kind) {
+    case "other-protocol":
+      return `the lab runs only ZooKeeper's own election, not ${problem.protocol}; use zk-elect simulate`;
+    case "too-many":
+      return `the lab supports at most ${problem.max} ${problem.of}${problem.of === "writes" ? " at once" : ""}`;
+    case "fixed-setting":
+      return `the lab supports only the default value (${problem.value}) for this field; remove the field`;
+    case "network":
+      return "the lab cannot delay or drop messages, or cut a link in one direction only; remove these settings, or use zk-elect simulate";
+    case "crash-point":
+      return 'the lab cannot crash a real server at an exact moment; remove the field "at"';
+    case "other-step":
+      return "the lab supports only these steps: start, fail, restart, pause, resume, partition, heal, write, wipe and wait";
+    case "election-epoch":
+      return `a real server does not store its electionEpoch, so the lab cannot set it; remove that field from S${problem.sid}`;
+    case "large-epoch":
+      return `the lab supports epochs up to 2^30; give S${problem.sid} a smaller epoch`;
+    case "large-counter":
+      return `the initial leader's zxid is too high. The lab reaches that zxid by making real writes, and it makes at most ${problem.max} writes. Use smaller zxids, or remove the initial leader`;
+    case "exact-time":
+      return `this step must end after exactly ${problem.ms} ms, but the lab always waits until the servers have settled; remove the field "for"`;
+    case "never-settles":
+      return "the lab cannot run this step. In the simulation, a server exits or fails to join a leader, so the lab would not know when the step has ended; use zk-elect simulate";
+    case "not-a-follower":
+      return `the lab cannot start S${problem.sid} as a follower of S${problem.leader} with the data in the scenario. Give S${problem.sid} the leader's epoch, and a zxid that it could have received from the leader. Do not set log, snapshot or acceptedEpoch`;
+    case "leader-without-quorum":
+      return "too few servers are running before the first step, so there is no quorum to elect the initial leader";
+    case "zxids-change-result":
+      return "on real servers this step would have a different result, because their zxids would differ from the scenario's. Real followers copy the leader's writes, and new writes get the leader's epoch. Remove the initial leader, or make it fail in the first step";
+    case "no-java":
+      return `Java was not found in JAVA_HOME or PATH; on Debian or Ubuntu, run: ${install}`;
+    case "no-zookeeper":
+      return `ZooKeeper was not found; pass the folder of an unpacked release with --zookeeper DIR. To install ZooKeeper on Debian or Ubuntu, run: ${install}`;
+    case "no-jars":
+      return `${problem.folder} has no ZooKeeper jar; expected an unpacked binary release, with lib/zookeeper-VERSION.jar`;
+    case "windows":
+      return "the lab needs Unix signals; on Windows, run it in WSL";
+    case "no-ports":
+      return "the lab found no free ports on 127.0.0.1";
+    case "folder-not-empty":
+      return `${problem.folder} is not empty; choose a new or empty folder`;
+    case "server-exited":
+      return `S${problem.sid} exited unexpectedly${problem.logLine && ` (${problem.logLine})`}; to keep its log, run again with --keep DIR`;
+  }
+}
+
+const leads = (leader: number | null) => (leader === null ? "no server leads" : `S${leader} leads`);
+const simulated = (leader: number | null) => (leader === null ? "no server does" : `S${leader} does`);
+
+export const texts = {
+  problem: describeProblem,
+  /** Names a scenario step in an error message, such as "step 2". */
+  step: (number: number) => `step ${number}`,
+  /**
+   * Tells the user that the real servers start with different zxids than the scenario gives. `zxids` lists the real
+   * ones, such as `S1 1:8, S2 1:7`.
+   */
+  changedZxids: (zxids: string) =>
+    `note: the zxids differ from the scenario, because a real leader puts its own epoch into the zxid of each write. The real zxids are: ${zxids}`,
+  prelude: (servers: number, leader: number) => `Starting ${plural(servers, "server")} with S${leader} as the leader`,
+  waiting: (seconds: number) => `waiting for the servers: ${seconds} s`,
+  onlyPrelude: "The steps caused no election. The logs show only the election of the initial leader.",
+  sameLeader: (leader: number | null) =>
+    leader === null
+      ? "The real servers and the simulation agree: there is no leader."
+      : `On the real servers ${leads(leader)}, as in the simulation.`,
+  otherLeader: (real: number | null, expected: number | null) =>
+    `On the real servers ${leads(real)}, but in the simulation ${simulated(expected)}.`,
+  firstDifference: (step: number, real: number | null, expected: number | null) =>
+    `After step ${step}, ${leads(real)} on the real servers, but in the simulation ${simulated(expected)}.`,
+  timing:
+    "The real servers voted as the election algorithm requires. Their result probably differs from the simulation because of timing. Another run may have a different result.",
+  contradiction:
+    "The real logs contradict zk-elect's model of the election. Please report this problem, and attach the files that --keep DIR saves.",
+  /**
+   * Reports that the real servers did not settle in time after a scenario step. Step 0 is the election of the initial
+   * leader.
+   */
+  unfinished: (step: number) =>
+    `The servers did not reach a stable state ${step === 0 ? "during the election of the initial leader" : `after step ${step}`}, so the result is unknown. The machine may be too busy.`,
+  kept: (folder: string) => `configurations, data and logs are in ${folder}`,
+  staying: (connectString: string) => `the servers keep running until you press Ctrl-C; connect to ${connectString}`,
+};
+
+/** The messages of `lab` that every language must define. */
+export type LabMessages = typeof texts;

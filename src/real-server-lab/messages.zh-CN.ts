@@ -1,0 +1,74 @@
+/** Simplified Chinese messages of `lab`. */
+import type { LabProblem } from "./error-types.ts";
+import type { LabMessages } from "./messages.en.ts";
+
+const install = "sudo apt-get install default-jre-headless libzookeeper-java";
+const units = { servers: "台服务器", steps: "个步骤", writes: "次连续写入" };
+
+function describeProblem(problem: LabProblem): string {
+  switch (problem.kind) {
+    case "other-protocol":
+      return `lab 只能运行 ZooKeeper 自身的选举，不能运行 ${problem.protocol}；请改用 zk-elect simulate`;
+    case "too-many":
+      return `lab 最多支持 ${problem.max} ${units[problem.of]}`;
+    case "fixed-setting":
+      return `lab 只支持默认值 ${problem.value}；请删除这个字段`;
+    case "network":
+      return "lab 不能制造延迟、丢包或单向中断；请删除这些设置，或改用 zk-elect simulate";
+    case "crash-point":
+      return "lab 不能让真实的服务器恰好在 at 字段指定的时刻宕机；请删除这个字段";
+    case "other-step":
+      return "lab 只支持 start、fail、restart、pause、resume、partition、heal、write、wipe 和 wait";
+    case "election-epoch":
+      return `真实的服务器不保存 electionEpoch，所以 lab 无法设置它；请删除 S${problem.sid} 的这个字段`;
+    case "large-epoch":
+      return `lab 支持的 epoch 最大为 2^30；请给 S${problem.sid} 较小的 epoch`;
+    case "large-counter":
+      return `lab 通过真实的写入达到初始 Leader 的 zxid，最多写入 ${problem.max} 次；请改用较小的 zxid，或去掉初始 Leader`;
+    case "exact-time":
+      return `场景要求这一步恰好在 ${problem.ms} ms 后结束，而 lab 的每一步都要等到集群稳定；请删除 for 字段`;
+    case "never-settles":
+      return "lab 无法运行这一步：在模拟中有服务器退出或始终无法加入 Leader，lab 无法判断这一步何时结束；请改用 zk-elect simulate";
+    case "not-a-follower":
+      return `S${problem.leader} 担任 Leader 时，lab 无法让 S${problem.sid} 持有这样的数据；请使用 Leader 的 epoch 和 S${problem.sid} 在该 epoch 中可能收到的 zxid，并且不要写 log、snapshot 和 acceptedEpoch`;
+    case "leader-without-quorum":
+      return "第一步之前运行的服务器没有过半，选不出这个 Leader";
+    case "zxids-change-result":
+      return "真实的服务器无法保持场景中的 zxid，所以这一步的结果会不同。原因是 Follower 会同步 Leader 的写入，新的写入也使用 Leader 的 epoch；请去掉初始 Leader，或让它在第一步宕机";
+    case "no-java":
+      return `在 JAVA_HOME 和 PATH 中都没有找到 Java；在 Debian 或 Ubuntu 上请运行：${install}`;
+    case "no-zookeeper":
+      return `没有找到 ZooKeeper；请用 --zookeeper DIR 指定解压后的发行包，或在 Debian、Ubuntu 上运行：${install}`;
+    case "no-jars":
+      return `${problem.folder} 中没有 ZooKeeper 的 jar；应为解压后的二进制发行包，其中有 lib/zookeeper-VERSION.jar`;
+    case "windows":
+      return "lab 需要 Unix 信号；在 Windows 上请使用 WSL";
+    case "no-ports":
+      return "lab 在 127.0.0.1 上找不到空闲端口";
+    case "folder-not-empty":
+      return `${problem.folder} 不是空目录；请指定一个新目录或空目录`;
+    case "server-exited":
+      return `S${problem.sid} 意外退出${problem.logLine && `（${problem.logLine}）`}；用 --keep DIR 可以保留它的日志`;
+  }
+}
+
+const leads = (leader: number | null) => (leader === null ? "没有 Leader" : `的 Leader 是 S${leader}`);
+
+export const texts: LabMessages = {
+  problem: describeProblem,
+  step: (number) => `第 ${number} 步`,
+  changedZxids: (zxids) =>
+    `注意：真实的 Leader 会把自己的 epoch 写进每次写入的 zxid，所以 zxid 与场景不同。实际的 zxid 是 ${zxids}`,
+  prelude: (servers, leader) => `启动 ${servers} 台服务器，让 S${leader} 担任 Leader`,
+  waiting: (seconds) => `正在等待服务器：${seconds} 秒`,
+  onlyPrelude: "这些步骤没有引发选举。日志中唯一的一次选举是为了产生初始 Leader。",
+  sameLeader: (leader) => `真实集群${leads(leader)}，与模拟结果一致。`,
+  otherLeader: (real, expected) => `真实集群${leads(real)}，而模拟中${leads(expected)}。`,
+  firstDifference: (step, real, expected) => `第 ${step} 步之后，真实集群${leads(real)}，而模拟中${leads(expected)}。`,
+  timing: "选票都符合算法，所以差异很可能是时序造成的。再运行一次，结果可能不同。",
+  contradiction: "真实日志与 zk-elect 的选举模型矛盾。请报告这个问题，并附上用 --keep DIR 保存的文件。",
+  unfinished: (step) =>
+    `${step === 0 ? "选举初始 Leader 时" : `第 ${step} 步之后`}，集群一直没有稳定下来，所以结果未知。可能是这台机器太忙。`,
+  kept: (folder) => `配置、数据和日志保存在 ${folder}`,
+  staying: (connectString) => `服务器会一直运行，按 Ctrl-C 结束；连接地址：${connectString}`,
+};

@@ -1,0 +1,75 @@
+import { formatThousands } from "../../messages/format-numbers.ts";
+import { anyServer, list, plural, servers } from "../../messages/grammar.en.ts";
+import type { CheckBounds, PropertyName } from "./result-types.ts";
+
+const count = (n: number, noun: string) => `${formatThousands(n)} ${noun}${n === 1 ? "" : "s"}`;
+
+function describeDelays({ wait, slow }: CheckBounds): string {
+  if (slow !== undefined)
+    return `at most ${plural(slow, "connection is", "connections are")} slow, and the others deliver promptly, in a fixed order`;
+  return {
+    any: "any message delay",
+    own: "a server keeps waiting for votes while a message is on its way to it",
+    all: "all servers keep waiting for votes while any message is on its way",
+  }[wait];
+}
+
+function describeFaults({ faults: { loss, timeout, crash } }: CheckBounds): string {
+  const allowed = [
+    ...(loss > 0 ? [plural(loss, "lost message")] : []),
+    ...(timeout > 0 ? [plural(timeout, "timeout")] : []),
+    ...(crash > 0 ? [plural(crash, "crash", "crashes")] : []),
+  ];
+  return allowed.length === 0 ? "no faults" : `at most ${list(allowed)}`;
+}
+
+/** English messages of `zk-elect check`. */
+export const texts = {
+  /**
+   * The heading that names the checked election and its voters. `step` is undefined if the scenario has only one step.
+   */
+  election: (voters: readonly number[], step: number | undefined) =>
+    `Election${step === undefined ? "" : ` in step ${step}`}${voters.length === 0 ? "" : ` among ${servers(voters)}`}:`,
+  winners: (sids: readonly number[], complete: boolean): string => {
+    if (!complete)
+      return sids.length === 0
+        ? "no winner was found."
+        : `${anyServer(sids)} can win. Other servers may also be able to win.`;
+    if (sids.length === 0) return "no server can win, under the assumptions below.";
+    return sids.length === 1 ? `only S${sids[0]} can win, under the assumptions below.` : `${anyServer(sids)} can win.`;
+  },
+  searched: (states: number) => `Searched all ${count(states, "election state")}.`,
+  stopped: (states: number, depth: number) =>
+    `Incomplete: the search stopped after ${count(states, "state")}, at a depth of ${count(depth, "step")}.`,
+  walked: (walks: number, seed: number) =>
+    `Incomplete: the search tried only ${count(walks, "random message order")} (seed ${seed}).`,
+  bounds: (bounds: CheckBounds) => `Assumptions: ${describeDelays(bounds)}; ${describeFaults(bounds)}.`,
+  ignoresNetwork: "The check ignores the scenario's latency and message loss. It uses these assumptions instead.",
+
+  verdicts: { violated: "VIOLATED", holds: "holds under assumptions", unknown: "no violation found" },
+  properties: {
+    agreement: "all servers choose the same leader",
+    "one-leader": "at most one server is LEADING",
+    "best-vote": "the leader has the newest data in a quorum",
+  } satisfies Record<PropertyName, string>,
+
+  run: (property: PropertyName, steps: number, isShortest: boolean) =>
+    `This ${steps}-step run violates ${property}${isShortest ? "" : " (a shorter example may exist)"}:`,
+  lost: (from: number, to: number) => `A vote from S${from} to S${to} is lost.`,
+  decidesEarly: (sid: number, better: number) => `S${sid} decides before it gets any vote for S${better}.`,
+  costsTime:
+    "Clients wait longer, but lose no data. A leader without a quorum of followers never commits a write, and gives up after initLimit ticks.",
+  risksData: "Too many servers have newer data than the leader, so the leader may lack committed writes.",
+  traceHint: (property: PropertyName) =>
+    `For the full example, rerun with: --counterexample ${property} | zk-elect table`,
+  slowHint:
+    "A property may still fail with more slow connections. To look for such a case in random message orders, try --walks 100000.",
+  incompleteHint: "To search further, raise --states, or try --slow 2 or --walks 100000.",
+
+  noCounterexample: (property: PropertyName) => `the search found no violation of the ${property} property.`,
+  searching: (states: number, depth: number, megabytes: number) =>
+    `${count(states, "state")}, depth ${depth}, ${megabytes} MB`,
+  walking: (done: number, of: number) => `${formatThousands(done)} of ${count(of, "random order")}`,
+};
+
+export type CheckMessages = typeof texts;

@@ -1,0 +1,23 @@
+import { createMessageLookup } from "../../messages/languages.ts";
+import * as lessonsEn from "./content/lessons.en.ts";
+import * as lessonsZh from "./content/lessons.zh-CN.ts";
+import * as faqEn from "./faq/messages.en.ts";
+import * as faqZh from "./faq/messages.zh-CN.ts";
+import * as sizesEn from "./faq/quorum-sizes.en.ts";
+import * as sizesZh from "./faq/quorum-sizes.zh-CN.ts";
+import * as quizEn from "./quiz/messages.en.ts";
+import * as quizZh from "./quiz/messages.zh-CN.ts";
+import * as glossaryEn from "./reference-pages/glossary.en.ts";
+import * as glossaryZh from "./reference-pages/glossary.zh-CN.ts";
+import * as mythsEn from "./reference-pages/myths.en.ts";
+import * as mythsZh from "./reference-pages/myths.zh-CN.ts";
+import * as rulesEn from "./reference-pages/rules.en.ts";
+import * as rulesZh from "./reference-pages/rules.zh-CN.ts";
+
+export const lessonMessagesOf = createMessageLookup({ en: lessonsEn, "zh-CN": lessonsZh });
+export const faqMessagesOf = createMessageLookup({ en: faqEn, "zh-CN": faqZh });
+export const quorumAnswerMessagesOf = createMessageLookup({ en: sizesEn, "zh-CN": sizesZh });
+export const quizMessagesOf = createMessageLookup({ en: quizEn, "zh-CN": quizZh });
+export const glossaryMessagesOf = createMessageLookup({ en: glossaryEn, "zh-CN": glossaryZh });
+export const mythMessagesOf = createMessageLookup({ en: mythsEn, "zh-CN": mythsZh });
+export const rulesMessagesOf = createMessageLookup({ en: rulesEn, "zh-CN": rulesZh });

@@ -1,0 +1,64 @@
+import { duration, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
+import type { CaptionClaim } from "../../short-explanation/animation-caption-types.ts";
+import { formatCandidate, supportText, type VoteText } from "../votes.en.ts";
+
+type Claim<Kind> = CaptionClaim & { readonly kind: Kind };
+
+/** Builds a clause with the right verb form: "S1 votes", "S1 and S2 vote". */
+const withVerb = (sids: readonly number[], one: string, many: string) =>
+  `${servers(sids)} ${pluralForm(sids, one, many)}`;
+
+/** The captions of the animation on the HTML page. Each has at most 25 words. */
+export const texts = {
+  initial({ leader, behind, ahead, isSame }: Claim<"initial">, zxid: string): string {
+    if (isSame) return `S${leader} leads, and all servers have the same data.`;
+    const lack =
+      behind.length > 0 ? ` ${withVerb(behind, "lacks", "lack")} the leader's last write (zxid ${zxid}).` : "";
+    return `S${leader} leads.${lack}${ahead.length > 0 ? ` ${withVerb(ahead, "has", "have")} later writes.` : ""}`;
+  },
+  looking: ({ sids, support }: Claim<"looking">) =>
+    `${plural(sids.length, "voter is", "voters are")} LOOKING. A quorum is ${plural(support.need, support.unit === "groups" ? "group" : "vote")}.`,
+  ownVotes: (sids: readonly number[]) => `First, ${withVerb(sids, "votes for itself", "vote for themselves")}.`,
+  sent: (sids: readonly number[]) =>
+    `${sids.length === 1 ? servers(sids) : "Each voter"} sends its vote to all other voters.`,
+  taken: ({ sids, rule }: Claim<"taken">, vote: VoteText) => {
+    const why = {
+      peerEpoch: ", which has a higher epoch",
+      zxid: ", which has a higher zxid",
+      sid: ", which has the same zxid but a higher sid",
+      restart: ": votes from an older election no longer count",
+    }[rule];
+    return `${withVerb(sids, "changes its vote", "change their votes")} to ${formatCandidate(vote, sids)}${why}.`;
+  },
+  refused: ({ sids, from, rule }: Claim<"refused">) =>
+    `${withVerb(sids, "rejects", "reject")} the vote for S${from}. S${from} has a higher sid, but a lower ${rule === "zxid" ? "zxid" : "epoch"}, which matters more.`,
+  majority: ({ sids, support }: Claim<"majority">, vote: VoteText) =>
+    `${withVerb(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}${support.guessed ? "" : `. That is a quorum (${supportText(support)})`}.`,
+  waited: ({ sid, ms, isRestarted }: Claim<"waited">) =>
+    isRestarted
+      ? `S${sid} waits for a better vote, but none arrives. Other messages restart the timer, so the wait takes ${duration(ms)}.`
+      : `S${sid} waits ${duration(ms)} for a better vote. None arrives.`,
+  leading: ({ leader, followers, rivals }: Claim<"leading">) =>
+    [
+      `S${leader} is elected.`,
+      ...(followers.length > 0 ? [`${withVerb(followers, "follows", "follow")} it.`] : []),
+      ...(rivals.length > 0 ? [`${withVerb(rivals, "is", "are")} LEADING too.`] : []),
+    ].join(" "),
+  fields: { epoch: "epoch", zxid: "last write (zxid)", sid: "id (sid)" },
+  notCompared: "not compared",
+  duration,
+  voteNotation: (withEpoch: boolean): string =>
+    withEpoch
+      ? "A vote (sid, zxid, epoch) gives the id, last write and epoch of the proposed leader."
+      : "A vote (sid, zxid) gives the id and last write of the proposed leader.",
+  /**
+   * The sentence of the animation's legend that explains the zxid notation. `hasEpochStart` adds a note about zxids
+   * with counter 0, such as 2:0.
+   */
+  zxidNotation: (hasEpochStart: boolean) =>
+    `A zxid is written as epoch:counter.${hasEpochStart ? " Counter 0 marks the start of an epoch, and is not a write." : ""}`,
+  /** The title that the animation shows after the user has edited the scenario. */
+  changedRun: "With your changes",
+};
+
+export type AnimationMessages = typeof texts;

@@ -1,0 +1,44 @@
+import { duration, formatSupport, servers } from "../../../messages/grammar.zh-CN.ts";
+import { votedFor } from "../votes.zh-CN.ts";
+import type { AnimationMessages } from "./messages.en.ts";
+
+export const texts: AnimationMessages = {
+  initial({ leader, behind, ahead, isSame }, zxid) {
+    if (isSame) return `S${leader} 是 Leader，各服务器的数据相同。`;
+    const lack = behind.length > 0 ? `${servers(behind)} 缺少 zxid 为 ${zxid} 的事务。` : "";
+    return `S${leader} 是 Leader。${lack}${ahead.length > 0 ? `${servers(ahead)} 有更新的事务。` : ""}`;
+  },
+  looking: ({ sids, support }) =>
+    `${sids.length} 台处于 LOOKING，过半需要 ${support.need} ${support.unit === "groups" ? "组" : "票"}。`,
+  ownVotes: (sids) => `${servers(sids)} ${sids.length === 1 ? "" : "各自"}先投自己。`,
+  sent: (sids) => `${sids.length === 1 ? `${servers(sids)} ` : "各自"}把选票发给其他有投票权的服务器。`,
+  taken: ({ sids, rule }, vote) => {
+    const why = {
+      peerEpoch: "epoch 更大",
+      zxid: "zxid 更大",
+      sid: "zxid 相同，sid 更大",
+      restart: "新的选举轮次作废了之前的选票",
+    }[rule];
+    return `${servers(sids)} 改投${votedFor(vote, sids)}：${why}。`;
+  },
+  refused: ({ sids, from, rule }) =>
+    `${servers(sids)} 不改投 S${from}：它的 ${rule === "zxid" ? "zxid" : "epoch"} 较小，sid 再大也不比较。`,
+  majority: ({ sids, support }, vote) =>
+    `${servers(sids)} ${sids.length === 1 ? "" : "都"}投${votedFor(vote, sids)}${support.guessed ? "" : `：${formatSupport(support)}，已经过半`}。`,
+  waited: ({ sid, ms, isRestarted }) =>
+    isRestarted
+      ? `S${sid} 没有收到更优的选票。每收到一条消息就重新计时，共等了 ${duration(ms)}。`
+      : `S${sid} 再等 ${duration(ms)}，没有收到更优的选票。`,
+  leading: ({ leader, followers, rivals }) =>
+    `S${leader} 当选${followers.length > 0 ? `，${servers(followers)} 跟随它` : ""}。${rivals.length > 0 ? `${servers(rivals)} 也处于 LEADING。` : ""}`,
+  fields: { epoch: "epoch", zxid: "最后一次写入（zxid）", sid: "ID（sid）" },
+  notCompared: "不比较",
+  duration,
+  voteNotation: (withEpoch) =>
+    withEpoch
+      ? "选票写作 (sid, zxid, epoch)，即被推举者的 ID、最后一次写入和 epoch。"
+      : "选票写作 (sid, zxid)，即被推举者的 ID 和最后一次写入。",
+  zxidNotation: (hasEpochStart) =>
+    `zxid 写作 epoch:计数器。${hasEpochStart ? "计数器为 0 表示 epoch 刚开始，不是一次写入。" : ""}`,
+  changedRun: "改动之后",
+};

@@ -1,0 +1,590 @@
+import { formatSpan, type Span } from "../../../messages/format-numbers.ts";
+import {
+  capitalize,
+  explainUnknownQuorum,
+  formatNeededGroups,
+  formatTooFewGroups,
+  list,
+  plural,
+  pluralForm,
+  servers,
+  span,
+  spellOutCount,
+} from "../../../messages/grammar.en.ts";
+import { texts as frame } from "../../../messages/headings.en.ts";
+import type { GroupSupport, Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";
+import type { Rule, ServerState, StateReason } from "../../../trace/format/events.ts";
+import type { Criterion, Field, Loss, ReportedFact } from "../../explanation-types/explanation.ts";
+import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText } from "../votes.en.ts";
+import { zab } from "./zab.en.ts";
+
+/**
+ * A vote and the comparison that made it win or lose, formatted for a sentence. `sign` holds the comparison, such as
+ * "zxid 8 > 7", or "" if it is unknown.
+ */
+export interface ComparedVote {
+  readonly vote: VoteText;
+  readonly by: Rule | undefined;
+  readonly sign: string;
+  /**
+   * The winning vote: Y in the sentence "The vote for X loses to Y". If omitted, the sentence does not name it.
+   */
+  readonly to?: VoteText | undefined;
+}
+
+/** Why servers became LOOKING. */
+export interface LookingCause {
+  readonly reason: StateReason;
+  /** The state that the servers left. */
+  readonly from: ServerState;
+  /** The leader that the servers lost, or null if it is unknown. */
+  readonly lost: number | null;
+  /** The log's own text about the cause, or "". */
+  readonly detail: string;
+}
+
+/** The vote counts that are needed to describe the winner of an election. */
+export interface WinnerNumbers {
+  readonly leader: number;
+  /** How many votes the leader had counted when it decided, and how many it needed. */
+  readonly support: Support;
+  readonly supporters: readonly number[];
+  /**
+   * All servers that ended up voting for the leader. This includes votes that reached the leader too late to be
+   * counted.
+   */
+  readonly voters: readonly number[];
+  readonly voted: Support;
+  readonly field: Field;
+  readonly epoch: number;
+  readonly zxid: string;
+  /** True if `zxid` has the form epoch:counter. */
+  readonly isSplit: boolean;
+}
+
+/** The values for the sentence that explains why a server lost the election. */
+export interface LossNumbers {
+  readonly loss: Loss;
+  /** The loser's and the winner's value, in that order, as text. Example: "7 < 8" for a server that lost on zxid. */
+  readonly sign: string;
+  /**
+   * A losing server can have a higher zxid or sid than the winner. This says which: for example, "sid" if the server
+   * had a higher sid but lost on zxid.
+   */
+  readonly ahead: "zxid" | "sid" | undefined;
+  readonly votes: Support | undefined;
+  /**
+   * Adds detail about a server that was down during the election. "restarted" means that it is running again now, and
+   * "unstarted" that it has never run.
+   */
+  readonly since: "restarted" | "unstarted" | undefined;
+  /** True if the server lost although its vote was better than the winner's. */
+  readonly better: boolean;
+}
+
+const pausedText = (paused: number) => (paused === 0 ? "" : ` and ${paused} ${pluralForm(paused, "is", "are")} paused`);
+
+function votes(support: Support): string {
+  return `${supportText(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
+}
+
+/** Names tied candidates with their support, such as "S2 (zxid 0) and S4 (zxid 0) each have 2 of 4 votes". */
+function candidatesHave(tied: readonly VoteText[], support: Support): string {
+  return `${list(tied.map((vote) => formatCandidate(vote)))} ${pluralForm(tied, "has", "each have")} ${votes(support)}`;
+}
+
+/** The hint shown when a server chose a leader, but zk-elect finds no quorum for that leader. */
+const whyNoQuorumIsSeen = "The trace may be incomplete, or the servers may use a different member list than zk-elect.";
+
+/**
+ * Describes how close each server group is to a majority, for hierarchical quorums. Returns a sentence with a leading
+ * space, or "" if there are no groups.
+ *
+ * @param holder the servers whose weight is counted, such as "the running servers"
+ */
+function groupsText(groups: readonly GroupSupport[] | undefined, holder: string): string {
+  if (!groups?.length) return "";
+  const texts = groups.map(
+    ({ group, have, need, of: total }) =>
+      `${have} of ${total} in group ${group} (${have >= need ? "a majority" : `${need} needed`})`,
+  );
+  return ` The voting weight of ${holder} is ${list(texts)}.`;
+}
+
+const ahead = { zxid: "its higher zxid", sid: "its higher server id" };
+
+function describeLosingVote({ vote, by, sign, to }: ComparedVote): string {
+  const loses = `The vote for ${formatCandidate(vote)} loses${to ? ` to ${formatCandidate(to)}` : ""}`;
+  if (by === "weight") return `${loses}, because it proposes a server with weight 0`;
+  return sign === "" ? loses : `${loses}, because ${sign}`;
+}
+
+function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {
+  const { leader, field, epoch } = winner;
+  const zxid = winner.isSplit ? `epoch:counter = ${winner.zxid}` : winner.zxid;
+  const { sids, highestEpoch, highestZxid, everybody } = field;
+  const up =
+    field.unable.length === 0
+      ? "among the servers that were up"
+      : "among the servers that were up and could be elected";
+  const scope = everybody ? up : `among the servers that voted for S${leader}`;
+  const epochs = highestEpoch.length < sids.length ? `${servers(highestEpoch)} had the highest epoch (${epoch})` : "";
+  const largest = highestZxid.length === 2 ? "the higher server id (sid)" : "the highest server id (sid)";
+  switch (by) {
+    case "peerEpoch":
+      return `${scope}, S${leader} had the highest epoch (${epoch}), so zxid and sid did not matter`;
+    case "zxid":
+      return `${scope}, ${epochs ? `${epochs}. Of these, ` : ""}S${leader} had the highest zxid (${zxid})`;
+    case "sid":
+      if (highestZxid.length === sids.length)
+        return `${scope}, epochs and zxids were equal, and S${leader} had ${largest}`;
+      if (highestZxid.length === highestEpoch.length)
+        return `${scope}, ${epochs}. Their zxids were equal, and S${leader} had ${largest}`;
+      return `${scope}, ${epochs ? `${epochs}. Of these, ` : ""}${servers(highestZxid)} had the highest zxid (${zxid}). S${leader} won because it had ${largest}`;
+  }
+}
+
+/**
+ * Describes the winner's voters, such as "S1, S2 and S4 vote for it (3 of 5)" or "it has all five votes, and a quorum
+ * is 3".
+ */
+function votedText({ leader, voters, voted, support: { need } }: WinnerNumbers): string {
+  const isAlone = voters.length === 1 && voters[0] === leader;
+  const who = isAlone ? "it votes for itself" : `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for it`;
+  if (voted.guessed) return who;
+  const enough = voted.unit === "votes" && voted.have > need ? `, and a quorum is ${need}` : "";
+  if (voted.unit === "votes" && voted.have === voted.of && voted.of > 2)
+    return `it has all ${spellOutCount(voted.of)} votes${enough}`;
+  return `${who} (${supportText(voted)})${enough}`;
+}
+
+const lookingBecause: Partial<
+  Record<StateReason, (sids: readonly number[], lost: number | null, from: ServerState) => string>
+> = {
+  start: (sids) => `${servers(sids)} ${pluralForm(sids, "starts", "start")}`,
+  restart: (sids) => `${servers(sids)} ${pluralForm(sids, "restarts", "restart")}`,
+  "leader-lost": (sids, lost) =>
+    `${servers(sids)} ${pluralForm(sids, "loses", "lose")} ${lost === null ? pluralForm(sids, "its leader", "their leader") : `leader S${lost}`}`,
+  "leader-silent": (sids, lost) =>
+    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} nothing from ${lost === null ? "the leader" : `leader S${lost}`} until the syncLimit timeout expires,`,
+  "leader-unreachable": (sids, lost) =>
+    `${servers(sids)} cannot connect to ${lost === null ? "the leader" : `leader S${lost}`}`,
+  "quorum-lost": (sids) => `${servers(sids)} ${pluralForm(sids, "loses its", "lose their")} quorum of followers`,
+  "quorum-never": (sids) =>
+    `${servers(sids)} ${pluralForm(sids, "was elected, but does", "were elected, but do")} not get a quorum of followers within initLimit ticks,`,
+  "sync-timeout": (sids) =>
+    `${servers(sids)} cannot synchronize with ${pluralForm(sids, "its", "their")} leader in time`,
+  "leader-behind": (sids, lost) =>
+    `${servers(sids)} ${pluralForm(sids, "has", "have")} a newer epoch or newer data than ${lost === null ? "the leader" : `leader S${lost}`}. So ${servers(sids)} cannot follow ${lost === null ? "the leader" : `S${lost}`},`,
+  "zxid-rollover": (sids) =>
+    `${servers(sids)} ${pluralForm(sids, "is the leader, runs", "are leaders, run")} out of zxids for this epoch,`,
+  left: (sids, _, from) =>
+    `${servers(sids)} ${pluralForm(sids, "stops", "stop")} ${from === "LEADING" ? "leading" : from === "FOLLOWING" || from === "OBSERVING" ? "following the leader" : "following or leading"}`,
+  heard: (sids) =>
+    `The ${pluralForm(sids, "log", "logs")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} missing. According to another server's log, ${servers(sids)} ${pluralForm(sids, "is", "are")} up`,
+};
+
+const cutOff: Record<NonNullable<Loss["how"]>, string> = {
+  partition: "a network partition blocked its vote",
+  link: "its messages to the leader did not arrive",
+  pause: "it was paused, so the other servers did not hear from it",
+  loss: "its vote was lost in the network",
+  away: "it was unreachable during the election, and was not LOOKING",
+};
+
+function lossText({ loss, sign, ahead: number, votes: best, since, better }: LossNumbers): string {
+  const aside = number ? `, which matters more than ${ahead[number]}` : "";
+  const texts: Record<Criterion, () => string> = {
+    down: () =>
+      since === undefined
+        ? "down"
+        : since === "unstarted"
+          ? "not started"
+          : "down during the election; it restarted later",
+    member: () => "it is not a member of the ensemble, so it has no vote and cannot lead",
+    observer: () => "it is an observer, so it has no vote and cannot lead",
+    weight: () => "it has weight 0, so it cannot lead, regardless of its epoch, zxid and sid",
+    peerEpoch: () => `lower epoch (${sign})${aside}`,
+    zxid: () => `lower zxid (${sign})${aside}`,
+    sid: () => `same epoch and zxid, but lower server id (sid ${sign})`,
+    late: () =>
+      !better
+        ? "it went LOOKING too late, when the leader was already elected"
+        : loss.leaderBegan === undefined
+          ? `its vote was better than the winner's (${sign}), but came too late. ${capitalize(lateText(loss))}`
+          : `its vote was better than the winner's (${sign}), but the winner missed it. S${loss.sid} voted at ${loss.began} ms, when the winner was not yet LOOKING`,
+    "cut-off": () =>
+      `${loss.how ? cutOff[loss.how] : "it was cut off from the other servers"}${sign ? `. Its vote would have ${better ? "won" : "lost anyway"}, because ${sign}` : ""}`,
+    short: () => (best ? shortText(best) : "no server votes for it"),
+    "no-election": () => "no new leader was elected: the initial leader still leads",
+    unknown: () =>
+      loss.own
+        ? "the trace does not show how the leader was elected"
+        : "the reason is unknown, because the trace does not show its first vote",
+  };
+  return texts[loss.criterion]();
+}
+
+function shortText(best: Support): string {
+  if (best.guessed) return `it is the best candidate, with ${votes(best)} as far as the logs show`;
+  if (best.have >= best.need)
+    return `it is the best candidate, with ${votes(best)}, but the wait for a better vote is not over`;
+  return best.unit === "groups"
+    ? `it is the best candidate, but it has ${formatTooFewGroups(best)}`
+    : `it is the best candidate, but it has only ${votes(best)}, and a quorum is ${quorumText(best)}`;
+}
+
+function lateText({ sid, began = 0, decided, latency }: Loss): string {
+  if (decided === undefined) return `the leader had already decided when S${sid} went LOOKING`;
+  if (latency && began < decided) {
+    return `the vote took ${formatSpan(latency, " to ")} ms to reach the leader, and the leader had already decided at ${decided} ms`;
+  }
+  return began >= decided
+    ? `S${sid} went LOOKING only at ${began} ms, when the leader had already decided`
+    : `S${sid} went LOOKING only at ${began} ms. The leader decided at ${decided} ms, before the vote arrived`;
+}
+
+/** Describes servers that chose a leader although their logs do not show a quorum for it. */
+function describeDecisionWithoutQuorum(
+  sids: readonly number[],
+  vote: VoteText,
+  support: Support,
+  supporters: readonly number[],
+): string {
+  const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${formatCandidate(vote, sids)} as the leader`;
+  if (supporters.length === 0) return `${decides}. The trace does not show which servers formed the quorum.`;
+  const treats = `${servers(sids)} ${pluralForm(sids, "treats", "treat")} ${votes(support)} for ${formatCandidate(vote, sids)} as a quorum`;
+  const isOwn = sids.length === 1 && supporters.length === 1 && sids[0] === supporters[0];
+  const source = isOwn
+    ? "That vote is its own."
+    : `${pluralForm(supporters, "The vote is", "The votes are")} from ${servers(supporters)}.`;
+  return support.guessed
+    ? `${treats}. ${source}`
+    : `${treats}, although a quorum is ${quorumText(support)}. ${source} ${whyNoQuorumIsSeen}`;
+}
+
+/** Says when servers became LOOKING, as a phrase to append to a clause. Returns "" if they did so at once. */
+function describeDelay(afterMs: Span, isStep: boolean): string {
+  const part = isStep ? "this step" : "this part of the trace";
+  if (afterMs[1] <= 0) return "";
+  return afterMs[0] === 0 ? ` in the first ${afterMs[1]} ms of ${part}` : `, ${span(afterMs)} ms after ${part} begins`;
+}
+
+/** The messages of the full explanation, in English. */
+export const texts = {
+  headings: {
+    happened: frame.happened,
+    ownVotes: "each votes for itself",
+    arrive: "the votes arrive",
+    decision: "Decision",
+    joining: "Joining",
+    result: "Result",
+    whyNot: frame.whyNot,
+    whyNobody: "Why there is no leader",
+    unknown: frame.unknown,
+    way: "The path of one notification",
+  },
+
+  paragraph: frame.sentences,
+  sentence: (text: string) => `${text}.`,
+
+  leads: (winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid" | "only" | null, inOffice: boolean) => {
+    const who = inOffice ? `S${winner.leader} leads` : `S${winner.leader} is elected`;
+    if (winner.supporters.length === 0) return `${who}. The trace does not show which servers voted for it.`;
+    const count = `${who}: ${votedText(winner)}`;
+    if (winner.support.guessed && (by === null || by === "only"))
+      return winner.voters.length === 1 && winner.voters[0] === winner.leader
+        ? `${who}. In this election, the logs show only its own vote for it.`
+        : `${who}. The logs show ${pluralForm(winner.voters, "a vote", "votes")} for it from ${servers(winner.voters)}.`;
+    if (winner.support.have < winner.support.need)
+      return `${who}, although the trace shows no quorum for it: ${votedText(winner)}. ${whyNoQuorumIsSeen}`;
+    if (by === null) return `${count}. The trace shows too little of the voting to say why S${winner.leader} won.`;
+    return by === "only" ? `${count}. There was no other candidate.` : `${count}. ${capitalize(whyBest(winner, by))}.`;
+  },
+  leadsAgain: (leader: number, reporters: readonly number[]) =>
+    `S${leader} leads: it restarted, and ${servers(reporters)} still ${pluralForm(reporters, "follows", "follow")} it.`,
+  /** States that the initial leader still leads. `ofLog` is true if the trace comes from real logs. */
+  inOffice: (leader: number, ofLog: boolean) =>
+    ofLog
+      ? `S${leader} was already LEADING at the start of the trace, and the trace shows no new leader.`
+      : `S${leader} leads: it was the leader at the start, and no new leader was elected.`,
+  noElection: "These logs do not show which server leads.",
+  unseen: (leader: number) => `S${leader} leads. The trace does not show how it was elected.`,
+  tookOver: (leader: number) => `S${leader} leads: it took over when the members changed, without an election.`,
+  nobodyAtCut: "The trace is incomplete, and there is no leader when the trace ends.",
+  open: "The logs end before a leader is elected.",
+  nobodyUp: "There is no leader: no voting server is up.",
+  tooFewUp: (up: readonly number[], support: Support, groups: readonly GroupSupport[] | undefined) =>
+    support.unit === "votes"
+      ? `There is no leader: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
+      : `There is no leader: the running servers (${servers(up)}) have ${formatTooFewGroups(support)}.${groupsText(groups, "the running servers")}`,
+  /** States that no vote has reached a quorum. `tied` lists the candidates that share first place. */
+  nobodyShort: (tied: readonly VoteText[], support: Support) =>
+    `There is no leader: ${candidatesHave(tied, support)}, but a quorum is ${quorumText(support)}.`,
+  /**
+   * Says that there is no leader, and how many votes the best candidates have. Used if the logs do not show the size of
+   * the ensemble.
+   */
+  nobodyKnown: (votesFor: readonly VoteText[], support: Support) =>
+    `There is no leader: ${candidatesHave(votesFor, support)}. The logs do not show how many votes are needed.`,
+  nobodyYet: (vote: VoteText, support: Support) =>
+    `There is no leader yet. ${formatCandidate(vote)} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
+  nobody: (looking: readonly number[]) =>
+    looking.length === 0
+      ? "There is no leader, and no server is LOOKING."
+      : `There is no leader: ${servers(looking)} ${pluralForm(looking, "is", "are")} LOOKING.`,
+
+  crashed: (leader: number | undefined, others: readonly number[]) => {
+    if (leader === undefined) return `${servers(others)} ${pluralForm(others, "fails", "fail")}.`;
+    return others.length === 0
+      ? `Leader S${leader} fails.`
+      : `Leader S${leader} fails, and so ${pluralForm(others, "does", "do")} ${servers(others)}.`;
+  },
+  /** States that servers fail the epoch check in QuorumPeer.loadDataBase, so they cannot start. */
+  unable: (sids: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "does", "do")} not start: ${pluralForm(sids, "its", "their")} currentEpoch is older than the epoch of ${pluralForm(sids, "its", "their")} last zxid. A server in this state exits immediately.`,
+  crashedLater: (sids: readonly number[], afterMs: Span) =>
+    `${servers(sids)} ${pluralForm(sids, "fails", "fail")} after a leader has been chosen (${span(afterMs)} ms later).`,
+  /** Real logs can show the same election many times in a row. This sentence replaces the repetitions. */
+  repeated: (times: number, until: string) =>
+    times === 1
+      ? `The same election repeats once, at ${until}.`
+      : `The same election repeats ${times} times, until ${until}.`,
+  /** Says that servers become LOOKING, without giving a reason. `epoch` is text such as "election epoch 2". */
+  goesLooking: (sids: readonly number[], epoch: string) =>
+    `${servers(sids)} ${pluralForm(sids, "goes", "go")} LOOKING and ${pluralForm(sids, "enters", "enter")} ${epoch}.`,
+  /**
+   * Says why servers become LOOKING.
+   *
+   * @param afterMs the time since the start of the scenario step (if `isStep`), or of this part of the trace
+   */
+  looking: (sids: readonly number[], cause: LookingCause, epoch: string, afterMs: Span, isStep: boolean) => {
+    const { reason, from, lost, detail } = cause;
+    const when = describeDelay(afterMs, isStep);
+    const goes = `${pluralForm(sids, "goes", "go")} LOOKING`;
+    const enters = `${pluralForm(sids, "It enters", "They enter")} ${epoch}.`;
+    const why = lookingBecause[reason]?.(sids, lost, from);
+    return why === undefined
+      ? `${servers(sids)} ${goes} (${reason})${when}. ${enters}`
+      : `${why} and ${goes}${when}. ${enters}${detail && ` The log says: ${detail}.`}`;
+  },
+  stillLooking: (sids: readonly number[], vote: VoteText | undefined, epoch: number) =>
+    `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, and ${pluralForm(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}`}.`,
+  /** States the quorum size and how many servers are up. `up` does not include the `paused` servers. */
+  needed: (support: Support, up: number, paused: number) => {
+    const { need, of: total, unit, guessed } = support;
+    if (guessed) return explainUnknownQuorum(total, guessed);
+    if (unit === "groups")
+      return `A quorum needs a majority in ${formatNeededGroups(support)}. Within a group, each vote counts with its server's configured weight (1 by default).`;
+    const there = up < need ? `only ${up}` : up === need ? `exactly ${up}` : String(up);
+    return `There ${pluralForm(total, "is", "are")} ${plural(total, "voting server")}: ${there} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum (more than half) is ${need}.`;
+  },
+  up: ({ need, of: total, unit, guessed }: Support, up: number, paused: number) =>
+    unit === "groups" || guessed
+      ? ""
+      : `Now ${up} of ${plural(total, "voting server")} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum is ${need}.`,
+  epochNow: (epoch: number) => `The votes now contain epoch ${epoch}, which was the previous leader's epoch.`,
+
+  ownVoteEach: (sids: readonly number[]) =>
+    `${servers(sids)} each ${pluralForm(sids, "votes", "vote")} for ${pluralForm(sids, "itself", "themselves")}.`,
+  /** Lists the first known vote of each server. In real logs, that vote may already be for another server. */
+  ownVotes: (cast: readonly { readonly sid: number; readonly vote: VoteText }[]) => {
+    if (cast.some(({ sid, vote }) => vote.sid !== sid))
+      return cast.map(({ sid, vote }) => `S${sid} votes for ${formatCandidate(vote, [sid])}.`).join(" ");
+    const sids = [...new Set(cast.map(({ sid }) => sid))];
+    return `${servers(sids)} ${pluralForm(sids, "votes for itself", "vote for themselves")}: ${formatLabelledPairs(cast.map(({ vote }) => vote))}.`;
+  },
+  noVote: (sids: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "is an observer and has", "are observers and have")} no vote.`,
+  changes: (sids: readonly number[], steps: readonly ComparedVote[], behind: "zxid" | "sid" | undefined) => {
+    const [first, ...rest] = steps;
+    if (!first) return "";
+    const verb = first.sign
+      ? `${pluralForm(sids, "changes its vote", "change their votes")} to`
+      : `${pluralForm(sids, "adopts", "adopt")} the vote for`;
+    const who = `${servers(sids)} ${verb}`;
+    const aside = behind
+      ? ` ${pluralForm(sids, "Its", "Their")} own ${behind === "zxid" ? "higher zxid" : "higher sid"} does not matter.`
+      : "";
+    if (rest.length === 0 && first.by === "sid")
+      return `${who} ${formatCandidate(first.vote, sids)}: epoch and zxid are equal, and ${first.sign}.${aside}`;
+    if (rest.length === 0)
+      return `${who} ${formatCandidate(first.vote, sids)}${first.sign ? `: ${first.sign}` : ""}.${aside}`;
+    const each = steps.map(({ vote, sign }) => `${formatCandidate(vote, sids)}${sign ? ` because ${sign}` : ""}`);
+    return `${who} ${each.join(first.sign ? ", then to " : ", then the vote for ")}.${aside}`;
+  },
+  keeps: (sids: readonly number[], vote: VoteText, lost: readonly ComparedVote[]) =>
+    `${servers(sids)} ${pluralForm(sids, "keeps its vote", "keep their votes")} for ${formatCandidate(vote, sids)}. ${lost.map(describeLosingVote).join(". ")}.`,
+  alsoLost: (lost: readonly ComparedVote[]) => `${lost.map(describeLosingVote).join(". ")}.`,
+  agrees: (sids: readonly number[], from: readonly number[], vote: VoteText) =>
+    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${servers(from)} also ${pluralForm(from, "votes", "vote")} for ${formatCandidate(vote)}.`,
+  electionJoined: (
+    sids: readonly number[],
+    from: number,
+    epoch: number,
+    received: ComparedVote,
+    vote: VoteText,
+    wins: boolean,
+  ) => {
+    const sign = received.sign ? ` (${received.sign})` : "";
+    const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} the newer election of S${from} (election epoch ${epoch}). ${pluralForm(sids, "It discards the votes that it has", "They discard the votes that they have")} counted, and ${pluralForm(sids, "resends its vote", "resend their votes")} to all servers.`;
+    if (received.by === "equal")
+      return `${joins} ${servers(sids)} ${pluralForm(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}, as before.`;
+    const first = `the initial ${pluralForm(sids, "vote", "votes")} of ${servers(sids)}`;
+    return wins
+      ? `${joins} The received vote for ${formatCandidate(received.vote)} beats ${first}${sign}.`
+      : `${joins} The received vote for ${formatCandidate(received.vote)} loses to ${first}${sign}, so ${servers(sids)} ${pluralForm(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}.`;
+  },
+  olderElection: (sids: readonly number[], from: readonly number[], epoch: number, answered: boolean) =>
+    `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} that ${servers(from)} sent in an older election (election epoch ${epoch}).${answered ? ` ${servers(sids)} ${pluralForm(sids, "replies with its own vote", "reply with their own votes")}.` : ""}`,
+  notCounted: (
+    sids: readonly number[],
+    from: readonly number[],
+    reason: "observer" | "member" | "zxid-unknown",
+    answered: boolean,
+  ) => {
+    const why = {
+      observer: "observers have no vote",
+      member: "the sender or the receiver is not a voting member",
+      "zxid-unknown": "the zxid in one of the compared votes is unknown",
+    };
+    return `${servers(sids)} ${pluralForm(sids, "does", "do")} not count the ${pluralForm(from, "vote", "votes")} of ${servers(from)}, because ${why[reason]}.${answered ? ` ${servers(sids)} still ${pluralForm(sids, "replies", "reply")}.` : ""}`;
+  },
+  reported: (
+    sids: readonly number[],
+    states: readonly {
+      readonly from: readonly number[];
+      readonly state: ServerState;
+      readonly leader: number | null;
+    }[],
+  ) =>
+    `${servers(sids)} ${pluralForm(sids, "hears", "hear")} ${list(
+      states.map(({ from, state, leader }) =>
+        state === "LEADING"
+          ? `that ${servers(from)} is LEADING`
+          : `that ${servers(from)} ${pluralForm(from, "is", "are")} ${state} ${leader === null ? "without a leader" : `S${leader}`}`,
+      ),
+    )}.`,
+  notYet: (reason: ReportedFact["reason"]): string => {
+    if (reason === "quorum") return "No quorum of servers has reported the same leader yet.";
+    return reason === "leader" ? "The leader itself has not reported LEADING." : "";
+  },
+  reached: (sids: readonly number[], vote: VoteText, support: Support) =>
+    `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${formatCandidate(vote, sids)}${support.guessed ? "" : ", which is a quorum"}.`,
+  waitBroken: (sids: readonly number[], vote: VoteText, better: VoteText, waited: number) =>
+    `${servers(sids)} had a quorum for ${formatCandidate(vote, sids)}, but had not decided yet. A better vote, for ${formatCandidate(better)}, arrived ${waited} ms later. This is why servers wait before they decide.`,
+
+  waited: (sids: readonly number[], waits: readonly number[]) => {
+    const [first = 0, ...rest] = waits;
+    const doubled = rest.every((ms, at) => ms === 2 * (waits[at] ?? 0));
+    const longest = Math.max(first, maxOf(rest));
+    const once = `${servers(sids)} ${pluralForm(sids, "receives", "receive")} no new votes for ${first} ms, and ${pluralForm(sids, "tries", "try")} to reach the others again.`;
+    if (rest.length === 0) return once;
+    if (rest.length === 1) return `${once} This happens again after another ${rest[0]} ms.`;
+    return doubled
+      ? `${once} This repeats, and the wait doubles each time, up to ${longest} ms.`
+      : `${once} This happens ${rest.length} more times, with waits of up to ${longest} ms.`;
+  },
+  counted: (sids: readonly number[], vote: VoteText, support: Support, supporters: readonly number[]) => {
+    if (support.have < support.need || support.guessed)
+      return describeDecisionWithoutQuorum(sids, vote, support, supporters);
+    const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
+    if (same)
+      return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} for ${formatCandidate(vote, sids)}. That is a quorum (${supportText(support)}).`;
+    return `${servers(sids)} ${pluralForm(sids, "sees", "see")} that ${servers(supporters)} ${pluralForm(supporters, "votes", "vote")} for ${formatCandidate(vote, supporters)}. That is a quorum (${supportText(support)}).`;
+  },
+  /** States which servers voted for a candidate, and the total number of those votes. */
+  voted: (voters: readonly number[], vote: VoteText, voted: Support) =>
+    `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for ${formatCandidate(vote, voters)}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
+  /** Explains that a server stops counting votes once it has a quorum, and lists the votes that each server counted. */
+  stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
+    if (counts.length === 0) return "";
+    const each = counts.map(
+      ({ sids, supporters }) =>
+        `${servers(sids)} ${pluralForm(sids, "counts", "count")} the votes of ${servers(supporters)}.`,
+    );
+    return `A server stops counting once it has a quorum. ${each.join(" ")}`;
+  },
+  countedEach: (sids: readonly number[], vote: VoteText, least: Support) =>
+    `${servers(sids)} each count at least ${votes(least)} for ${formatCandidate(vote, sids)}. That is a quorum.`,
+  /** Explains why a LOOKING server may send an older vote to an observer than to the voting servers. */
+  toldObserver:
+    "An observer may receive a different vote than the voters do. A LOOKING server sends the voters its latest vote. But it sends an observer the vote that it last saved (currentVote), which may be older.",
+  inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
+  /** States that servers wait `ms` for a better vote, and none arrives. */
+  waitsOut: (sids: readonly number[], ms: Span, isNamed: boolean) =>
+    `${isNamed ? `${servers(sids)} ${pluralForm(sids, "waits", "wait")}` : pluralForm(sids, "It waits", "Each waits")} ${span(ms)} ms in case a better vote is still on its way. None arrives.`,
+  joins: (sids: readonly number[], leader: number, reporters: readonly number[], isQuorum: boolean) => {
+    const joins = `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}`;
+    if (reporters.length === 0)
+      return `${joins}. The trace does not show which servers reported S${leader} as the leader.`;
+    const because = `${joins}, because ${servers(reporters)} ${pluralForm(reporters, "reports", "report")} that S${leader} is the leader.`;
+    if (!isQuorum) return `${because} The reports do not come from a quorum of the known members. ${whyNoQuorumIsSeen}`;
+    return reporters.includes(leader)
+      ? `${because} The reports come from a quorum that includes the leader, so there is no new election.`
+      : `${because} The reports come from a quorum, so there is no new election.`;
+  },
+  wouldHaveWon: (sid: number, vote: VoteText, elected: VoteText) => {
+    // If both votes show the same zxid and epoch, the reader cannot see why one of them is better.
+    const isTie = vote.zxid === elected.zxid && vote.epoch !== undefined && vote.epoch === elected.epoch;
+    return `S${sid}'s vote for ${formatCandidate(vote, [sid])} is better than the winning vote for ${formatCandidate(elected)}${isTie ? ", because the higher server id wins a tie" : ""}. But S${sid}'s vote was not counted in time.`;
+  },
+  short: (sids: readonly number[], vote: VoteText, support: Support, groups: readonly GroupSupport[] | undefined) =>
+    `${formatCandidate(vote)} has ${support.unit === "groups" ? formatTooFewGroups(support) : `${votes(support)}, but a quorum is ${quorumText(support)}`}.${groupsText(groups, "its voters")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
+  pending: (vote: VoteText, support: Support) =>
+    support.guessed
+      ? `${formatCandidate(vote)} has ${votes(support)}. The logs do not show how many votes are needed.`
+      : `${formatCandidate(vote)} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
+  tooFew: ({ have, need, unit }: Support) =>
+    unit === "votes"
+      ? `With ${have} voting ${pluralForm(have, "server", "servers")} up, no candidate can get the ${need} votes that it needs.`
+      : `The servers that are up have a majority in ${have} ${pluralForm(have, "group", "groups")}, but a quorum needs a majority in ${need} groups.`,
+
+  loss: lossText,
+  zab,
+
+  unknown: {
+    cut: frame.cut,
+    silent: (sids: readonly number[]) =>
+      `The logs contain no events from ${servers(sids)}. They show only what the other servers received from ${servers(sids)}.`,
+    "no-sends": "The logs do not show sent votes, so lost votes cannot be seen.",
+    condensed: (servers: number) =>
+      `There are ${servers} servers, so individual notifications are not shown. Use --json to see them all.`,
+  },
+
+  /**
+   * The steps that a vote takes through ZooKeeper's code, from sender to receiver. Each step is a pair: the name of a
+   * Java class or method, and what it does. The two are read as one sentence.
+   */
+  way: [
+    [
+      "FastLeaderElection.sendNotifications",
+      "puts one message (ToSend) for each voting member into sendqueue, the queue of outgoing votes",
+    ],
+    [
+      "Messenger.WorkerSender",
+      "passes the message to the network layer (QuorumCnxManager.toSend). A message that a server sends to itself goes directly into its own queue of incoming messages (recvQueue)",
+    ],
+    ["queueSendMap", "keeps one unsent message for each server. A newer message replaces the unsent one"],
+    [
+      "QuorumCnxManager.SendWorker",
+      "writes the message to the connection between the two servers. The server with the higher sid opens that connection. If a new connection has no message waiting, the previous message (lastMessageSent) is sent again",
+    ],
+    [
+      "QuorumCnxManager.RecvWorker",
+      "reads the message on the receiving server and puts it into recvQueue, the queue of incoming messages",
+    ],
+    [
+      "Messenger.WorkerReceiver",
+      "handles the message. If the receiver is LOOKING, the message goes into the election's input queue (recvqueue), and a sender in an older election gets a reply. If the receiver has already chosen a leader, nothing is queued, and a LOOKING sender gets a reply. An observer gets a reply, but its message is never queued",
+    ],
+    [
+      "FastLeaderElection.lookForLeader",
+      "compares the received vote with the server's own vote (totalOrderPredicate), then checks whether the counted votes form a quorum",
+    ],
+  ] as readonly (readonly [string, string])[],
+};
+
+/** The messages of the full explanation that each language must provide. */
+export type ExplainMessages = typeof texts;

@@ -1,0 +1,334 @@
+import { parseWriteStep } from "../../../messages/describe-scenario-steps.ts";
+import { formatSpan, formatThousands } from "../../../messages/format-numbers.ts";
+import {
+  capitalize,
+  duration,
+  explainUnknownQuorum,
+  formatNeededGroups,
+  formatTooFewGroups,
+  plural,
+  pluralForm,
+  shortServers,
+} from "../../../messages/grammar.en.ts";
+import { texts as frame } from "../../../messages/headings.en.ts";
+import type { SyncTimeout } from "../../../messages/outage-message-types.ts";
+import { texts as service } from "../../../messages/outages.en.ts";
+import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Outage } from "../../../trace/trackers/outages.ts";
+import type { StepClaim, VoteRule } from "../../short-explanation/event-list-item-types.ts";
+import type { AnswerClaim } from "../../short-explanation/who-leads-and-why.ts";
+import type { LossStatement } from "../../short-explanation/why-others-lost.ts";
+import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText } from "../votes.en.ts";
+
+type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
+
+/** Builds a clause with the right verb form: "S1 votes", "S1 and S2 vote". */
+const withVerb = (sids: readonly number[], one: string, many: string) =>
+  `${shortServers(sids)} ${pluralForm(sids, one, many)}`;
+
+/** Formats a vote count: "3 of 5 votes", "a majority in 2 of 3 server groups", or "3 votes" if the total is unknown. */
+const votesOf = (support: Support) =>
+  `${supportText(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
+
+/** Formats a winner's support, such as " (3 of 5)". Returns "" if the total is unknown, or is a single group. */
+function supportInBrackets(support: Support): string {
+  const isOnlyGroup = support.unit === "groups" && support.of === 1 && support.have === 1;
+  return support.guessed || isOnlyGroup ? "" : ` (${supportText(support)})`;
+}
+
+/** Returns a sentence that says why servers become LOOKING. */
+function describeLooking({ sids, from, reason, leader }: Claim<"looking">): string {
+  const whom = leader === undefined ? pluralForm(sids, "its leader", "their leader") : `S${leader}`;
+  const become = `${pluralForm(sids, "becomes", "become")} LOOKING`;
+  switch (reason) {
+    case "start":
+      return `${withVerb(sids, "starts", "start")} and ${become}.`;
+    case "restart":
+      return `${withVerb(sids, "restarts", "restart")} and ${become}.`;
+    case "leader-lost":
+      return `${withVerb(sids, "loses", "lose")} the connection to ${whom} and ${become}.`;
+    case "leader-silent":
+      return `${withVerb(sids, "times", "time")} out waiting for ${whom} (syncLimit) and ${become}.`;
+    case "leader-unreachable":
+      return `${shortServers(sids)} cannot connect to ${pluralForm(sids, "its", "their")} chosen leader${leader === undefined ? "" : `, S${leader},`} and ${become} again.`;
+    case "quorum-lost":
+      return `${withVerb(sids, "loses its", "lose their")} quorum of followers and ${become}.`;
+    case "quorum-never":
+      return `${withVerb(sids, "does", "do")} not get a quorum of followers within initLimit ticks, and ${become} without serving clients.`;
+    case "sync-timeout":
+      return `${shortServers(sids)} cannot synchronize with ${whom} in time and ${become}.`;
+    case "leader-behind":
+      return `${withVerb(sids, "has", "have")} a newer epoch or newer data than ${whom}. So ${shortServers(sids)} cannot follow ${whom}, and ${become} again.`;
+    case "zxid-rollover":
+      return `${withVerb(sids, "has", "have")} used up the zxid counter and ${become} to start a new epoch.`;
+    default:
+      if (from === "DOWN" || reason === "heard") return `${withVerb(sids, "is", "are")} LOOKING.`;
+      if (from === "LEADING") return `${withVerb(sids, "stops", "stop")} leading and ${become}.`;
+      return `${withVerb(sids, "stops", "stop")} following ${whom} and ${become}.`;
+  }
+}
+
+/** Explains why servers did not win. `numbers` is the deciding comparison, such as "7 < 8". */
+function describeLoss(
+  { criterion, sids, ahead, better, latency, isEarly, side }: LossStatement,
+  numbers: string | undefined,
+): string {
+  const [them, their] = sids.length === 1 ? ["it", "its"] : ["them", "their"];
+  const compared = numbers === undefined ? "" : ` (${numbers})`;
+  const aside = ahead ? `, which matters more than ${their} higher ${ahead === "sid" ? "server id" : ahead}` : "";
+  switch (criterion) {
+    case "down":
+      return "down";
+    case "observer":
+      return "an observer has no vote and cannot lead";
+    case "member":
+      return pluralForm(sids, "not a member", "not members");
+    case "weight":
+      return "a server with weight 0 cannot lead";
+    case "peerEpoch":
+      return `lower epoch${compared}${aside}`;
+    case "zxid":
+      return `lower zxid${compared}${aside}`;
+    case "sid":
+      return `same zxid, lower sid${compared}`;
+    case "late": {
+      if (isEarly) return "voted too early: the winner was not LOOKING yet, so it missed the vote";
+      if (latency)
+        return `had a better vote, but the vote took ${formatSpan(latency, " to ")} ms and arrived after the election`;
+      const field = better && { peerEpoch: "higher epoch", zxid: "higher zxid", sid: "same zxid, higher sid" }[better];
+      return field ? `${field}${compared}, but too late for the election` : "too late for the election";
+    }
+    case "back":
+      return "down during the election, and came back later";
+    case "partition":
+      return `cut off: ${their} votes could not reach the other servers`;
+    case "side":
+      if (side?.unit === "groups") return `${their} side of the network has ${formatTooFewGroups(side)}`;
+      return `${their} side of the network has only ${side ? votesOf(side) : "a minority"}`;
+    case "link":
+      return `${their} messages to the leader did not arrive`;
+    case "pause":
+      return `paused: the other servers got no votes from ${them}`;
+    case "loss":
+      return `${their} votes were lost in the network`;
+    case "away":
+      return "already following a leader during the election, so not LOOKING";
+    case "silent":
+      return `silent: the other servers received nothing from ${them}`;
+    case "led":
+      return "still LEADING at that time, so not part of this election";
+    case "leading":
+      return "also LEADING";
+    case "short":
+      return "not enough votes";
+    case "unknown":
+      return `the trace does not show ${their} vote`;
+    case "looking":
+      return "still LOOKING when the trace ends";
+    case "follower":
+      return `FOLLOWING; the trace does not show ${their} vote`;
+    case "no-election":
+      return "there was no election";
+  }
+}
+
+/** The English messages that `zk-elect explain` prints without `--full`: a summary of who won the election and why. */
+export const texts = {
+  ...frame,
+
+  // The following messages begin the short explanation. They say which server leads and why.
+  leads: ({ leader, voters, support, hasQuorum, isContested }: Claim<"leads">) => {
+    const who = shortServers(voters);
+    const count = supportInBrackets(support);
+    if (!hasQuorum)
+      return `S${leader} was elected by ${who}${count}, but no quorum follows it, so it does not serve clients.`;
+    if (isContested) return `S${leader} was elected by ${who}${count}.`;
+    if (voters.length !== 1) return `S${leader} leads: ${who} voted for it${count}.`;
+    return !support.guessed && support.have >= support.need
+      ? `S${leader} leads: its own vote is a quorum${count}.`
+      : `S${leader} leads. At the moment of its election, the trace shows only its own vote for it${count}.`;
+  },
+  /** Says why the leader won. `isSplit` is true if `zxidText` has the form epoch:counter. */
+  wonBy: ({ vote, by, tied, isAllTied }: Claim<"won-by">, zxidText: string, isSplit: boolean) => {
+    const zxid = isSplit ? `epoch:counter = ${zxidText}` : zxidText;
+    if (by === "peerEpoch") return `Among these servers, S${vote.leader} had the highest epoch (${vote.peerEpoch}).`;
+    if (by === "zxid") return `Among these servers, S${vote.leader} had the highest zxid (${zxid}).`;
+    if (!isAllTied)
+      return `${shortServers(tied)} ${tied.length === 2 ? "both" : "all"} had the highest zxid (${zxid}), so the ${tied.length === 2 ? "higher" : "highest"} server id (sid) won.`;
+    return `${vote.zxid === 0n ? "These servers had no data" : `These servers had the same zxid (${zxid})`}, so the highest server id (sid) among them won.`;
+  },
+  leadsUnelected: ({ leader, how, hasQuorum }: Claim<"leads-unelected">) => {
+    if (!hasQuorum) return `S${leader} is LEADING, but no quorum follows it, so it does not serve clients.`;
+    return {
+      returned: `S${leader} leads: it learned that the other servers were already following it.`,
+      "from-start": `S${leader} was the leader at the start, and still is.`,
+      "from-log-start": `S${leader} is already the leader when this part of the logs starts. No election follows.`,
+      "took-over": `S${leader} leads: it took over when the members changed, without an election.`,
+      unseen: `S${leader} leads. The trace does not show how it was elected.`,
+    }[how];
+  },
+  twoLeadersAnswer: ({ sids, ms, isTotal, isOver }: Claim<"two-leaders">) =>
+    isOver
+      ? `For ${duration(ms)}${isTotal ? " in total" : ""}, ${shortServers(sids)} were LEADING at the same time.`
+      : `${shortServers(sids)} are LEADING at the same time when the trace ends.`,
+  leaderUnknown: {
+    cut: "The trace is incomplete, and there is no leader when the trace ends.",
+    open: "The logs end before a leader is elected.",
+    "no-votes": "These logs contain no votes, and they do not show which server leads.",
+    "not-shown": "These logs do not show which server leads.",
+  },
+  noLeader: (claim: Claim<"no-leader">) => {
+    if (claim.why === "other") return "There is no leader.";
+    const { have, need, of: total, unit } = claim.support;
+    if (claim.why === "split")
+      return unit === "groups"
+        ? `There is no leader: the best candidate has ${formatTooFewGroups(claim.support)}.`
+        : `There is no leader: the best candidate has ${votesOf(claim.support)}, but a quorum is ${quorumText(claim.support)}.`;
+    if (unit === "groups")
+      return total === 1
+        ? "There is no leader: the running servers do not have more than half of the voting weight."
+        : `There is no leader: the running servers have ${formatTooFewGroups(claim.support)}.`;
+    if (have === 0)
+      return `There is no leader: ${total === 1 ? "the only voting server is" : "all voting servers are"} down.`;
+    return `There is no leader: a quorum is ${need} of ${total} votes, and only ${plural(have, "voter is", "voters are")} up.`;
+  },
+  whyMajority:
+    "A minority cannot tell whether the other servers are down or only cut off. If both sides of a network split kept working, they could accept different writes. Only one side can have a majority.",
+  undecided: ({ candidate: proposed, support, isOverdue }: Claim<"undecided">) =>
+    isOverdue
+      ? `There is no leader: S${proposed} has ${votesOf(support)}, but no server accepts it as the leader. Perhaps the ensemble uses groups or weights, which change the quorum. To check, pass zoo.cfg together with the logs.`
+      : `There is no leader yet: S${proposed} has ${votesOf(support)}, and the logs end during the wait for a better vote.`,
+  lastSeen: ({ sids, state }: Claim<"last-seen">) =>
+    state === "DOWN" ? `${withVerb(sids, "stops", "stop")}.` : `${withVerb(sids, "is", "are")} ${state}.`,
+  diagnose: "Run zk-elect diagnose to see what else the logs contain.",
+
+  // Messages for the section "What happened".
+  stepLabel: (step: number) => `step ${step}`,
+  duration,
+  /** Says how many events are not shown. `canSelect` is true if the trace has steps that `--step` can select. */
+  leftOut: (items: number, canSelect: boolean) =>
+    `The remaining ${plural(items, "item is", "items are")} not shown. ${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
+  shortened: "The earlier scenario steps are shortened. Use --step N to see their votes.",
+  step: (text: string) => `${capitalize(text)}.`,
+  /** Describes a step in which clients write. `write` is the value of the step's `write` field. */
+  writes: (write: unknown, leader: number | undefined) => {
+    const { count, reach } = parseWriteStep(write);
+    const [writes, them] = [plural(count, "write"), pluralForm(count, "it", "them")];
+    if (leader === undefined) return `Clients send ${writes}, but there is no leader, so nothing is written.`;
+    if (!reach) return `Clients send ${writes} to the leader, S${leader}.`;
+    return reach.length === 0
+      ? `S${leader} logs ${writes}, and no other server receives ${them}.`
+      : `S${leader} logs ${writes}, and only ${withVerb(reach, "receives", "receive")} ${them}.`;
+  },
+  looking: describeLooking,
+  silent: (sids: readonly number[]) => `${withVerb(sids, "is", "are")} frozen or cut off.`,
+  /**
+   * States that each server first votes for itself.
+   *
+   * @param sids the voting servers, or undefined if the previous sentence has just named them
+   * @param votes the formatted votes, or empty if there are too many to list
+   */
+  firstVotes: (sids: readonly number[] | undefined, count: number, votes: readonly VoteText[]) => {
+    const named = sids && withVerb(sids, "votes for itself", "vote for themselves");
+    return `${named ?? `${pluralForm(count, "It", "Each")} votes for itself`}${votes.length > 0 ? `: ${formatLabelledPairs(votes)}` : ""}.`;
+  },
+  quorumSize: (support: Support) => {
+    const { need, of: total, unit, guessed } = support;
+    if (guessed) return explainUnknownQuorum(total, guessed);
+    if (unit === "groups") return `A quorum needs a majority in ${formatNeededGroups(support)}.`;
+    return total === 1 ? "There is only one voter, so one vote is a quorum." : `A quorum is ${need} of ${total} votes.`;
+  },
+  /** Explains why servers changed their votes. `numbers` is the deciding comparison, such as "8 > 7". */
+  voteChanged: (
+    { sids, was, rule, newerElection }: Claim<"vote-changed">,
+    vote: VoteText,
+    numbers: string | undefined,
+  ) => {
+    const joins =
+      newerElection === undefined ? "" : `${pluralForm(sids, "moves", "move")} to election ${newerElection} and `;
+    const subject = `${shortServers(sids)} ${joins}`;
+    if (!rule)
+      return `${subject}${pluralForm(sids, "votes", "vote")} ${was.length > 0 ? "again " : ""}for ${formatCandidate(vote, sids)}.`;
+    const why: Record<VoteRule, string> = {
+      peerEpoch: "higher epoch",
+      zxid: "higher zxid",
+      sid: "same zxid, higher sid",
+      restart: "votes from an older election no longer count",
+    };
+    return `${subject}${pluralForm(sids, "changes its vote", "change their votes")} to ${formatCandidate(vote, sids)}: ${why[rule]}${numbers ? ` (${numbers})` : ""}.`;
+  },
+  electionNumber: "The election number (electionEpoch, n.round in logs) does not decide who wins.",
+  votesChanged: (sids: readonly number[]) => `${withVerb(sids, "changes its vote", "change their votes")}.`,
+  waitBroken: ({ sid, candidate: proposed, ms }: Claim<"wait-broken">) =>
+    `S${sid} sees a quorum of votes for S${proposed}. But ${duration(ms)} later, before S${sid} decides, a better vote arrives.`,
+  waited: ({ sid, ms }: Claim<"waited">) =>
+    `S${sid} has had a quorum for ${duration(ms)}, and no better vote has arrived.`,
+  waitedLonger: ({ sid, ms }: Claim<"waited">, finalizeWait: number) =>
+    `S${sid} has a quorum and gets no better vote. Other messages restart its ${duration(finalizeWait)} timer, so it waits ${duration(ms)}.`,
+  elected: ({ leader, via, voters, support, outdated, followers }: Claim<"elected">) => {
+    const how =
+      via === "quorum"
+        ? `S${leader} is elected ${voters.length > 1 ? `by ${shortServers(voters)}` : "by its own vote"}${supportInBrackets(support)} and becomes LEADING.`
+        : `S${leader} learns that a quorum has already chosen it, and becomes LEADING.`;
+    const stale =
+      outdated.length > 0 ? ` But ${withVerb(outdated, "has", "have")} already stopped supporting S${leader}.` : "";
+    return `${how}${stale}${followers.length > 0 ? ` ${withVerb(followers, "is", "are")} FOLLOWING it.` : ""}`;
+  },
+  follows: ({ sids, leader, leaderState, observes, isCounted }: Claim<"follows">) => {
+    const decides = `${isCounted ? `${withVerb(sids, "sees", "see")} a quorum of votes for` : withVerb(sids, "chooses", "choose")} S${leader} and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}`;
+    if (leaderState === undefined || leaderState === "LEADING") return `${decides}.`;
+    return `${decides}, but S${leader} is ${leaderState === "LOOKING" ? "still LOOKING" : leaderState === "DOWN" ? "down" : `itself ${leaderState}`}.`;
+  },
+  joins: ({ sids, leader, observes }: Claim<"joins">) =>
+    `${withVerb(sids, "learns", "learn")} that S${leader} is the leader and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}.`,
+  whyJoins: "A leader with a quorum is not replaced, even by a better vote.",
+  serves: ({ leader }: Claim<"serves">) => `S${leader} has synchronized with a quorum and now serves clients.`,
+  noServiceBefore: (ms: number) => `No leader served clients for the first ${duration(ms)}.`,
+  outage: (outage: Outage, timeout: SyncTimeout | undefined) => {
+    const { ms, tooFewMs, servingMs, leader, revival } = outage;
+    if (revival || (ms !== tooFewMs && ms !== servingMs)) return `${capitalize(service.outage(outage, timeout))}.`;
+    // The outage had a single phase, so a list of phases would repeat the total.
+    const until = ms === servingMs ? `S${leader} began to serve them` : "enough servers were back";
+    return `${capitalize(service.noService([outage]))}, until ${until}.`;
+  },
+  /** Describes an outage without an election: the paused leader resumed before its followers timed out. */
+  resumedInTime: (outage: Outage, { syncLimit, tickTime }: SyncTimeout) =>
+    `${capitalize(service.noService([outage]))}. No new leader was elected: followers start an election only after ${formatThousands(syncLimit * tickTime)} ms of silence (syncLimit ${syncLimit} × tickTime ${tickTime}).`,
+  twoLeaders: ({ sids, ms, isOver }: Claim<"two-leaders">) =>
+    `${shortServers(sids)} are now ${sids.length === 2 ? "both" : "all"} LEADING.${isOver ? ` This lasts ${duration(ms)}.` : ""}`,
+  /**
+   * Explains why two LEADING servers cannot both commit. For real logs, adds that this is true only if the
+   * configuration is correct.
+   */
+  whyTwoLeaders: (isLog: boolean): string =>
+    isLog
+      ? "If all servers have the same member list and unique ids, only one leader can have a quorum of followers and commit writes. Run zk-elect diagnose to check."
+      : "Only one leader can have a quorum of followers and commit writes. A leader without a quorum gives up after initLimit ticks, or after syncLimit ticks if it was already serving clients.",
+  noQuorum: ({ sids, support }: Claim<"no-quorum">) => {
+    const stays = `${withVerb(sids, "stays", "stay")} LOOKING`;
+    if (support.guessed) return `${stays}: the best candidate has only ${votesOf(support)}.`;
+    if (support.unit === "groups") return `${stays}: the best candidate has ${formatTooFewGroups(support)}.`;
+    if (support.have === 0)
+      return `${stays}: ${pluralForm(sids, "it has", "they have")} counted 0 of the ${plural(support.need, "vote")} that a leader needs.`;
+    return `${stays}: ${votesOf(support)} ${pluralForm(support.have, "is", "are")} not a quorum.`;
+  },
+  down: ({ sids, reason, wasLeading }: Claim<"down">) => {
+    const verb = reason === "crash" ? withVerb(sids, "goes down", "go down") : withVerb(sids, "exits", "exit");
+    return `${wasLeading ? "Leader " : ""}${verb}.`;
+  },
+  seen: ({ sids, state }: Claim<"seen">) =>
+    `${withVerb(sids, "is", "are")} ${state}. The logs do not show how ${pluralForm(sids, "it", "they")} reached this state.`,
+  members: (sids: readonly number[]) => `The member list changes: the ensemble now consists of ${shortServers(sids)}.`,
+  takesOver: (leader: number) => `S${leader} takes over as the leader, without an election.`,
+  repeats: (ms: number) => `Without intervention, these events repeat forever, every ${duration(ms)}.`,
+
+  // Messages that explain why the other servers did not win.
+  loss: describeLoss,
+
+  // Says that the logs do not show the state of these servers. `at` is the time from which their state is known, if
+  // any.
+  unknownUntil: (sids: readonly number[], at: string | undefined) =>
+    `The state of ${shortServers(sids)} is unknown${at === undefined ? "" : ` before ${at}`}.`,
+};
+
+export type ShortExplanationMessages = typeof texts;

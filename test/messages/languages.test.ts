@@ -1,0 +1,73 @@
+import { expect, test } from "vitest";
+import { formatServerRanges } from "../../src/messages/format-server-lists.ts";
+import { createMessageLookup, languageOfLocale, languages } from "../../src/messages/languages.ts";
+import { tableMessagesOf } from "../../src/messages/translations.ts";
+
+test.each([
+  ["", "en"],
+  ["C", "en"],
+  ["POSIX", "en"],
+  ["en_GB.UTF-8", "en"],
+  ["xx_XX.UTF-8", "en"],
+  ["zh_CN.UTF-8", "zh-CN"],
+  ["zh", "zh-CN"],
+  ["zh_SG", "zh-CN"],
+  ["zh_TW.UTF-8", "zh-TW"],
+  ["zh_HK", "zh-TW"],
+  ["zh-Hant", "zh-TW"],
+  ["zh_Hans_CN", "zh-CN"],
+])("the locale %j selects the language %s", (locale, language) => {
+  expect(languageOfLocale(locale)).toBe(language);
+});
+
+test("every language's messages identify their language", () => {
+  for (const language of languages) expect(tableMessagesOf(language).language).toBe(language);
+});
+
+test("a protocol without messages in a language uses the fallback language", () => {
+  const en = { texts: "English" };
+  const zhCN = { texts: "简体", traditional: "繁體" };
+  expect(languages.map(createMessageLookup({ en }))).toEqual(languages.map(() => "English"));
+  expect((["en", "zh-CN", "zh-TW"] as const).map(createMessageLookup({ en, "zh-CN": zhCN }))).toEqual([
+    "English",
+    "简体",
+    "繁體",
+  ]);
+  expect(createMessageLookup({ en, "zh-CN": { texts: "简体" } })("zh-TW")).toBe("简体");
+});
+
+test("long runs of servers are written as ranges", () => {
+  expect(formatServerRanges([3, 1, 2], "-")).toEqual(["S1", "S2", "S3"]);
+  expect(formatServerRanges([1, 2, 3, 4, 5, 6, 9, 11, 12], "-")).toEqual(["S1-S6", "S9", "S11", "S12"]);
+  expect(formatServerRanges([], "-")).toEqual([]);
+});
+
+test.each([
+  [2, "2 transactions are written", "写入 2 个事务", "寫入 2 個交易"],
+  [
+    { n: 2, reach: [3] },
+    "2 transactions are written, but only S3 receives them before the next step",
+    "写入 2 个事务，在下一步之前只有 S3 收到",
+    "寫入 2 個交易，在下一步之前只有 S3 收到",
+  ],
+  [
+    { n: 1, reach: [4, 5] },
+    "1 transaction is written, but only S4 and S5 receive it before the next step",
+    "写入 1 个事务，在下一步之前只有 S4、S5 收到",
+    "寫入 1 個交易，在下一步之前只有 S4、S5 收到",
+  ],
+  [
+    { n: 1, reach: [] },
+    "1 transaction is written, but only the leader has it before the next step",
+    "写入 1 个事务，在下一步之前只有 Leader 自己有",
+    "寫入 1 個交易，在下一步之前只有 Leader 自己有",
+  ],
+])("a scenario step that writes %j is described in every language", (write, ...texts) => {
+  expect(
+    (["en", "zh-CN", "zh-TW"] as const).map((language) =>
+      tableMessagesOf(language)
+        .step(2, 3, { write })
+        .replace(/^.*?[:：] ?/, ""),
+    ),
+  ).toEqual(texts);
+});
