@@ -10,19 +10,18 @@ export { builtin, readScenario } from "./app/protocols/parse-scenario-for-any-pr
 export type { RunEvent } from "./app/protocols/trace-event-union-type.ts";
 export { InputError, type Problem } from "./errors/input-error.ts";
 export { TraceError } from "./errors/invalid-trace-error.ts";
-export type { Language } from "./messages/languages.ts";
-export { type CheckOptions, check } from "./public-api/check-election-safety.ts";
-export { type CompareOptions, compare } from "./public-api/compare-protocols.ts";
+export { type CheckOptions, check } from "./library/check-election-safety.ts";
+export { type CompareOptions, compare } from "./library/compare-protocols.ts";
 export {
   type ExplainOptions,
   explain,
   type Subject,
   type TableOptions,
   table,
-} from "./public-api/explain-election.ts";
-export type { Files } from "./public-api/in-memory-files.ts";
-export { readTrace, traceText } from "./public-api/read-and-write-traces.ts";
-export { type DiagnoseOptions, diagnose, type TraceLogsOptions, traceLogs } from "./public-api/read-server-logs.ts";
+} from "./library/explain-election.ts";
+export type { Files } from "./library/in-memory-files.ts";
+export { readTrace, traceText } from "./library/read-and-write-traces.ts";
+export { type DiagnoseOptions, diagnose, type TraceLogsOptions, traceLogs } from "./library/read-server-logs.ts";
 export type {
   ClusterDescription,
   LinkDescription,
@@ -31,15 +30,16 @@ export type {
   ServerDescription,
   StepDescription,
   ZxidText,
-} from "./public-api/scenario-argument-types.ts";
-export { type Run, run, simulate, simulateProtocol } from "./public-api/simulate.ts";
-export type { Settings, TextOptions } from "./public-api/validate-options.ts";
+} from "./library/scenario-argument-types.ts";
+export { type Run, run, simulate, simulateProtocol } from "./library/simulate.ts";
+export type { Settings, TextOptions } from "./library/validate-options.ts";
+export type { Language } from "./messages/languages.ts";
 export { builtinScenarios } from "./scenario/importers/builtin-scenarios.ts";
 export type { Action, Cluster, LocalizedText, Network, Server, Step, Timing } from "./scenario/model/cluster.ts";
 export { traceHeader } from "./simulation/trace-header.ts";
 export { encodeLine, encodeLine as encodeProtocolLine } from "./trace/format/encode-as-ndjson.ts";
 export type * from "./trace/format/events.ts";
 export type { AnyEvent, AnyResult, ProtocolEvent, ProtocolResult } from "./trace/format/non-zookeeper-event-types.ts";
+export type { CheckResult } from "./zookeeper/check/check-election.ts";
 export { Explainer } from "./zookeeper/explain/build-full-explanation.ts";
-export type * from "./zookeeper/explanation-types/explanation.ts";
-export type { CheckResult } from "./zookeeper/model-checking/check-election.ts";
+export type * from "./zookeeper/explain/explanation.ts";

@@ -2,9 +2,9 @@ import { Command } from "commander";
 import manifest from "../../package.json" with { type: "json" };
 import type { Platform, Sink } from "../app/files/io-interface.ts";
 import type { Language } from "../messages/languages.ts";
-import type { CommandDefinition } from "./commands/command-interface.ts";
+import type { CommandDefinition } from "./command.ts";
+import { completionCommand } from "./commands/completion.ts";
 import { helpCommand } from "./commands/help.ts";
-import { completionCommand } from "./commands/shell-completion.ts";
 import { languageFromArgv } from "./options/language-option.ts";
 import { checkOptionCombinations } from "./options/option-combinations.ts";
 import { inferFormatFromFileName } from "./options/output-format.ts";
@@ -23,16 +23,16 @@ export const commands: Record<string, () => Promise<AnyCommand>> = {
   explain: async () => (await import("./commands/explain.ts")).explainCommand,
   learn: async () => (await import("./commands/learn.ts")).learnCommand,
   quiz: async () => (await import("./commands/quiz.ts")).quizCommand,
-  rules: async () => (await import("./commands/election-rules.ts")).rulesCommand,
+  rules: async () => (await import("./commands/rules.ts")).rulesCommand,
   scenarios: async () => (await import("./commands/scenarios.ts")).scenariosCommand,
   compare: async () => (await import("./commands/compare.ts")).compareCommand,
-  check: async () => (await import("./commands/check-all-message-orders.ts")).checkCommand,
-  lab: async () => (await import("./commands/lab-on-real-servers.ts")).labCommand,
+  check: async () => (await import("./commands/check.ts")).checkCommand,
+  lab: async () => (await import("./commands/lab.ts")).labCommand,
   diagnose: async () => (await import("./commands/diagnose.ts")).diagnoseCommand,
   status: async () => (await import("./commands/status.ts")).statusCommand,
   trace: async () => (await import("./commands/trace.ts")).traceCommand,
-  table: async () => (await import("./commands/print-trace-as-table.ts")).tableCommand,
-  schema: async () => (await import("./commands/json-schema.ts")).schemaCommand,
+  table: async () => (await import("./commands/table.ts")).tableCommand,
+  schema: async () => (await import("./commands/schema.ts")).schemaCommand,
 };
 
 /**

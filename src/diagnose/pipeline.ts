@@ -21,8 +21,8 @@ import {
 } from "./engine/merge-findings.ts";
 import { type LinkedFindings, separateCausesFromEffects } from "./engine/separate-causes-from-effects.ts";
 import { putObservedCausesFirst, registryOrder, reportOrder } from "./engine/sort-findings.ts";
-import type { Facts } from "./ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership } from "./ensemble-state/final-leader-and-followers.ts";
+import type { Facts } from "./facts/build-facts-about-ensemble.ts";
+import { determineLeadership } from "./facts/final-leader-and-followers.ts";
 import type { Finding } from "./model/finding.ts";
 import { errorsInLogsWithoutElections } from "./rules/general/unknown-error.ts";
 import { rules } from "./rules/index.ts";

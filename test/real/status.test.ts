@@ -4,8 +4,8 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { StatusDocument } from "../../src/ensemble-status/status-json-types.ts";
-import { Ensemble } from "../../src/real-server-lab/node/local-zookeeper-ensemble.ts";
+import { Ensemble } from "../../src/lab/node/local-zookeeper-ensemble.ts";
+import type { StatusDocument } from "../../src/status/status-json-types.ts";
 import { runProgram } from "../cli/run-program.ts";
 
 const voters = [1, 2, 3, 4, 5];

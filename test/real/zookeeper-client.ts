@@ -1,8 +1,8 @@
 /** A minimal ZooKeeper client. It saves starting a JVM for zkCli.sh. */
 import { connect, type Socket } from "node:net";
-import { loopback } from "../../src/real-server-lab/generate-server-config.ts";
-import { concat, int32, int64, withLength } from "../../src/real-server-lab/jute-binary-encoding.ts";
-import { buildConnectRequest } from "../../src/real-server-lab/zookeeper-packets.ts";
+import { loopback } from "../../src/lab/generate-server-config.ts";
+import { concat, int32, int64, withLength } from "../../src/lab/jute-binary-encoding.ts";
+import { buildConnectRequest } from "../../src/lab/zookeeper-packets.ts";
 
 /** ZooDefs.OpCode. */
 const opCodes = { create: 1, getData: 4, getChildren: 8, sync: 9, reconfig: 16, closeSession: -11 };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { run as simulated } from "../../src/public-api/simulate.ts";
+import { run as simulated } from "../../src/library/simulate.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../cli/fake-io.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { simulateProtocol } from "../../src/public-api/simulate.ts";
+import { simulateProtocol } from "../../src/library/simulate.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
 import type { Header, ServerState } from "../../src/trace/format/events.ts";
 import type { AnyEvent, RoleEvent } from "../../src/trace/format/non-zookeeper-event-types.ts";

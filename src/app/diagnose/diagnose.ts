@@ -22,7 +22,7 @@ import type { LogSource } from "../../logs/read/read-log.ts";
 import { isBefore, type TimeArgument } from "../../logs/time/parse-since-and-until.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
-import { ReplayCounters } from "../../zookeeper/log-replay/count-replayed-votes.ts";
+import { ReplayCounters } from "../../zookeeper/replay/count-replayed-votes.ts";
 import { readElections } from "../logs/extract-elections-from-logs.ts";
 import { openEnsembles } from "../logs/open-and-identify-logs.ts";
 

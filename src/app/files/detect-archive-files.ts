@@ -1,11 +1,11 @@
 /** Finds the input files that may be archives, and detects their type. */
 
-import { isArchiveName, parseSplitArchiveName } from "../../archives/archive-file-extensions.ts";
-import { gunzipBounded } from "../../archives/archive-size-limit.ts";
-import type { ByteSource } from "../../archives/byte-stream-interface.ts";
-import { archiveKindOf } from "../../archives/detect-archive-type.ts";
-import { type ArchiveKind, isCompressed } from "../../archives/detect-binary-format.ts";
-import { detectTtyChanges, undoTtyChanges } from "../../archives/repair-archive-damaged-by-tty.ts";
+import { isArchiveName, parseSplitArchiveName } from "../../formats/archives/archive-file-extensions.ts";
+import { gunzipBounded } from "../../formats/archives/archive-size-limit.ts";
+import type { ByteSource } from "../../formats/archives/byte-stream-interface.ts";
+import { archiveKindOf } from "../../formats/archives/detect-archive-type.ts";
+import { type ArchiveKind, isCompressed } from "../../formats/archives/detect-binary-format.ts";
+import { detectTtyChanges, undoTtyChanges } from "../../formats/archives/repair-archive-damaged-by-tty.ts";
 import { decodeStream, withMinFirstChunk } from "../../text/detect-encoding.ts";
 import { findFilesRecursively, findMatchingFiles } from "./find-log-files.ts";
 import type { Io } from "./io-interface.ts";

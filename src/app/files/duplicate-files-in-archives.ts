@@ -2,9 +2,9 @@
  * Detects files in an archive that also exist outside it, as happens when logs are packed and the originals are kept.
  */
 
-import type { Archive } from "../../archives/archive-as-directory.ts";
 import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
 import { isConfigName, looksLikeConfig } from "../../diagnose/evidence/config/zoo-cfg.ts";
+import type { Archive } from "../../formats/archives/archive-as-directory.ts";
 import { sidFromName } from "../../logs/identity/server-id-from-file-or-host-name.ts";
 import { findFilesRecursively, isLog, isSampleName } from "./find-log-files.ts";
 import type { Io } from "./io-interface.ts";

@@ -1,11 +1,11 @@
 /** Expands command-line arguments to log files, and opens them. */
 
-import { unpackCommandForName } from "../../archives/archive-file-extensions.ts";
-import { BrokenArchiveError } from "../../archives/byte-stream-interface.ts";
-import { rejectUnreadableFormats } from "../../archives/detect-binary-format.ts";
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
+import { unpackCommandForName } from "../../formats/archives/archive-file-extensions.ts";
+import { BrokenArchiveError } from "../../formats/archives/byte-stream-interface.ts";
+import { rejectUnreadableFormats } from "../../formats/archives/detect-binary-format.ts";
 import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { isLogByContent } from "./detect-file-kind.ts";

@@ -1,5 +1,5 @@
-import type { ByteSource } from "../../archives/byte-stream-interface.ts";
-import type { Network } from "../../ensemble-status/network-client-interface.ts";
+import type { ByteSource } from "../../formats/archives/byte-stream-interface.ts";
+import type { Network } from "../../status/network-client-interface.ts";
 
 /** An output stream. A failed write throws. */
 export interface Sink {

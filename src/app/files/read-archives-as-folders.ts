@@ -1,10 +1,10 @@
 /** Makes archives look like directories, so that the files inside can be listed and read like ordinary files. */
 
-import type { Archive } from "../../archives/archive-as-directory.ts";
-import { isArchiveName } from "../../archives/archive-file-extensions.ts";
-import { archiveKindOf } from "../../archives/detect-archive-type.ts";
-import { MemoryBudget } from "../../archives/memory-budget.ts";
 import { InputError } from "../../errors/input-error.ts";
+import type { Archive } from "../../formats/archives/archive-as-directory.ts";
+import { isArchiveName } from "../../formats/archives/archive-file-extensions.ts";
+import { archiveKindOf } from "../../formats/archives/detect-archive-type.ts";
+import { MemoryBudget } from "../../formats/archives/memory-budget.ts";
 import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import { decodeStream } from "../../text/detect-encoding.ts";
 import {
@@ -49,7 +49,7 @@ export async function mountArchives(paths: readonly string[], baseIo: Io, warn: 
       const sniffed = await sniffArchive(file, io);
       io = sniffed.io;
       if (sniffed.kind) {
-        const { openArchive } = await import("../../archives/open-archive.ts");
+        const { openArchive } = await import("../../formats/archives/open-archive.ts");
         const { contents, isBroken } = await openArchive(file, sniffed.raw, sniffed.kind, budget);
         if (!names.includes(file) && isDistribution(contents)) continue;
         if (isBroken) handleBrokenArchive(file, contents, warn);
@@ -77,7 +77,7 @@ async function mountNestedArchives(
   budget: MemoryBudget,
   warn: Warn,
 ): Promise<void> {
-  const { openArchive } = await import("../../archives/open-archive.ts");
+  const { openArchive } = await import("../../formats/archives/open-archive.ts");
   for (const path of outerArchive.paths.filter(isArchiveName)) {
     const file = `${outerPath}/${path}`;
     const kind = await archiveKindOf(outerArchive.head(path));

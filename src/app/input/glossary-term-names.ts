@@ -1,9 +1,9 @@
 import { languages } from "../../messages/languages.ts";
+import { isOtherSystem } from "../../teaching/rules/faq/questions-about-non-zookeeper-systems.ts";
+import { terms } from "../../teaching/rules/glossary.ts";
+import { findTermsByName } from "../../teaching/rules/render-glossary-term.ts";
+import { glossaryMessagesOf } from "../../teaching/translations.ts";
 import { findTourStop } from "../../zookeeper/source-tour/stops.ts";
-import { terms } from "../../zookeeper/teaching/content/glossary-terms.ts";
-import { isOtherSystem } from "../../zookeeper/teaching/faq/questions-about-non-zookeeper-systems.ts";
-import { findTermsByName } from "../../zookeeper/teaching/reference-pages/render-glossary-term.ts";
-import { glossaryMessagesOf } from "../../zookeeper/teaching/translations.ts";
 
 /** The names of the terms that `zk-elect rules` explains. */
 export const termNames: readonly string[] = ["epoch", ...Object.keys(terms)];

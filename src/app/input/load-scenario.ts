@@ -1,8 +1,8 @@
-import { rejectUnreadableFormats } from "../../archives/detect-binary-format.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { rejectUnreadableFormats } from "../../formats/archives/detect-binary-format.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
 import { isSentence } from "../../scenario/importers/prose/is-sentence.ts";

@@ -16,15 +16,15 @@ import {
   electionToTextRow,
 } from "../../render/logs/election-list.ts";
 import type { TraceLine } from "../../trace/format/events.ts";
-import { ReplayCounters } from "../../zookeeper/log-replay/count-replayed-votes.ts";
-import { ElectionFinder, type ElectionListener } from "../../zookeeper/log-replay/find-elections-in-logs.ts";
+import { ReplayCounters } from "../../zookeeper/replay/count-replayed-votes.ts";
+import { ElectionFinder, type ElectionListener } from "../../zookeeper/replay/find-elections-in-logs.ts";
 import {
   AllElections,
   type ElectionFilter,
   SelectedElections,
-} from "../../zookeeper/log-replay/select-elections-to-show.ts";
-import type { Divergence } from "../../zookeeper/log-replay/server/mismatch-between-log-and-algorithm.ts";
-import { LiveElections } from "../../zookeeper/log-replay/write-trace-of-latest-elections.ts";
+} from "../../zookeeper/replay/select-elections-to-show.ts";
+import type { Divergence } from "../../zookeeper/replay/server/mismatch-between-log-and-algorithm.ts";
+import { LiveElections } from "../../zookeeper/replay/write-trace-of-latest-elections.ts";
 import { renderReplayJson, renderReplayText } from "../../zookeeper/views/common/render-log-replay-result.ts";
 import type { OpenLogs } from "./open-and-identify-logs.ts";
 

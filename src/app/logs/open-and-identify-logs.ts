@@ -1,6 +1,6 @@
 /** Opens server logs and works out which server and ensemble each belongs to. */
 
-import { groupRecordsByEnsemble } from "../../diagnose/ensemble-state/group-logs-by-ensemble.ts";
+import { groupRecordsByEnsemble } from "../../diagnose/facts/group-logs-by-ensemble.ts";
 import type { EnsembleRecords } from "../../diagnose/input/match-configs-to-ensembles.ts";
 import { unknownSid } from "../../diagnose/model/placeholder-for-unknown-server-id.ts";
 import { findClosestGroup, groupsToArguments } from "../../diagnose/parse/assign-files-to-ensembles-by-name.ts";
@@ -21,8 +21,8 @@ import { addInferredStates } from "../../logs/timeline/insert-missing-state-chan
 import { Timeline } from "../../logs/timeline/merge-logs-into-timeline.ts";
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import type { ElectionTimeouts } from "../../zookeeper/log-replay/server/replay-settings-and-callbacks.ts";
-import type { EnsembleInfo } from "../../zookeeper/log-replay/server-states-at-one-moment.ts";
+import type { ElectionTimeouts } from "../../zookeeper/replay/server/replay-settings-and-callbacks.ts";
+import type { EnsembleInfo } from "../../zookeeper/replay/server-states-at-one-moment.ts";
 
 /** Facts about an ensemble that come from its configuration or from options, not from its logs. */
 export interface KnownEnsemble {

@@ -1,8 +1,8 @@
 /** Reads the logs of the real servers that `zk-elect lab` started, in the same way as `trace` reads a user's logs. */
 
+import type { LabRun } from "../../lab/real-server-run-result.ts";
+import type { Plan } from "../../lab/scenario-to-server-actions.ts";
 import type { LogWarning } from "../../logs/model/log-record-types.ts";
-import type { LabRun } from "../../real-server-lab/real-server-run-result.ts";
-import type { Plan } from "../../real-server-lab/scenario-to-server-actions.ts";
 import type { TraceLine } from "../../trace/format/events.ts";
 import {
   type ElectionFilter,

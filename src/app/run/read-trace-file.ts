@@ -1,7 +1,7 @@
 import { InputError } from "../../errors/input-error.ts";
 import { addFileToError } from "../../errors/invalid-trace-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
 import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";

@@ -4,20 +4,15 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import type { Style } from "../../render/colour-width-and-language.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { defaultNetwork } from "../../scenario/model/defaults.ts";
-import { type CheckResult, type CheckSettings, checkElection } from "../../zookeeper/model-checking/check-election.ts";
-import {
-  type CheckDocument,
-  faultKinds,
-  propertyNames,
-  waitRules,
-} from "../../zookeeper/model-checking/result-types.ts";
-import { checkMessagesOf } from "../../zookeeper/model-checking/translations.ts";
-import { describeCoverage, renderCheckReport } from "../../zookeeper/views/model-checker-report.ts";
+import { type CheckResult, type CheckSettings, checkElection } from "../../zookeeper/check/check-election.ts";
+import { describeCoverage, renderCheckReport } from "../../zookeeper/check/report.ts";
+import { type CheckDocument, faultKinds, propertyNames, waitRules } from "../../zookeeper/check/result-types.ts";
+import { checkMessagesOf } from "../../zookeeper/check/translations.ts";
 
 export {
   type CheckResult,

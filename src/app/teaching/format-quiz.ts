@@ -3,14 +3,14 @@
 import type { Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../../render/document-element-types.ts";
-import { formatShellCommand } from "../../text/shell-quote.ts";
 import {
   renderFeedback,
   renderMarkedAnswers,
   renderQuestion,
   renderQuizSheet,
-} from "../../zookeeper/teaching/quiz/render-quiz-and-answers.ts";
-import { quizMessagesOf } from "../../zookeeper/teaching/translations.ts";
+} from "../../teaching/quiz/render-quiz-and-answers.ts";
+import { quizMessagesOf } from "../../teaching/translations.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { QuizQuestion } from "./generate-quiz.ts";
 import type { WhatIfQuestion } from "./what-if-quiz-question.ts";
 

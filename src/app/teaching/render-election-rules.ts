@@ -3,22 +3,14 @@ import type { Language } from "../../messages/languages.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import type { Style } from "../../render/colour-width-and-language.ts";
 import type { Block } from "../../render/document-element-types.ts";
+import { buildRulesData, renderRulesPage, renderTermRules } from "../../teaching/rules/election-rules-overview.ts";
+import { lookUpPage } from "../../teaching/rules/faq/look-up-answer.ts";
+import type { Counted, RelatedEntry } from "../../teaching/rules/faq/render-answer.ts";
+import type { Entry } from "../../teaching/rules/render-glossary-term.ts";
+import { listMyths, type MythEntry, renderMyths } from "../../teaching/rules/render-misconceptions.ts";
+import { mythMessagesOf, rulesMessagesOf } from "../../teaching/translations.ts";
 import { buildSourceTourData, renderSourceTour } from "../../zookeeper/source-tour/render.ts";
 import { sourceTourMessagesOf } from "../../zookeeper/source-tour/translations.ts";
-import { lookUpPage } from "../../zookeeper/teaching/faq/look-up-answer.ts";
-import type { Counted, RelatedEntry } from "../../zookeeper/teaching/faq/render-answer.ts";
-import {
-  buildRulesData,
-  renderRulesPage,
-  renderTermRules,
-} from "../../zookeeper/teaching/reference-pages/election-rules-overview.ts";
-import type { Entry } from "../../zookeeper/teaching/reference-pages/render-glossary-term.ts";
-import {
-  listMyths,
-  type MythEntry,
-  renderMyths,
-} from "../../zookeeper/teaching/reference-pages/render-misconceptions.ts";
-import { mythMessagesOf, rulesMessagesOf } from "../../zookeeper/teaching/translations.ts";
 
 /**
  * What `zk-elect rules` prints: one term, the overview page, common misunderstandings, or a tour of ZooKeeper's source

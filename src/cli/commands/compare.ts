@@ -11,6 +11,7 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
 import { compareMessagesOf } from "../../messages/translations.ts";
+import type { CommandDefinition } from "../command.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { setOption } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
@@ -18,7 +19,6 @@ import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { ProgressLine } from "../terminal/progress-indicator.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command-interface.ts";
 
 const formats = ["table", "markdown", "csv", "json"] as const;
 

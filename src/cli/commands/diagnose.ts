@@ -6,13 +6,13 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { summarizeErrors } from "../../errors/summarize-errors.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
+import type { CommandDefinition } from "../command.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
 import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { LogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command-interface.ts";
 
 const formats = ["text", "markdown", "json", "github"] as const;
 

@@ -6,6 +6,7 @@ import { explain } from "../../app/run/explain-trace.ts";
 import { resolveSource } from "../../app/run/open-scenario-or-trace.ts";
 import { normalizeSidList } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
+import type { CommandDefinition } from "../command.ts";
 import {
   addTextOptions,
   optionValueError,
@@ -22,7 +23,6 @@ import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-wa
 import { exitCode } from "../terminal/report-error.ts";
 import { printExplainHints, summarizeEnding } from "../terminal/suggest-next-commands.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command-interface.ts";
 
 const explainFormats = ["text", "markdown", "json", "document", "html"] as const;
 

@@ -13,6 +13,7 @@ import { quote } from "../../errors/quote-value-in-error.ts";
 import type { Language } from "../../messages/languages.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import type { Block } from "../../render/document-element-types.ts";
+import type { CommandDefinition } from "../command.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
@@ -20,7 +21,6 @@ import { Screen } from "../terminal/pager.ts";
 import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command-interface.ts";
 
 const formats = ["text", "markdown", "json", "html"] as const;
 

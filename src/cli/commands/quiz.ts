@@ -13,6 +13,7 @@ import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import type { Block } from "../../render/document-element-types.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
+import type { CommandDefinition } from "../command.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
@@ -21,7 +22,6 @@ import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-wa
 import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
 import { exitCode, reportError } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command-interface.ts";
 
 /** The default number of questions in a quiz about one election. */
 const questionsPerElection = 6;

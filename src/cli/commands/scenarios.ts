@@ -9,13 +9,13 @@ import { noticeMessagesOf } from "../../messages/translations.ts";
 import { localizeText } from "../../render/headings.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { serializeCluster } from "../../scenario/normalize/cluster-to-scenario-json.ts";
+import type { CommandDefinition } from "../command.ts";
 import { langOption } from "../options/language-option.ts";
 import { formatParser, outputOption } from "../options/output-options.ts";
 import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 import { scenarioGroups } from "../usage/scenario-groups.ts";
-import type { CommandDefinition } from "./command-interface.ts";
 
 const formats = ["text", "json", "document", "html"] as const;
 

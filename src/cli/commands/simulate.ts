@@ -6,6 +6,7 @@ import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any
 import { simulateTrace } from "../../app/run/simulate.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
+import type { CommandDefinition } from "../command.ts";
 import { addTraceOutputOptions, isStdout, type TraceOutputOptions } from "../options/output-options.ts";
 import { addProtocolOptions } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
@@ -13,7 +14,6 @@ import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { printSimulateHints, summarizeEnding } from "../terminal/suggest-next-commands.ts";
 import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command-interface.ts";
 
 /** `zk-elect simulate [scenario]`: simulates a scenario, and prints the election as tables or as a trace. */
 export const simulateCommand: CommandDefinition<string | undefined, SimulateOptions> = {

@@ -4,15 +4,16 @@ import {
   queryStatus,
   type StatusResult,
   watchStatus,
-} from "../../app/ensemble-status/query-ensemble-status.ts";
+} from "../../app/status/query-ensemble-status.ts";
 import {
   type ConnectionOptions,
   openStatusInput,
   type StatusInput,
-} from "../../app/ensemble-status/resolve-server-addresses.ts";
-import { renderChanges, renderStatus } from "../../ensemble-status/report/status-as-text.ts";
-import { statusMessagesOf } from "../../ensemble-status/translations.ts";
+} from "../../app/status/resolve-server-addresses.ts";
 import { InputError } from "../../errors/input-error.ts";
+import { renderChanges, renderStatus } from "../../status/status-as-text.ts";
+import { statusMessagesOf } from "../../status/translations.ts";
+import type { CommandDefinition } from "../command.ts";
 import {
   addTextOptions,
   isStdout,
@@ -23,7 +24,6 @@ import {
 import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command-interface.ts";
 
 const formats = ["text", "json", "yaml"] as const;
 

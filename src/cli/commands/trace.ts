@@ -16,6 +16,7 @@ import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { noticeMessagesOf } from "../../messages/translations.ts";
+import type { CommandDefinition } from "../command.ts";
 import type { Format, TraceOutputOptions } from "../options/output-options.ts";
 import { addTraceOutputOptions, isStdout, optionValueError, traceOutputFormats } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
@@ -24,7 +25,6 @@ import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/
 import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";
 import { type Output, writeOutput } from "../terminal/write-output.ts";
-import type { CommandDefinition } from "./command-interface.ts";
 
 interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
   /**

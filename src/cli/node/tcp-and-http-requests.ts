@@ -3,7 +3,7 @@
  */
 import { connect, isIP, type Socket } from "node:net";
 import type { SecureContext } from "node:tls";
-import type { ClientOptions, Network, Reply, Request, Send } from "../../ensemble-status/network-client-interface.ts";
+import type { ClientOptions, Network, Reply, Request, Send } from "../../status/network-client-interface.ts";
 
 /** The maximum size of a server's response, in bytes. A large real response (`mntr`) is typically about 20 KB. */
 export const maxResponseBytes = 1 << 20;

@@ -2,8 +2,8 @@
 
 import { findTimestamps } from "../../logs/time/parse-timestamp.ts";
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../ensemble-state/final-leader-and-followers.ts";
+import type { Facts } from "../facts/build-facts-about-ensemble.ts";
+import { determineLeadership } from "../facts/final-leader-and-followers.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { areAllNotes, type FindingOf } from "../model/read-finding-fields.ts";
 import { portOf } from "../parse/socket-address.ts";

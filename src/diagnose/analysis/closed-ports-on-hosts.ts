@@ -1,6 +1,7 @@
 /** Finds hosts where a ZooKeeper port is closed, or is open only on an address that other servers cannot reach. */
 
-import { type Facts, findingFromFiles } from "../ensemble-state/build-facts-about-ensemble.ts";
+import type { PortListing } from "../evidence/hosts/listening-ports.ts";
+import { type Facts, findingFromFiles } from "../facts/build-facts-about-ensemble.ts";
 import {
   clientPorts,
   electionPorts,
@@ -9,8 +10,7 @@ import {
   peerPorts,
   serversOnHost,
   unidentifiedHosts,
-} from "../ensemble-state/map-hosts-to-servers.ts";
-import type { PortListing } from "../evidence/hosts/listening-ports.ts";
+} from "../facts/map-hosts-to-servers.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import { loopbackListener } from "../parse/localhost-addresses.ts";

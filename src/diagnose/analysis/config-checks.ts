@@ -1,8 +1,8 @@
 /** Configuration checks that are used by several rules. */
 
-import { type Facts, findingFromFiles, findingFromLogs } from "../ensemble-state/build-facts-about-ensemble.ts";
-import { cached } from "../ensemble-state/cache-results-shared-by-rules.ts";
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../facts/build-facts-about-ensemble.ts";
+import { cached } from "../facts/cache-results-shared-by-rules.ts";
 import type { Finding } from "../model/finding.ts";
 import { isLoopbackHost } from "../parse/localhost-addresses.ts";
 

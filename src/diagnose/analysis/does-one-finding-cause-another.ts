@@ -1,6 +1,6 @@
 /** Predicates that relate two findings. Rules use them to decide whether one finding causes another. */
 
-import { graceMs } from "../ensemble-state/build-facts-about-ensemble.ts";
+import { graceMs } from "../facts/build-facts-about-ensemble.ts";
 import type { Finding } from "../model/finding.ts";
 import type { FollowCause } from "../model/finding-types/replication-problems.ts";
 import type { FindingOf } from "../model/read-finding-fields.ts";

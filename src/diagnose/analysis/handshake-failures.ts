@@ -2,7 +2,7 @@
 
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
-import { type Facts, findingFromLogs } from "../ensemble-state/build-facts-about-ensemble.ts";
+import { type Facts, findingFromLogs } from "../facts/build-facts-about-ensemble.ts";
 import type { Finding } from "../model/finding.ts";
 import { detectProtocol } from "../parse/detect-non-zookeeper-traffic.ts";
 

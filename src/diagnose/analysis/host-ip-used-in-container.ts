@@ -2,8 +2,8 @@
  * Finds containers that try to listen on the Docker host's IP address. That address does not exist inside a container.
  */
 
-import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
 import { type ConfigFile, findConfigOwner } from "../evidence/config/zoo-cfg.ts";
+import type { Facts } from "../facts/build-facts-about-ensemble.ts";
 import type { Evidence } from "../model/finding.ts";
 import { isRemoteHost } from "../parse/localhost-addresses.ts";
 

@@ -1,8 +1,8 @@
 /** Helpers for the rules that read the output of `srvr`, `zkServer.sh status` and similar commands. */
 
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import { type Facts, findingFromFiles } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type { StatusMode, StatusResponse } from "../evidence/status/status-response-type.ts";
+import { type Facts, findingFromFiles } from "../facts/build-facts-about-ensemble.ts";
 import type { Common, Detail, Severity } from "../model/finding.ts";
 
 export function responsesInMode(mode: StatusMode, { answers }: Facts): StatusResponse[] {

@@ -2,8 +2,8 @@
 
 import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import { type Facts, findingFromLogs, partitionWindowMs } from "../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../ensemble-state/final-leader-and-followers.ts";
+import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/build-facts-about-ensemble.ts";
+import { determineLeadership } from "../facts/final-leader-and-followers.ts";
 import type { Finding } from "../model/finding.ts";
 import { isKnownSid } from "../model/placeholder-for-unknown-server-id.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";

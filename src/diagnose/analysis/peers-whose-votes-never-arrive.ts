@@ -3,15 +3,6 @@
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
-import {
-  type Facts,
-  findingFromLogs,
-  graceMs,
-  singleOccurrence,
-} from "../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../ensemble-state/final-leader-and-followers.ts";
-import { lastLogs } from "../ensemble-state/last-log-of-each-server.ts";
-import { isServerGone } from "../ensemble-state/servers-down-when-logs-end.ts";
 import { findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import {
@@ -22,6 +13,10 @@ import {
   lookingDurationMs,
 } from "../evidence/server-log/time-in-looking-state.ts";
 import type { TimeSpan } from "../evidence/server-log/uptime-tracker.ts";
+import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/build-facts-about-ensemble.ts";
+import { determineLeadership } from "../facts/final-leader-and-followers.ts";
+import { lastLogs } from "../facts/last-log-of-each-server.ts";
+import { isServerGone } from "../facts/servers-down-when-logs-end.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/read-finding-fields.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";

@@ -3,11 +3,11 @@
  * expected DNS names.
  */
 
-import type { Service, StatefulSet } from "../../container-configs/kubernetes-workloads.ts";
+import type { Service, StatefulSet } from "../../formats/containers/kubernetes-workloads.ts";
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import { type Facts, findingFromFiles } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type { ConfigFile, ConfigServer } from "../evidence/config/zoo-cfg.ts";
 import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
+import { type Facts, findingFromFiles } from "../facts/build-facts-about-ensemble.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/read-finding-fields.ts";
 import { evidenceAt } from "../model/repeated-log-message.ts";

@@ -3,12 +3,12 @@
  * server with the same error share one finding.
  */
 
-import { type Facts, findingFromLogs, singleOccurrence } from "../ensemble-state/build-facts-about-ensemble.ts";
 import type {
   ProcessEnd,
   ProcessStart,
   ProcessTracker,
 } from "../evidence/server-log/process-start-and-exit-tracker.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../facts/build-facts-about-ensemble.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { ExitCause } from "../model/finding-types/process-problems.ts";
 import { unknownSid } from "../model/placeholder-for-unknown-server-id.ts";

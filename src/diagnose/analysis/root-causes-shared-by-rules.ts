@@ -1,7 +1,7 @@
 /** Shared entries for the `causedBy` lists of the rules. Each entry says when one finding explains another. */
 
 import type { Cause, CauseContext } from "../engine/rule-interface.ts";
-import { graceMs } from "../ensemble-state/build-facts-about-ensemble.ts";
+import { graceMs } from "../facts/build-facts-about-ensemble.ts";
 import type { Finding } from "../model/finding.ts";
 import { type FindingOf, includesAll } from "../model/read-finding-fields.ts";
 import { isSoonAfter, occurredOnce } from "./does-one-finding-cause-another.ts";

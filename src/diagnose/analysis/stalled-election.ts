@@ -2,21 +2,16 @@
 
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import {
-  type Facts,
-  findingFromLogs,
-  graceMs,
-  singleOccurrence,
-} from "../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership, serversPossiblyServingElsewhere } from "../ensemble-state/final-leader-and-followers.ts";
-import { lastLogs } from "../ensemble-state/last-log-of-each-server.ts";
-import { isServerGone } from "../ensemble-state/servers-down-when-logs-end.ts";
-import { responsesOfServingPeers } from "../ensemble-state/up-to-date-status-responses.ts";
 import { versionOf } from "../evidence/config/zoo-cfg.ts";
 import { maxFragmentLines } from "../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import { lookingDurationMs } from "../evidence/server-log/time-in-looking-state.ts";
 import type { StatusResponse } from "../evidence/status/status-response-type.ts";
+import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/build-facts-about-ensemble.ts";
+import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/final-leader-and-followers.ts";
+import { lastLogs } from "../facts/last-log-of-each-server.ts";
+import { isServerGone } from "../facts/servers-down-when-logs-end.ts";
+import { responsesOfServingPeers } from "../facts/up-to-date-status-responses.ts";
 import type { Finding } from "../model/finding.ts";
 import type { ConnectCause } from "../model/finding-types/connection-problems.ts";
 import type { LeftOutCause, MissingCause } from "../model/finding-types/replication-problems.ts";

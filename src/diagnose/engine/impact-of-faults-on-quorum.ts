@@ -1,7 +1,7 @@
 /** Works out whether the ensemble still has a quorum, given all the faults that `diagnose` found. */
 
-import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership, serversPossiblyServingElsewhere } from "../ensemble-state/final-leader-and-followers.ts";
+import type { Facts } from "../facts/build-facts-about-ensemble.ts";
+import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/final-leader-and-followers.ts";
 import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 

@@ -2,7 +2,7 @@
 
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
-import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
+import type { Facts } from "../facts/build-facts-about-ensemble.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { ofKind } from "../model/read-finding-fields.ts";
 import type { RuleSet } from "./look-up-rules.ts";

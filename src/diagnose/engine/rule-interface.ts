@@ -1,6 +1,6 @@
 /** The interface that every diagnosis rule implements. `pipeline.ts` shows when each property is used. */
 
-import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
+import type { Facts } from "../facts/build-facts-about-ensemble.ts";
 import type { Basis, Finding, Severity } from "../model/finding.ts";
 import type { FindingOf, Kind } from "../model/read-finding-fields.ts";
 

@@ -1,6 +1,6 @@
 /** The order of findings in the report. */
 
-import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
+import type { Facts } from "../facts/build-facts-about-ensemble.ts";
 import type { Finding, Severity } from "../model/finding.ts";
 import { includesAny } from "../model/read-finding-fields.ts";
 import type { RuleSet } from "./look-up-rules.ts";

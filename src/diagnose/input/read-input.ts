@@ -1,15 +1,15 @@
 /** Reads the inputs of a diagnosis other than server logs: whole files, and parts of a pasted text. */
 
-import { parseDockerRunCommands } from "../../container-configs/docker-run-commands.ts";
-import { findEnvFileNames } from "../../container-configs/env-files.ts";
-import { readManifest } from "../../container-configs/kubernetes-servers.ts";
-import { type KubernetesWorkloads, readWorkloads } from "../../container-configs/kubernetes-workloads.ts";
+import { parseDockerRunCommands } from "../../formats/containers/docker-run-commands.ts";
+import { findEnvFileNames } from "../../formats/containers/env-files.ts";
+import { readManifest } from "../../formats/containers/kubernetes-servers.ts";
+import { type KubernetesWorkloads, readWorkloads } from "../../formats/containers/kubernetes-workloads.ts";
 import {
   type ComposeServer,
   looksLikeCompose,
   readCompose,
-} from "../../container-configs/servers-from-compose-file.ts";
-import { parseEnvDumps } from "../../container-configs/servers-from-env-output.ts";
+} from "../../formats/containers/servers-from-compose-file.ts";
+import { parseEnvDumps } from "../../formats/containers/servers-from-env-output.ts";
 import { stripMarkupFromText } from "../../logs/repair/strip-markup.ts";
 import { isServerLog } from "../evidence/clients/client-log.ts";
 import type { NamedText } from "../evidence/config/config-line-numbers.ts";

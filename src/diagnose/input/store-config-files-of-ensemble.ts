@@ -1,10 +1,9 @@
 /** Stores the configurations, myid files and deployment files of one ensemble. */
 
-import { selectCertainSettings, type Unevaluated } from "../../container-configs/docker-entrypoint-config.ts";
-import type { KubernetesWorkloads } from "../../container-configs/kubernetes-workloads.ts";
-import type { ComposeServer } from "../../container-configs/servers-from-compose-file.ts";
+import { selectCertainSettings, type Unevaluated } from "../../formats/containers/docker-entrypoint-config.ts";
+import type { KubernetesWorkloads } from "../../formats/containers/kubernetes-workloads.ts";
+import type { ComposeServer } from "../../formats/containers/servers-from-compose-file.ts";
 import { splitLines } from "../../text/line-and-column.ts";
-import { findLatestMemberList } from "../ensemble-state/membership.ts";
 import { type NamedText, SourceText } from "../evidence/config/config-line-numbers.ts";
 import { type Container, containerOf } from "../evidence/config/container-definitions.ts";
 import { type MyidFile, readMyidFile } from "../evidence/config/myid-file.ts";
@@ -19,6 +18,7 @@ import { type EpochFile, readEpochFile } from "../evidence/data-dir/epoch-files.
 import type { DataFile } from "../evidence/data-dir/snapshot-and-txn-log-files.ts";
 import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
 import type { EmbeddedFile } from "../evidence/pasted-text/embedded-config-files.ts";
+import { findLatestMemberList } from "../facts/membership.ts";
 import type { Member } from "../model/ensemble-member.ts";
 import { type EnsembleRecords, selectEnsembleConfigs } from "./match-configs-to-ensembles.ts";
 

@@ -1,4 +1,4 @@
-import { replaceIdsWithNames } from "../ensemble-state/server-display-names.ts";
+import { replaceIdsWithNames } from "../facts/server-display-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";

@@ -2,14 +2,14 @@
 
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import { findLeaderByOpenPort } from "../analysis/closed-ports-on-hosts.ts";
-import { type Facts, graceMs, hasNoServerEvidence } from "../ensemble-state/build-facts-about-ensemble.ts";
-import { lastLogs } from "../ensemble-state/last-log-of-each-server.ts";
-import { isServerGone } from "../ensemble-state/servers-down-when-logs-end.ts";
-import { currentResponses } from "../ensemble-state/up-to-date-status-responses.ts";
 import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/list-of-evidence-parsers.ts";
 import { maxFragmentLines } from "../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { TailBuffer } from "../evidence/server-log/summarize-end-of-log.ts";
+import { type Facts, graceMs, hasNoServerEvidence } from "../facts/build-facts-about-ensemble.ts";
+import { lastLogs } from "../facts/last-log-of-each-server.ts";
+import { isServerGone } from "../facts/servers-down-when-logs-end.ts";
+import { currentResponses } from "../facts/up-to-date-status-responses.ts";
 import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 

@@ -1,6 +1,6 @@
 import type { Block } from "../../render/document-element-types.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
-import { replaceIdsWithNames } from "../ensemble-state/server-display-names.ts";
+import { replaceIdsWithNames } from "../facts/server-display-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { unknownSid } from "../model/placeholder-for-unknown-server-id.ts";

@@ -1,4 +1,4 @@
-import type { Unevaluated } from "../../container-configs/docker-entrypoint-config.ts";
+import type { Unevaluated } from "../../formats/containers/docker-entrypoint-config.ts";
 import { list, pluralForm } from "../../messages/grammar.en.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
 

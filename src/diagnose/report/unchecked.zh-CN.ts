@@ -1,4 +1,4 @@
-import type { Unevaluated } from "../../container-configs/docker-entrypoint-config.ts";
+import type { Unevaluated } from "../../formats/containers/docker-entrypoint-config.ts";
 import { list } from "../../messages/grammar.zh-CN.ts";
 import { groupBy } from "../../trace/query/group-array-by-key.ts";
 

@@ -1,7 +1,7 @@
 /** Rewrites zoo.cfg settings as container variables, for images that generate zoo.cfg. */
-import { imageSettingsFor } from "../../container-configs/look-up-docker-image.ts";
-import type { Facts } from "../ensemble-state/build-facts-about-ensemble.ts";
+import { imageSettingsFor } from "../../formats/containers/look-up-docker-image.ts";
 import { findCommonSetup } from "../evidence/config/container-definitions.ts";
+import type { Facts } from "../facts/build-facts-about-ensemble.ts";
 
 /**
  * Maps each zoo.cfg setting to the environment variable that sets it in the Docker image. Returns undefined if the user

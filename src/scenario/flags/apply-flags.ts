@@ -3,7 +3,7 @@
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
 import type { Path } from "../../errors/path-to-invalid-field.ts";
 import { summarizeSids } from "../../errors/quote-value-in-error.ts";
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import { epochOf, parseZxid } from "../../zxid.ts";
 import { mergeNotices, renamedServerNotices } from "../model/import-warning-types.ts";
 import { maxServers } from "../model/limits.ts";

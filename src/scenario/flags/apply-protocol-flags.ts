@@ -4,7 +4,7 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
 import { formatPath, type Path, parsePath } from "../../errors/path-to-invalid-field.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import { parseShallowJson } from "../../text/limit-json-nesting.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";

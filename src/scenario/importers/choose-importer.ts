@@ -5,8 +5,8 @@
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { htmlTablesToText } from "../../parsers/html-table.ts";
-import { joinQuotedLines } from "../../parsers/multiline-csv-cells.ts";
+import { htmlTablesToText } from "../../formats/html-table.ts";
+import { joinQuotedLines } from "../../formats/multiline-csv-cells.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { maxLength } from "../model/limits.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";

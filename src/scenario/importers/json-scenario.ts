@@ -3,7 +3,7 @@
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { type Path, pathToLocation } from "../../errors/path-to-invalid-field.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
-import { JsonSyntaxError, type ParsedJson, readJson } from "../../parsers/json.ts";
+import { JsonSyntaxError, type ParsedJson, readJson } from "../../formats/json.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { maxZxid } from "../../zxid.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";

@@ -3,10 +3,10 @@
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { pathToLocation } from "../../errors/path-to-invalid-field.ts";
-import { blankLongList } from "../../parsers/detect-oversized-yaml-list.ts";
-import { isMapping } from "../../parsers/object-type-guards.ts";
-import { readYaml } from "../../parsers/yaml.ts";
-import { findPunctuationTypo } from "../../parsers/yaml-errors.ts";
+import { blankLongList } from "../../formats/detect-oversized-yaml-list.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
+import { readYaml } from "../../formats/yaml.ts";
+import { findPunctuationTypo } from "../../formats/yaml-errors.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { maxSteps } from "../model/limits.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";

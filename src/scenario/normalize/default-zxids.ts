@@ -1,6 +1,6 @@
 /** Handles servers whose zxid is given as unknown (`-`). They are assumed to be fully up to date. */
 
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import { hexZxid, parseZxid } from "../../zxid.ts";
 import type { Cluster } from "../model/cluster.ts";
 import { unknownZxid } from "../model/defaults.ts";

@@ -2,7 +2,7 @@
 
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { Path } from "../../errors/path-to-invalid-field.ts";
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import { maskSecrets } from "../../text/mask-secrets.ts";
 import { stripColours } from "../../text/strip-control-characters.ts";
 import { readZxid } from "../../zxid.ts";

@@ -1,6 +1,6 @@
 /** Derives the servers' start order from the way Kubernetes starts their pods. */
 
-import { fieldsOf } from "../../parsers/object-type-guards.ts";
+import { fieldsOf } from "../../formats/object-type-guards.ts";
 import { maxServers } from "../model/limits.ts";
 import type { Description, PodOrder } from "../model/unvalidated-scenario.ts";
 

@@ -2,7 +2,7 @@
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value-in-error.ts";
-import type { Cell, Row } from "../../parsers/text-table-rows.ts";
+import type { Cell, Row } from "../../formats/text-table-rows.ts";
 import { mergeNotices } from "../model/import-warning-types.ts";
 import { sidFromName } from "../model/server-names.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";

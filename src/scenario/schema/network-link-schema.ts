@@ -1,7 +1,7 @@
 /** The schema of a network link in a scenario. */
 import * as v from "valibot";
 import { describeValue } from "../../errors/quote-value-in-error.ts";
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import { maxLinks } from "../model/limits.ts";
 import { dualSchema, listSchema, objectSchema, optional, reject, required, sid } from "./valibot-helpers.ts";
 

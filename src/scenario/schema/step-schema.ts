@@ -3,7 +3,7 @@ import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
 import { describeValue, escapeControlCharacters } from "../../errors/quote-value-in-error.ts";
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import { crashPoints } from "../model/cluster.ts";
 import { maxCount, maxServers } from "../model/limits.ts";
 import { collectStepCommands, type ProtocolExtensions, type StepCommand } from "../model/protocol-specific-fields.ts";

@@ -3,7 +3,7 @@ import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
 import { describeValue } from "../../errors/quote-value-in-error.ts";
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import { maxMs, maxSid } from "../model/limits.ts";
 
 type Schema = v.GenericSchema;

@@ -3,7 +3,7 @@ import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { formatPath } from "../../errors/path-to-invalid-field.ts";
 import { describeValue, quote } from "../../errors/quote-value-in-error.ts";
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import { hasTooManySteps, maxSteps } from "../model/limits.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";

@@ -1,4 +1,4 @@
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 
 /**

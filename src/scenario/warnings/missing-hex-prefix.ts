@@ -1,5 +1,5 @@
 /** Detects hexadecimal zxids without the `0x` prefix, as they appear in ZooKeeper's file names. */
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 
 /**
  * Matches a zxid such as 100000008, which is probably hexadecimal without its `0x` (epoch 1, counter 8). Read as a

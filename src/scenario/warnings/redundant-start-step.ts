@@ -3,7 +3,7 @@
  * user may have meant one after another.
  */
 
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import type { Cluster } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 

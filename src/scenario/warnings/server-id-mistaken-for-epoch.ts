@@ -1,5 +1,5 @@
 /** Detects zxids such as `3:9` that were probably meant as sid:zxid rather than epoch:counter. */
-import { isMapping } from "../../parsers/object-type-guards.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 
 /** Data for the warning that zxids such as `1:8, 2:9, 3:9` were probably meant as sid:zxid, not epoch:counter. */
 export interface SidsAsEpochs {

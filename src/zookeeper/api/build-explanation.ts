@@ -12,7 +12,7 @@ import { TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 import { BriefExplainer, Explainer } from "../explain/build-full-explanation.ts";
 import { type Conclusion, ConclusionTracker } from "../explain/election-result-tracker.ts";
-import type { Explanation } from "../explanation-types/explanation.ts";
+import type { Explanation } from "../explain/explanation.ts";
 import { simulate } from "../simulation/simulate.ts";
 import type { ExplainedRun } from "../what-if/result-types.ts";
 

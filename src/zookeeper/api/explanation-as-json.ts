@@ -1,8 +1,8 @@
 import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
 import { hexZxid } from "../../zxid.ts";
+import type { Explanation, Fact, Part } from "../explain/explanation.ts";
 import { type FactFilter, filterExplanation } from "../explain/filter-explanation.ts";
 import { javaReferencesOf } from "../explain/zookeeper-source-references.ts";
-import type { Explanation, Fact, Part } from "../explanation-types/explanation.ts";
 import type { WhatIfData, WhyNotData } from "../what-if/json-output.ts";
 
 /** The options for a JSON explanation. With `source`, each entry names the related ZooKeeper Java methods. */

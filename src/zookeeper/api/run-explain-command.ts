@@ -3,8 +3,8 @@ import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../
 import { checkStep } from "../../protocols/api/validate-step-number.ts";
 import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
 import { symbolsFor } from "../../render/colour-width-and-language.ts";
+import type { Explanation } from "../explain/explanation.ts";
 import { roundOf } from "../explain/filter-explanation.ts";
-import type { Explanation } from "../explanation-types/explanation.ts";
 import { sourceTourMessagesOf } from "../source-tour/translations.ts";
 import {
   describeUnknown,

@@ -1,7 +1,7 @@
 import { expectedLeader } from "../../trace/cluster/leader-expected-by-scenario.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
-import type { Explanation, Loss, Unknown } from "../explanation-types/explanation.ts";
 import { ElectionTracker } from "../timeline/election-tracker.ts";
+import type { Explanation, Loss, Unknown } from "./explanation.ts";
 import { buildAnswer } from "./why-leader-won.ts";
 import { explainLosses } from "./why-others-lost.ts";
 

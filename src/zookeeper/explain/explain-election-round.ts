@@ -1,7 +1,7 @@
 import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { TallyEvent, TraceCluster, VoteEvent } from "../../trace/format/events.ts";
-import type { Fact } from "../explanation-types/explanation.ts";
 import type { ReceivedVote, Row } from "../rounds/voting-round-types.ts";
+import type { Fact } from "./explanation.ts";
 import type { EventIndex } from "./trackers/events-by-server.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
 

@@ -1,15 +1,10 @@
 import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { EpochEvent, Header, PhaseEvent } from "../../trace/format/events.ts";
-import type {
-  AcknowledgedFact,
-  DiscoveredFact,
-  LoggedFact,
-  SynchronizedFact,
-} from "../explanation-types/zab-phase-types.ts";
 import { rangeOf } from "../rounds/set-of-transaction-ids.ts";
 import type { Section } from "../rounds/voting-round-types.ts";
 import type { EventIndex } from "./trackers/events-by-server.ts";
+import type { AcknowledgedFact, DiscoveredFact, LoggedFact, SynchronizedFact } from "./zab-phase-types.ts";
 
 /**
  * Explains what follows an election: the leader chooses a new epoch, synchronizes each learner, and collects their

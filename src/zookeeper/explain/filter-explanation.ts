@@ -1,4 +1,4 @@
-import type { Explanation, Fact, Part } from "../explanation-types/explanation.ts";
+import type { Explanation, Fact, Part } from "./explanation.ts";
 
 /**
  * The `--server`, `--round` and `--step` options, which narrow down an explanation. An unset field selects everything.

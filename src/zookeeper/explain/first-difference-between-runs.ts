@@ -7,7 +7,7 @@ import type {
   JoinedFact,
   Part,
   VoteChangedFact,
-} from "../explanation-types/explanation.ts";
+} from "./explanation.ts";
 
 /** An entry of an explanation in which a server casts a vote: its first vote, or a changed one. */
 export type CastFact = InitialVoteFact | VoteChangedFact | ElectionJoinedFact;

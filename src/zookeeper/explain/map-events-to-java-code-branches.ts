@@ -1,4 +1,4 @@
-import type { Fact } from "../explanation-types/explanation.ts";
+import type { Fact } from "./explanation.ts";
 
 /** The branches of the loop in FastLeaderElection.lookForLeader, in source order. */
 export const javaBranches = [

@@ -2,11 +2,11 @@ import { isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
 import { groupSupportOf, supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { TraceServer, Vote } from "../../trace/format/events.ts";
-import type { Answer, Field } from "../explanation-types/explanation.ts";
 import type { ElectionTracker, WonElection } from "../timeline/election-tracker.ts";
 import { findFinalLeader, isFollowedByQuorum, mayHaveQuorum } from "../timeline/final-leader.ts";
 import { endsMidElection } from "../timeline/unfinished-election.ts";
 import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
+import type { Answer, Field } from "./explanation.ts";
 
 /** Determines which server leads at the end of the trace and why, or why no server does. */
 export function buildAnswer(elections: ElectionTracker): Answer {

@@ -1,9 +1,9 @@
 import { firstDifference, isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import { linkLatency } from "../../trace/cluster/network-link-settings.ts";
 import type { Header, TraceServer, Vote } from "../../trace/format/events.ts";
-import type { Answer, Criterion, Loss } from "../explanation-types/explanation.ts";
 import type { ElectionTracker, NetworkReach, WonElection } from "../timeline/election-tracker.ts";
 import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
+import type { Answer, Criterion, Loss } from "./explanation.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
 import { findBestSupportedVote } from "./why-leader-won.ts";
 

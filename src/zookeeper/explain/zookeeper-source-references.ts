@@ -1,6 +1,6 @@
 import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import type { StateReason } from "../../trace/format/events.ts";
-import type { Fact } from "../explanation-types/explanation.ts";
+import type { Fact } from "./explanation.ts";
 
 /**
  * A placeholder in lists of Java methods. It is replaced by QuorumMaj.containsQuorum or

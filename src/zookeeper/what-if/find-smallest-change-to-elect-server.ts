@@ -1,6 +1,6 @@
 import { type Change, formatChanges, targetOf } from "../../scenario/model/what-if-change.ts";
+import type { Explanation, Loss } from "../explain/explanation.ts";
 import { finalLeaderOf } from "../explain/first-difference-between-runs.ts";
-import type { Explanation, Loss } from "../explanation-types/explanation.ts";
 import { toChangeFact } from "./describe-change.ts";
 import { minimizeChanges } from "./drop-unneeded-changes.ts";
 import { proposeFixes } from "./propose-changes-to-make-server-win.ts";

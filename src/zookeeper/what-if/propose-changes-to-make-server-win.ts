@@ -3,7 +3,7 @@ import type { Change } from "../../scenario/model/what-if-change.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import { maxEpoch, maxZxid } from "../../zxid.ts";
-import type { Explanation, Loss } from "../explanation-types/explanation.ts";
+import type { Explanation, Loss } from "../explain/explanation.ts";
 import { startOrder } from "./describe-change.ts";
 
 /**

@@ -1,8 +1,8 @@
 /** The results of `--what-if` and `--why-not`, from which the text, the tables and the JSON output are rendered. */
 
 import type { ResultEvent } from "../../trace/format/events.ts";
+import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explain/explanation.ts";
 import type { FirstDivergence } from "../explain/first-difference-between-runs.ts";
-import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explanation-types/explanation.ts";
 
 /** The result of running a scenario, and its explanation. */
 export interface ExplainedRun {

@@ -1,4 +1,4 @@
-import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explanation-types/explanation.ts";
+import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explain/explanation.ts";
 import { findSmallestChange } from "./find-smallest-change-to-elect-server.ts";
 import type { RerunnableScenario } from "./rerun-with-changes.ts";
 import type { WhyNot } from "./result-types.ts";

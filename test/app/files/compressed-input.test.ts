@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { gzipSync } from "node:zlib";
 import { afterAll, expect, test } from "vitest";
-import { tarOf, zipOf } from "../../archives/build-archive.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { runProgram } from "../../cli/run-program.ts";
+import { tarOf, zipOf } from "../../formats/archives/build-archive.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "packed-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { MemoryBudget } from "../../../src/archives/memory-budget.ts";
-import { openArchive } from "../../../src/archives/open-archive.ts";
-import { tarOf, zipOf } from "../../archives/build-archive.ts";
+import { MemoryBudget } from "../../../src/formats/archives/memory-budget.ts";
+import { openArchive } from "../../../src/formats/archives/open-archive.ts";
 import { runIn } from "../../cli/fake-io.ts";
+import { tarOf, zipOf } from "../../formats/archives/build-archive.ts";
 
 const recording = join(import.meta.dirname, "../../../fixtures/logs/leader-crash");
 const readRecordedFile = (file: string) => readFileSync(join(recording, file));

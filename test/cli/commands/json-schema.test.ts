@@ -39,7 +39,7 @@ const commandLinesBySchema: Readonly<Record<keyof Documents, readonly string[]>>
   diagnosis: ["leader-crash", "no-quorum", "partition", "wiped-majority", "article-8-8-8-7-7 logs/three-confluent"].map(
     (name) => `diagnose logs/${name} --json`,
   ),
-  // test/ensemble-status/ checks every status document that it prints.
+  // test/status/ checks every status document that it prints.
   status: [],
   comparison: [
     ...["five-server-restart", "partition", "no-quorum"].map((name) => `compare ${name} --json`),

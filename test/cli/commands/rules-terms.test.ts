@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { languages } from "../../../src/messages/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
-import { terms } from "../../../src/zookeeper/teaching/content/glossary-terms.ts";
-import { allMyths } from "../../../src/zookeeper/teaching/content/misconceptions.ts";
+import { terms } from "../../../src/teaching/rules/glossary.ts";
+import { allMyths } from "../../../src/teaching/rules/myths.ts";
 import { argumentsOf, run, runAndGetErrors } from "../fake-io.ts";
 
 interface LookupResult {

@@ -5,9 +5,9 @@ import { expect, test, vi } from "vitest";
 import { ClosedPipeError } from "../../../src/app/files/io-interface.ts";
 import { addScenarioOptions } from "../../../src/cli/options/scenario-options.ts";
 import { commands } from "../../../src/cli/parse-and-run-command.ts";
-import type { Network } from "../../../src/ensemble-status/network-client-interface.ts";
-import type { Plan } from "../../../src/real-server-lab/scenario-to-server-actions.ts";
-import { fakeNetwork, healthy } from "../../ensemble-status/recorded-servers.ts";
+import type { Plan } from "../../../src/lab/scenario-to-server-actions.ts";
+import type { Network } from "../../../src/status/network-client-interface.ts";
+import { fakeNetwork, healthy } from "../../status/recorded-servers.ts";
 import { run } from "../fake-io.ts";
 
 /** What the running command has asked of the servers. A change in it counts as an effect. */
@@ -18,7 +18,7 @@ vi.mock("../../../src/app/teaching/build-playground-page.ts", () => ({
   renderPlayground: (...args: unknown[]) => `<html>${args}`,
 }));
 
-vi.mock("../../../src/real-server-lab/node/run-scenario-on-real-servers.ts", () => ({
+vi.mock("../../../src/lab/node/run-scenario-on-real-servers.ts", () => ({
   createEnsembleFor: async (plan: Plan, { keep, zookeeper }: Record<string, unknown>) => {
     requests.push(plan, keep, zookeeper);
     return { dispose: async () => {}, sleep: async () => requests.push("stay"), connectString: "" };

@@ -1,7 +1,7 @@
 /** Tests that the diagnosis does not depend on when the logs were rolled. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { type Logs, logsOf, recorded } from "../../zookeeper/log-replay/support/trace-logs.ts";
+import { type Logs, logsOf, recorded } from "../../zookeeper/replay/support/trace-logs.ts";
 
 const time = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}/g;
 

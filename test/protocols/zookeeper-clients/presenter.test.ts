@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { ProtocolModule } from "../../../src/protocols/api/define-protocol.ts";
 import { curator } from "../../../src/protocols/curator/index.ts";
-import { znodeRace } from "../../../src/protocols/znode-race-election/index.ts";
+import { znodeRace } from "../../../src/protocols/znode-race/index.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import { viewOf } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";

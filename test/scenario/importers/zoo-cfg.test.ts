@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { parseServerRole } from "../../../src/container-configs/parse-zoo-cfg-server-line.ts";
-import { readProperties } from "../../../src/parsers/java-properties.ts";
+import { parseServerRole } from "../../../src/formats/containers/parse-zoo-cfg-server-line.ts";
+import { readProperties } from "../../../src/formats/java-properties.ts";
 import { problemsOf, read } from "../helpers.ts";
 
 const config = `# The number of milliseconds of each tick

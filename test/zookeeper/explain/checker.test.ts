@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { builtin, readScenario } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
-import type { Explanation, Part } from "../../../src/zookeeper/explanation-types/explanation.ts";
+import type { Explanation, Part } from "../../../src/zookeeper/explain/explanation.ts";
 import { property } from "../../property-runs.ts";
 import { linesOf } from "./build-trace.ts";
 import { explain, findFalseClaims } from "./checker/check-explanation.ts";

@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { builtin } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Header, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import type { Explanation, Fact } from "../../../src/zookeeper/explanation-types/explanation.ts";
+import type { Explanation, Fact } from "../../../src/zookeeper/explain/explanation.ts";
 import { property, runs } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { runOf } from "../simulation/arbitrary.ts";

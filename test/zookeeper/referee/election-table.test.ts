@@ -6,7 +6,7 @@ import type { ElectionTableCell } from "../../../src/render/election-table/table
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../explain/build-trace.ts";
-import { recorded, traceLogs } from "../log-replay/support/trace-logs.ts";
+import { recorded, traceLogs } from "../replay/support/trace-logs.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-election-table.ts";
 import { claimsOf, findElectionTableFaults, toTrace } from "./election-table.ts";

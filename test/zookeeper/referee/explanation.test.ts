@@ -8,7 +8,7 @@ import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { linesOf } from "../explain/build-trace.ts";
-import { recorded, traceLogs } from "../log-replay/support/trace-logs.ts";
+import { recorded, traceLogs } from "../replay/support/trace-logs.ts";
 import { checkCaptions } from "./check-captions.ts";
 import { captionsOf, explainLines, findExplanationFaults } from "./explanation.ts";
 import { listShortenedVersions, randomScenario, seeds, simulateScenario } from "./runs.ts";

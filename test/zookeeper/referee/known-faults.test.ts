@@ -7,12 +7,12 @@ import { expect, test } from "vitest";
 import { builtin } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
-import type { StepStatement } from "../../../src/zookeeper/short-explanation/event-list-item-types.ts";
+import type { StepStatement } from "../../../src/zookeeper/explain/short/event-list-item-types.ts";
 import { texts as en } from "../../../src/zookeeper/views/explain-short/messages.en.ts";
 import { argumentsOf, run } from "../../cli/fake-io.ts";
 import { read } from "../../trace/helpers.ts";
 import { linesOf } from "../explain/build-trace.ts";
-import { configOf, logsOf, traceLogs } from "../log-replay/support/trace-logs.ts";
+import { configOf, logsOf, traceLogs } from "../replay/support/trace-logs.ts";
 import { checkCaptions } from "./check-captions.ts";
 import { captionsOf, type Explained, explainLines, findExplanationFaults } from "./explanation.ts";
 

@@ -7,7 +7,7 @@ import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts"
 import { TraceView } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";
 import type { ZooKeeperView } from "../../../src/trace/query/zookeeper-trace-type.ts";
 import { linesOf } from "../explain/build-trace.ts";
-import { configOf, type Logs, logsOf, recorded } from "../log-replay/support/trace-logs.ts";
+import { configOf, type Logs, logsOf, recorded } from "../replay/support/trace-logs.ts";
 
 /** The seeds to try. `REFEREE_RUNS=5000` tries more. */
 export const seeds = Array.from({ length: Number(process.env["REFEREE_RUNS"] ?? 300) }, (_, at) => at + 1);

@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { recorded } from "../log-replay/support/trace-logs.ts";
+import { recorded } from "../replay/support/trace-logs.ts";
 import { type LogSet, listShortenedVersions } from "./runs.ts";
 
 /** A leader's sid, or what a command says if it names no leader with a quorum. */

@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import type { ResultEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 import { linesOf } from "../../trace/helpers.ts";
-import { configOf, logsOf, textOf, traceLogs } from "../log-replay/support/trace-logs.ts";
+import { configOf, logsOf, textOf, traceLogs } from "../replay/support/trace-logs.ts";
 
 const start = { start: [1, 2, 3] };
 /** Scenario steps in which server 3 leads, proposes writes that reach no other server, and is then cut off. */

@@ -7,7 +7,7 @@ import { builtinDescription } from "../../../src/scenario/importers/builtin-scen
 import type { ResultEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 import { linesOf } from "../../trace/helpers.ts";
-import { configOf, logsOf, textOf, traceLogs } from "../log-replay/support/trace-logs.ts";
+import { configOf, logsOf, textOf, traceLogs } from "../replay/support/trace-logs.ts";
 import { recordedScenarios } from "./recorded/scenarios.ts";
 import { keepRecordedFields, splitIntoPeriods } from "./recorded/server-phases.ts";
 

@@ -1,6 +1,6 @@
 /** Reads the path of the configuration that a server loads at startup. */
 
-import { type ImageVariables, variablesOfImage } from "../../../container-configs/look-up-docker-image.ts";
+import { type ImageVariables, variablesOfImage } from "../../../formats/containers/look-up-docker-image.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 

@@ -1,5 +1,5 @@
-import type { Setup } from "../../../container-configs/look-up-docker-image.ts";
-import type { Scaled } from "../../../container-configs/servers-from-compose-file.ts";
+import type { Setup } from "../../../formats/containers/look-up-docker-image.ts";
+import type { Scaled } from "../../../formats/containers/servers-from-compose-file.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
 import type { Evidence } from "../../model/finding.ts";
 

@@ -1,5 +1,5 @@
 /** The Kubernetes objects that were read from a file. */
-import type { KubernetesWorkloads } from "../../../container-configs/kubernetes-workloads.ts";
+import type { KubernetesWorkloads } from "../../../formats/containers/kubernetes-workloads.ts";
 
 /** The Kubernetes objects of one file, with its lines for quoting as evidence. */
 export interface ManifestFile extends KubernetesWorkloads {

@@ -1,6 +1,6 @@
 /** Parses a shell loop and its output, such as `for h in zk1 zk2 zk3; do ssh $h zkServer.sh status | tail -1; done`. */
 
-import { expandLoopItems } from "../../../parsers/shell-commands.ts";
+import { expandLoopItems } from "../../../formats/shell-commands.ts";
 import { parsePromptCommand } from "../../../text/detect-shell-prompt.ts";
 import { commandTarget } from "./host-name-in-shell-command.ts";
 

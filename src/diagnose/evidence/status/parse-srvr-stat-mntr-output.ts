@@ -3,9 +3,9 @@
  * session.
  */
 
+import { parseServerMode, parseStatusFields, type StatusFields } from "../../../formats/server-status-response.ts";
 import { areNamesZeroBased, sidFromName } from "../../../logs/identity/server-id-from-file-or-host-name.ts";
 import { translateOsMessages } from "../../../logs/os-messages/translate-chinese-os-errors.ts";
-import { parseServerMode, parseStatusFields, type StatusFields } from "../../../parsers/server-status-response.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";

@@ -1,5 +1,5 @@
 /** The response of a server to a status request. */
-import type { ServerMode } from "../../../parsers/server-status-response.ts";
+import type { ServerMode } from "../../../formats/server-status-response.ts";
 import type { Evidence } from "../../model/finding.ts";
 
 /**

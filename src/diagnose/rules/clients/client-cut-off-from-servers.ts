@@ -4,7 +4,7 @@ import {
   loggedClientPorts,
 } from "../../analysis/clients-unable-to-connect.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
+import { findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
 import { ofKind } from "../../model/read-finding-fields.ts";
 
 export const clientCutOffRule: Rule<"client-cut-off"> = {

@@ -1,7 +1,7 @@
-import { findProfileByIdVariable } from "../../../container-configs/look-up-docker-image.ts";
+import { findProfileByIdVariable } from "../../../formats/containers/look-up-docker-image.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
+import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const ignoredVariableRule: Rule<"ignored-variable"> = {

@@ -2,7 +2,7 @@ import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { isSameServer } from "../../analysis/does-one-finding-cause-another.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs } from "../../ensemble-state/build-facts-about-ensemble.ts";
+import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const digestRule: Rule<"digest"> = {

@@ -1,10 +1,10 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { findDuplicateServerLogs } from "../../ensemble-state/duplicate-logs.ts";
-import { ensembleKeyOf } from "../../ensemble-state/group-logs-by-ensemble.ts";
 import type { DataLoss, LoggedZxid } from "../../evidence/server-log/zxid-tracker.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
+import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
+import { ensembleKeyOf } from "../../facts/group-logs-by-ensemble.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { namesSuggestDifferentEnsembles } from "../../parse/assign-files-to-ensembles-by-name.ts";
 

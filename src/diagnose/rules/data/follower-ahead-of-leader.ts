@@ -1,8 +1,8 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { isServerGone } from "../../ensemble-state/servers-down-when-logs-end.ts";
+import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { isServerGone } from "../../facts/servers-down-when-logs-end.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
 

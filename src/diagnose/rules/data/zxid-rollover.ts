@@ -1,6 +1,6 @@
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromLogs } from "../../ensemble-state/build-facts-about-ensemble.ts";
+import { findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
 
 export const zxidRolloverRule: Rule<"zxid-rollover"> = {
   kind: "zxid-rollover",

@@ -7,7 +7,7 @@ import { firewallHints } from "../../analysis/failed-connections.ts";
 import { hasLostVoteThread } from "../../analysis/root-causes-shared-by-rules.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
 import { type FindingOf, includesAll, includesAny } from "../../model/read-finding-fields.ts";

@@ -3,8 +3,8 @@ import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { isLoss, isReelection } from "../../ensemble-state/elections-after-leader-loss.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
+import { isLoss, isReelection } from "../../facts/elections-after-leader-loss.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const repeatedElectionsRule: Rule<"repeated-elections"> = {

@@ -7,10 +7,10 @@ import {
   unidentifiedResponders,
 } from "../../analysis/interpret-status-responses.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { isReplacedAsLeader } from "../../ensemble-state/final-leader-and-followers.ts";
 import type { LeaderTerm } from "../../evidence/server-log/leader-follower-role-tracker.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
+import { isReplacedAsLeader } from "../../facts/final-leader-and-followers.ts";
 import type { Finding } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
 import { type FindingOf, ofKind } from "../../model/read-finding-fields.ts";

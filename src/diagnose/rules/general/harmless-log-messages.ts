@@ -1,8 +1,8 @@
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromFiles, type LogTail } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
 import { maxFragmentLines } from "../../evidence/server-log/detect-partial-log.ts";
+import { findingFromFiles, type LogTail } from "../../facts/build-facts-about-ensemble.ts";
+import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { Harmless } from "../../model/finding-types/client-problems.ts";
 import { areAllNotes, type FindingOf } from "../../model/read-finding-fields.ts";

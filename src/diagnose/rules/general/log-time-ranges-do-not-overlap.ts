@@ -1,8 +1,8 @@
 import { daysFromCivil } from "../../../logs/time/time-zone.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
 import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

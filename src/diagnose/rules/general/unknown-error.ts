@@ -3,14 +3,9 @@ import { failurePatterns } from "../../../logs/patterns/index.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { EarlierFindings, Rule } from "../../engine/rule-interface.ts";
-import {
-  type Facts,
-  findingFromLogs,
-  type LogTail,
-  singleOccurrence,
-} from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
 import { isZooKeeperLine, type LastError } from "../../evidence/server-log/summarize-end-of-log.ts";
+import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
+import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
 import { areAllNotes, type FindingOf } from "../../model/read-finding-fields.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
 import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";

@@ -1,7 +1,7 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { minDropped } from "../../analysis/peers-whose-votes-never-arrive.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs } from "../../ensemble-state/build-facts-about-ensemble.ts";
+import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { detectProtocol } from "../../parse/detect-non-zookeeper-traffic.ts";
 

@@ -8,9 +8,9 @@ import {
 } from "../../analysis/rejected-tls-certificates.ts";
 import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { Certificate } from "../../model/finding-types/connection-problems.ts";
 import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";

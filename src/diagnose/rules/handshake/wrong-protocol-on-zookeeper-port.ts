@@ -1,7 +1,7 @@
 import { hasWrongAddressFor } from "../../analysis/does-one-finding-cause-another.ts";
 import { classifyPacketLengths } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 import { includesAll } from "../../model/read-finding-fields.ts";
 
 export const otherProtocolRule: Rule<"other-protocol"> = {

@@ -2,15 +2,15 @@ import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
+import type { MyidFile } from "../../evidence/config/myid-file.ts";
+import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import {
   type Facts,
   findingFromFiles,
   findingFromLogs,
   singleOccurrence,
-} from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { findDuplicateServerLogs } from "../../ensemble-state/duplicate-logs.ts";
-import type { MyidFile } from "../../evidence/config/myid-file.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+} from "../../facts/build-facts-about-ensemble.ts";
+import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

@@ -1,6 +1,6 @@
 import { checkMyids } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 
 export const myidNotNumberRule: Rule<"myid-not-number"> = {
   kind: "myid-not-number",

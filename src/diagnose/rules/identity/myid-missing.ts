@@ -1,7 +1,7 @@
 import { isSameServer } from "../../analysis/does-one-finding-cause-another.ts";
 import { checkMyids } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

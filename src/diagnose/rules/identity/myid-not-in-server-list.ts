@@ -3,10 +3,10 @@ import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { checkStatefulSets } from "../../analysis/pod-dns-name-mismatches.ts";
 import { containerSetup, fullTextOf, notInPeerList } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import { isDynamic } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

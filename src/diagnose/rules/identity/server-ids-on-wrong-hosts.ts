@@ -1,10 +1,10 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
 import type { MyidFile } from "../../evidence/config/myid-file.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
+import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";

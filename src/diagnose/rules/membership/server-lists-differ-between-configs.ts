@@ -3,7 +3,6 @@ import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { ownersOf } from "../../analysis/config-checks.ts";
 import { disagreeOnOwnAddress, explainsTwoLeaders } from "../../analysis/does-one-finding-cause-another.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import {
   type ConfigFile,
   type ConfigServer,
@@ -11,6 +10,7 @@ import {
   isWildcard,
   versionOf,
 } from "../../evidence/config/zoo-cfg.ts";
+import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
 import type { Evidence, Finding } from "../../model/finding.ts";
 import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
 

@@ -7,8 +7,8 @@ import {
 import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
 import { hasLostVoteThread, sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import type { Facts } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import type { Facts } from "../../facts/build-facts-about-ensemble.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 import type { Finding } from "../../model/finding.ts";
 import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
 

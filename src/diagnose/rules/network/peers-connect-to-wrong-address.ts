@@ -1,7 +1,7 @@
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { isHostServing, serversOnHost } from "../../ensemble-state/map-hosts-to-servers.ts";
+import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { isHostServing, serversOnHost } from "../../facts/map-hosts-to-servers.ts";
 import { type FindingOf, peersOf } from "../../model/read-finding-fields.ts";
 import { resolvedIpv4Address } from "../../parse/socket-address.ts";
 

@@ -1,6 +1,6 @@
 import { checkListeningPorts } from "../../analysis/closed-ports-on-hosts.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 
 export const notListeningRule: Rule<"not-listening"> = {
   kind: "not-listening",

@@ -6,8 +6,8 @@ import {
 } from "../../analysis/does-one-finding-cause-another.ts";
 import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { graceMs } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { graceMs } from "../../facts/build-facts-about-ensemble.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 import type { Finding } from "../../model/finding.ts";
 import { durationMs, type FindingOf, ofKind, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";

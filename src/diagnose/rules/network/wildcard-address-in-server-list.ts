@@ -7,9 +7,9 @@ import {
 import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
 import { hasLostVoteThread } from "../../analysis/root-causes-shared-by-rules.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
+import { findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 import { type FindingOf, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
 
 export const wildcardAddressRule: Rule<"wildcard-address"> = {

@@ -1,8 +1,8 @@
-import { findProfileByIdVariable } from "../../../container-configs/look-up-docker-image.ts";
+import { findProfileByIdVariable } from "../../../formats/containers/look-up-docker-image.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import { findCommonSetup } from "../../evidence/config/container-definitions.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 
 export const outOfMemoryRule: Rule<"out-of-memory"> = {
   kind: "out-of-memory",

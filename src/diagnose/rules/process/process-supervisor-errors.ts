@@ -1,7 +1,7 @@
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import type { LineContext } from "../../evidence/pasted-text/split-into-lines.ts";
 import type { SupervisorReport } from "../../evidence/processes/process-supervisor-logs.ts";
+import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const supervisedRule: Rule<"supervised"> = {

@@ -1,8 +1,8 @@
 import { findServersReportedAbsent } from "../../analysis/servers-reported-as-down.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, graceMs } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
-import { findServerAbsence, type ServerAbsence } from "../../ensemble-state/find-down-servers.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../facts/build-facts-about-ensemble.ts";
+import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
+import { findServerAbsence, type ServerAbsence } from "../../facts/find-down-servers.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const serverDownRule: Rule<"server-down"> = {

@@ -1,6 +1,6 @@
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
+import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const killedByHandRule: Rule<"killed-by-hand"> = {

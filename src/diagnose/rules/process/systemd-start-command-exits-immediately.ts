@@ -1,6 +1,6 @@
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
+import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const unitReturnsRule: Rule<"unit-returns"> = {

@@ -7,19 +7,19 @@ import {
 } from "../../analysis/does-one-finding-cause-another.ts";
 import { commonLeaderOf } from "../../analysis/lost-contact-with-leader.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import {
-  type Facts,
-  findingFromLogs,
-  partitionWindowMs,
-  singleOccurrence,
-} from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
-import { serversListedOnHost, serversOnHost } from "../../ensemble-state/map-hosts-to-servers.ts";
 import { findOwnServerLine, isOwnWildcard } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { ZxidTracker } from "../../evidence/server-log/zxid-tracker.ts";
+import {
+  type Facts,
+  findingFromLogs,
+  partitionWindowMs,
+  singleOccurrence,
+} from "../../facts/build-facts-about-ensemble.ts";
+import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
+import { serversListedOnHost, serversOnHost } from "../../facts/map-hosts-to-servers.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
 import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";

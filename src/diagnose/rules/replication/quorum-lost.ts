@@ -2,7 +2,7 @@ import { isSoonAfter, occurredOnce } from "../../analysis/does-one-finding-cause
 import { findLeaderLosses } from "../../analysis/lost-contact-with-leader.ts";
 import { isPartOfRepeatedElections } from "../../analysis/root-causes-shared-by-rules.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 import { includesAll } from "../../model/read-finding-fields.ts";
 
 export const quorumLostRule: Rule<"quorum-lost"> = {

@@ -3,9 +3,9 @@ import { leaderLossErrors } from "../../analysis/does-one-finding-cause-another.
 import { quorumSize } from "../../analysis/lost-contact-with-leader.ts";
 import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromLogs } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { cached } from "../../ensemble-state/cache-results-shared-by-rules.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import { findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { cached } from "../../facts/cache-results-shared-by-rules.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { parseSyncedSids } from "../../parse/java-errors.ts";

@@ -1,6 +1,6 @@
 import { findMisreadLines } from "../../analysis/misparsed-config-lines.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 
 export const misreadKeyRule: Rule<"misread-key"> = {
   kind: "misread-key",

@@ -4,8 +4,8 @@ import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import { describeKeyStoreError } from "../../analysis/rejected-tls-certificates.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const keyStoreRule: Rule<"key-store"> = {

@@ -2,9 +2,9 @@ import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { findingFromResponses, responsesInMode } from "../../analysis/interpret-status-responses.ts";
 import { isRepeatedlyStopped } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../ensemble-state/final-leader-and-followers.ts";
 import { findCommonSetup } from "../../evidence/config/container-definitions.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
 import type { Severity } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

@@ -1,8 +1,8 @@
 import { responsesInMode } from "../../analysis/interpret-status-responses.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromFiles } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import type { Members } from "../../ensemble-state/membership.ts";
 import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
+import { findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import type { Members } from "../../facts/membership.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const followersMissingRule: Rule<"followers-missing"> = {

@@ -7,10 +7,10 @@ import {
   unidentifiedResponders,
 } from "../../analysis/interpret-status-responses.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, graceMs } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { electionPorts, serversOnHost } from "../../ensemble-state/map-hosts-to-servers.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../facts/build-facts-about-ensemble.ts";
+import { electionPorts, serversOnHost } from "../../facts/map-hosts-to-servers.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
 

@@ -5,8 +5,8 @@ import { classifyExits } from "../../analysis/process-exits.ts";
 import { findLoadFailures } from "../../analysis/startup-failures.ts";
 import { toDiskFinding } from "../../analysis/storage-failures.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import type { Facts } from "../../ensemble-state/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../ensemble-state/cache-results-shared-by-rules.ts";
+import type { Facts } from "../../facts/build-facts-about-ensemble.ts";
+import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
 import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

@@ -1,6 +1,6 @@
 import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
 import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

@@ -1,7 +1,7 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromLogs, partitionWindowMs } from "../../ensemble-state/build-facts-about-ensemble.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import { findingFromLogs, partitionWindowMs } from "../../facts/build-facts-about-ensemble.ts";
 import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

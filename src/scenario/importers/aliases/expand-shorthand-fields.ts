@@ -1,7 +1,7 @@
 /** Expands the shorthand that a scenario may use, such as `S3` for sid 3, before the scenario is validated. */
 
 import type { Path } from "../../../errors/path-to-invalid-field.ts";
-import { isMapping } from "../../../parsers/object-type-guards.ts";
+import { isMapping } from "../../../formats/object-type-guards.ts";
 import { mergeNotices } from "../../model/import-warning-types.ts";
 import { hasTooManySteps } from "../../model/limits.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";

@@ -1,6 +1,6 @@
 /** Parses scenario steps that are written like command-line flags, such as `fail 3,5`. */
 
-import { isMapping } from "../../../parsers/object-type-guards.ts";
+import { isMapping } from "../../../formats/object-type-guards.ts";
 import { parseStepFlag, type StepFlag, stepFlags } from "../../flags/parse-flags.ts";
 
 /**

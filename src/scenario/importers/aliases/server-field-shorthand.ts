@@ -3,7 +3,7 @@
  * and its fields may have aliases such as `myid`.
  */
 import type { Path } from "../../../errors/path-to-invalid-field.ts";
-import { isMapping } from "../../../parsers/object-type-guards.ts";
+import { isMapping } from "../../../formats/object-type-guards.ts";
 import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/import-warning-types.ts";
 import { findLetteredServers } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";

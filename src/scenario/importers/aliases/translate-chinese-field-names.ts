@@ -3,7 +3,7 @@
  * elsewhere, by `matchColumnName`.
  */
 
-import { isMapping } from "../../../parsers/object-type-guards.ts";
+import { isMapping } from "../../../formats/object-type-guards.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
 
 type Data = Readonly<Record<string, unknown>>;

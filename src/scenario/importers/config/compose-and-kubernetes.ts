@@ -1,18 +1,18 @@
 /** Reads an ensemble from a Docker Compose file or from Kubernetes manifests. */
 
-import { buildContainerServer } from "../../../container-configs/docker-entrypoint-config.ts";
+import { InputError, type LocatedError } from "../../../errors/input-error.ts";
+import { pathToLocation } from "../../../errors/path-to-invalid-field.ts";
+import { buildContainerServer } from "../../../formats/containers/docker-entrypoint-config.ts";
 import {
   extractContainers,
   type KubernetesObject,
   parseKubernetesObjects,
-} from "../../../container-configs/kubernetes-objects.ts";
-import { findKubernetesServers, hasKnownId } from "../../../container-configs/kubernetes-servers.ts";
-import { looksLikeCompose, readCompose } from "../../../container-configs/servers-from-compose-file.ts";
-import { InputError, type LocatedError } from "../../../errors/input-error.ts";
-import { pathToLocation } from "../../../errors/path-to-invalid-field.ts";
-import type { Property } from "../../../parsers/java-properties.ts";
-import { fieldsOf } from "../../../parsers/object-type-guards.ts";
-import { readYaml } from "../../../parsers/yaml.ts";
+} from "../../../formats/containers/kubernetes-objects.ts";
+import { findKubernetesServers, hasKnownId } from "../../../formats/containers/kubernetes-servers.ts";
+import { looksLikeCompose, readCompose } from "../../../formats/containers/servers-from-compose-file.ts";
+import type { Property } from "../../../formats/java-properties.ts";
+import { fieldsOf } from "../../../formats/object-type-guards.ts";
+import { readYaml } from "../../../formats/yaml.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import { mergeNotices } from "../../model/import-warning-types.ts";
 import type { Description, PodOrder } from "../../model/unvalidated-scenario.ts";

@@ -1,9 +1,9 @@
 /** Matches the containers of a deployment file to the `server.N` lines in their settings, and reports mismatches. */
 
-import type { ComposeServer } from "../../../container-configs/servers-from-compose-file.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value-in-error.ts";
-import type { Property } from "../../../parsers/java-properties.ts";
+import type { ComposeServer } from "../../../formats/containers/servers-from-compose-file.ts";
+import type { Property } from "../../../formats/java-properties.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 
 /** A container with its ZooKeeper settings and server id. */

@@ -3,12 +3,12 @@
  * QuorumHierarchical.parse). Settings that do not affect the ensemble are ignored.
  */
 
-import { parseServerRole, serverAddressForm } from "../../../container-configs/parse-zoo-cfg-server-line.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../../errors/input-error.ts";
 import { formatPath, type Path } from "../../../errors/path-to-invalid-field.ts";
 import { escapeControlCharacters, quote, summarizeSids } from "../../../errors/quote-value-in-error.ts";
-import { type Property, readProperties } from "../../../parsers/java-properties.ts";
+import { parseServerRole, serverAddressForm } from "../../../formats/containers/parse-zoo-cfg-server-line.ts";
+import { type Property, readProperties } from "../../../formats/java-properties.ts";
 import { maxSid } from "../../model/limits.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
 

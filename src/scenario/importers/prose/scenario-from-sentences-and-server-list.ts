@@ -4,7 +4,7 @@
 
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value-in-error.ts";
-import { isMapping } from "../../../parsers/object-type-guards.ts";
+import { isMapping } from "../../../formats/object-type-guards.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
 import { flagsToArgv } from "../../flags/flags-to-argv.ts";

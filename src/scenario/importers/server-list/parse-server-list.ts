@@ -2,7 +2,7 @@
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value-in-error.ts";
-import { rowFromCells } from "../../../parsers/text-table-rows.ts";
+import { rowFromCells } from "../../../formats/text-table-rows.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import { sidFromName } from "../../model/server-names.ts";
 import { statusWords } from "../../model/server-states.ts";

@@ -1,6 +1,6 @@
 /** Reads servers from a list of votes, such as `(1,8,1) (1,8,2)`, with any separators between them. */
 import { InputError } from "../../../errors/input-error.ts";
-import { rowFromCells } from "../../../parsers/text-table-rows.ts";
+import { rowFromCells } from "../../../formats/text-table-rows.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import { findLetteredServers } from "../../model/server-names.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";

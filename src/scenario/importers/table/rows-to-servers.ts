@@ -5,7 +5,7 @@ import type { ErrorCode } from "../../../errors/error-codes.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
 import { pathToLocation } from "../../../errors/path-to-invalid-field.ts";
 import { quote } from "../../../errors/quote-value-in-error.ts";
-import type { Cell, Row } from "../../../parsers/text-table-rows.ts";
+import type { Cell, Row } from "../../../formats/text-table-rows.ts";
 import { parseStepFlag } from "../../flags/parse-flags.ts";
 import { renamedServerNotices, unreadFieldNotices } from "../../model/import-warning-types.ts";
 import { findLetteredServers, type NamedServer, sidFromName } from "../../model/server-names.ts";

@@ -9,7 +9,6 @@ import type {
   ZxidRange,
 } from "../../../trace/format/events.ts";
 import { counterOf } from "../../../zxid.ts";
-import type { Fate, KeptFact, ZabFact } from "../../explanation-types/zab-phase-types.ts";
 import {
   buildInitialDisks,
   findPossibleConfirmation,
@@ -19,6 +18,7 @@ import type { ZxidSet } from "../../rounds/set-of-transaction-ids.ts";
 import type { Batch } from "../../rounds/transactions-proposed-together.ts";
 import { HistoryTracker } from "../../rounds/zxid-and-epoch-tracker.ts";
 import type { EventAtLine } from "../../timeline/vote-tracker.ts";
+import type { Fate, KeptFact, ZabFact } from "../zab-phase-types.ts";
 
 /**
  * The state of the writes at the start of a leader's term. It records which writes were committed, and which were not,

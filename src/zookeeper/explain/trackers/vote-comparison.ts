@@ -1,6 +1,6 @@
 import { firstDifference } from "../../../trace/cluster/compare-votes.ts";
 import type { Rule, Vote } from "../../../trace/format/events.ts";
-import type { Comparison } from "../../explanation-types/explanation.ts";
+import type { Comparison } from "../explanation.ts";
 
 /**
  * Compares two votes field by field. Returns undefined if either is missing or is an observer's empty vote.

@@ -3,8 +3,8 @@ import type { ElectionTableMessages } from "../../../messages/election-table.en.
 import type { Scene, Tally } from "../../../render/animation/animation-types.ts";
 import type { NetworkLookup } from "../../../render/election-table/network-faults.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { CaptionStatement } from "../../explain/short/animation-caption-types.ts";
 import type { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
-import type { CaptionStatement } from "../../short-explanation/animation-caption-types.ts";
 import { formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
 import type { Frame } from "../election-table/build-rows.ts";
 import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../election-table/render-rows.ts";

@@ -1,5 +1,5 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
-import type { CaptionStatement } from "../../short-explanation/animation-caption-types.ts";
+import type { CaptionStatement } from "../../explain/short/animation-caption-types.ts";
 import {
   type ElectionTableNotation,
   formatElectionTableZxid,

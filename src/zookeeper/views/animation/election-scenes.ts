@@ -7,7 +7,7 @@ import { isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts"
 import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { findWait } from "../../short-explanation/how-each-leader-was-elected.ts";
+import { findWait } from "../../explain/short/how-each-leader-was-elected.ts";
 import { timelineOf } from "../../timeline/build-election-timeline.ts";
 import { isRestartedWait } from "../common/timeouts-that-explain-outage.ts";
 import { formatElectionTableVote, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";

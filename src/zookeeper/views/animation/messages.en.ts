@@ -1,5 +1,5 @@
 import { duration, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
-import type { CaptionClaim } from "../../short-explanation/animation-caption-types.ts";
+import type { CaptionClaim } from "../../explain/short/animation-caption-types.ts";
 import { formatCandidate, supportText, type VoteText } from "../votes.en.ts";
 
 type Claim<Kind> = CaptionClaim & { readonly kind: Kind };

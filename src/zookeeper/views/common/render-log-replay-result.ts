@@ -3,7 +3,7 @@ import type { FormattedAction, LogMessages } from "../../../messages/logs.en.ts"
 import type { TableMessages } from "../../../messages/translations.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { hexZxid } from "../../../zxid.ts";
-import type { Act, Divergence } from "../../log-replay/server/mismatch-between-log-and-algorithm.ts";
+import type { Act, Divergence } from "../../replay/server/mismatch-between-log-and-algorithm.ts";
 
 /**
  * The result of checking logs against the election algorithm: how much was checked, and where the logs differ from it.

@@ -5,7 +5,7 @@ import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { epochOf, isEpochStart } from "../../../zxid.ts";
 import { TransactionTracker } from "../../explain/trackers/transaction-tracker.ts";
-import type { Fate } from "../../explanation-types/zab-phase-types.ts";
+import type { Fate } from "../../explain/zab-phase-types.ts";
 import { toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
 import { timelineOf } from "../../timeline/build-election-timeline.ts";
 import { type ElectionTableNotation, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";

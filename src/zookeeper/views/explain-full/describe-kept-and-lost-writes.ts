@@ -2,7 +2,7 @@ import { type Support, supportOf } from "../../../trace/cluster/count-votes-towa
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { compareZxids, epochOf } from "../../../zxid.ts";
-import type { Explanation, Fact, Fate, Part } from "../../explanation-types/explanation.ts";
+import type { Explanation, Fact, Fate, Part } from "../../explain/explanation.ts";
 import { describeZxidRange, describeZxidRanges, formatZxidInContext } from "./format-zxids.ts";
 import type { ExplainMessages } from "./messages.en.ts";
 import type { ExplanationEntry } from "./paragraph-type.ts";

@@ -1,8 +1,8 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { compareZxids, counterOf, epochOf } from "../../../zxid.ts";
+import type { DiscoveredFact, Fact, Part, RefusedFact, SynchronizedFact } from "../../explain/explanation.ts";
 import { includesSelectedServer } from "../../explain/filter-explanation.ts";
-import type { DiscoveredFact, Fact, Part, RefusedFact, SynchronizedFact } from "../../explanation-types/explanation.ts";
 import { describeZxidRanges, formatZxidInContext } from "./format-zxids.ts";
 import type { ExplanationEntry } from "./paragraph-type.ts";
 import { type ExplainContext, factsOfKind } from "./rendering-options.ts";

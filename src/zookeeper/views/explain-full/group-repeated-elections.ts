@@ -1,4 +1,4 @@
-import type { Fact, Part } from "../../explanation-types/explanation.ts";
+import type { Fact, Part } from "../../explain/explanation.ts";
 
 /** Groups consecutive identical elections in real logs. A server may join and leave the same leader for hours. */
 export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...Part[]])[] {

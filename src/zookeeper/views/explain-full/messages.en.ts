@@ -15,7 +15,7 @@ import { texts as frame } from "../../../messages/headings.en.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";
 import type { Rule, ServerState, StateReason } from "../../../trace/format/events.ts";
-import type { Criterion, Field, Loss, ReportedFact } from "../../explanation-types/explanation.ts";
+import type { Criterion, Field, Loss, ReportedFact } from "../../explain/explanation.ts";
 import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText } from "../votes.en.ts";
 import { zab } from "./zab.en.ts";
 

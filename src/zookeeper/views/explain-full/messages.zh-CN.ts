@@ -4,7 +4,7 @@ import { texts as frame } from "../../../messages/headings.zh-CN.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";
 import type { ServerState, StateReason } from "../../../trace/format/events.ts";
-import type { Criterion, Loss } from "../../explanation-types/explanation.ts";
+import type { Criterion, Loss } from "../../explain/explanation.ts";
 import type { VoteText } from "../votes.en.ts";
 import { formatCandidate, formatLabelledPairs, votedFor } from "../votes.zh-CN.ts";
 import type { ComparedVote, ExplainMessages, LossNumbers, WinnerNumbers } from "./messages.en.ts";

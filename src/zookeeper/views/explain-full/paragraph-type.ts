@@ -1,4 +1,4 @@
-import type { Fact } from "../../explanation-types/explanation.ts";
+import type { Fact } from "../../explain/explanation.ts";
 
 /** A paragraph of the full explanation, with the kinds of fact that it describes. */
 export interface ExplanationEntry {

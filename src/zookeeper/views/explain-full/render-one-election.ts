@@ -3,13 +3,13 @@ import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { epochOf } from "../../../zxid.ts";
+import type { DecidedFact, EstablishedFact, Fact, JoinedFact, Part } from "../../explain/explanation.ts";
 import {
   includesSelectedServer,
   isAboutSelectedServer,
   isInRounds,
   roundOf,
 } from "../../explain/filter-explanation.ts";
-import type { DecidedFact, EstablishedFact, Fact, JoinedFact, Part } from "../../explanation-types/explanation.ts";
 import { chooseVoteNotation, describeNotation, formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
 import { describeDecidedRoles, spanOf } from "../rounds/describe-leader-decisions.ts";
 import { describePartStart, findCrashesAfterDecision, firstDecisionTime } from "./describe-election-start.ts";

@@ -5,14 +5,8 @@ import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
+import type { Fact, InitialVoteFact, Part, VoteChangedFact, VoteLostFact } from "../../explain/explanation.ts";
 import { roundOf } from "../../explain/filter-explanation.ts";
-import type {
-  Fact,
-  InitialVoteFact,
-  Part,
-  VoteChangedFact,
-  VoteLostFact,
-} from "../../explanation-types/explanation.ts";
 import type { ComparedVote } from "./messages.en.ts";
 import {
   type ExplainContext,

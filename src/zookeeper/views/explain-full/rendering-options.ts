@@ -1,8 +1,8 @@
 import type { TableMessages } from "../../../messages/translations.ts";
 import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type { Vote } from "../../../trace/format/events.ts";
+import type { Comparison, Explanation, Fact } from "../../explain/explanation.ts";
 import type { FactFilter } from "../../explain/filter-explanation.ts";
-import type { Comparison, Explanation, Fact } from "../../explanation-types/explanation.ts";
 import {
   formatRoundVote,
   formatRoundZxid,

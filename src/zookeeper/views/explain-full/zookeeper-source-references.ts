@@ -1,7 +1,7 @@
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Fact } from "../../explain/explanation.ts";
 import { javaReferencesOf } from "../../explain/zookeeper-source-references.ts";
-import type { Fact } from "../../explanation-types/explanation.ts";
 
 /**
  * Lists the ZooKeeper methods behind a sentence of the explanation, such as "FastLeaderElection: lookForLeader".

@@ -1,5 +1,5 @@
-import type { AnswerStatement } from "../../short-explanation/who-leads-and-why.ts";
-import type { LossStatement } from "../../short-explanation/why-others-lost.ts";
+import type { AnswerStatement } from "../../explain/short/who-leads-and-why.ts";
+import type { LossStatement } from "../../explain/short/why-others-lost.ts";
 import { formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
 import { formatFieldComparison, type SentenceContext } from "./rendering-options.ts";
 

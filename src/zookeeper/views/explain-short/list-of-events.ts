@@ -2,7 +2,7 @@
 
 import type { StepAction } from "../../../trace/format/events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import type { StepStatement } from "../../short-explanation/event-list-item-types.ts";
+import type { StepStatement } from "../../explain/short/event-list-item-types.ts";
 import { findDetectionTimeout, isRestartedWait, timingOf } from "../common/timeouts-that-explain-outage.ts";
 import { toElectionTableVoteText } from "../common/vote-and-zxid-notation.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";

@@ -15,9 +15,9 @@ import type { SyncTimeout } from "../../../messages/outage-message-types.ts";
 import { texts as service } from "../../../messages/outages.en.ts";
 import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
-import type { StepClaim, VoteRule } from "../../short-explanation/event-list-item-types.ts";
-import type { AnswerClaim } from "../../short-explanation/who-leads-and-why.ts";
-import type { LossStatement } from "../../short-explanation/why-others-lost.ts";
+import type { StepClaim, VoteRule } from "../../explain/short/event-list-item-types.ts";
+import type { AnswerClaim } from "../../explain/short/who-leads-and-why.ts";
+import type { LossStatement } from "../../explain/short/why-others-lost.ts";
 import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText } from "../votes.en.ts";
 
 type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;

@@ -1,7 +1,7 @@
 import type { TableMessages } from "../../../messages/translations.ts";
 import type { Block } from "../../../render/document-element-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import type { Explanation, Loss } from "../../explanation-types/explanation.ts";
+import type { Explanation, Loss } from "../../explain/explanation.ts";
 import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/result-types.ts";
 import { chooseVoteNotation, toRoundVoteText } from "../common/vote-and-zxid-notation.ts";
 import { describeAnswer, describeLoss } from "../explain-full/describe-election-result.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { readCompose } from "../../../../src/container-configs/servers-from-compose-file.ts";
 import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
+import { readCompose } from "../../../../src/formats/containers/servers-from-compose-file.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { cfg, findingsOf, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";

@@ -2,7 +2,7 @@
 
 import type { TraceLine } from "../../../../src/trace/format/events.ts";
 import { Explainer } from "../../../../src/zookeeper/explain/build-full-explanation.ts";
-import type { Explanation } from "../../../../src/zookeeper/explanation-types/explanation.ts";
+import type { Explanation } from "../../../../src/zookeeper/explain/explanation.ts";
 import { stringifySorted } from "../../election/step-results.ts";
 import { assertEqual } from "./assertions.ts";
 import { checkAllLosersListed, checkAnswer, checkLoss } from "./losses.ts";

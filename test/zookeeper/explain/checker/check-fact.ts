@@ -1,5 +1,5 @@
 /** Checks each kind of explanation entry against the trace and against a simple reference model of it. */
-import type { Fact } from "../../../../src/zookeeper/explanation-types/explanation.ts";
+import type { Fact } from "../../../../src/zookeeper/explain/explanation.ts";
 import { checkLines } from "./assertions.ts";
 import type { SectionContext } from "./common-checks.ts";
 import { checkDecided, checkJoined, checkQuorumReached, checkWaitBroken } from "./decision-facts.ts";

@@ -1,7 +1,7 @@
 /** Checks shared by several kinds of explanation entries. */
 
 import type { ReceiveEvent, TraceEvent, Vote } from "../../../../src/trace/format/events.ts";
-import type { Comparison } from "../../../../src/zookeeper/explanation-types/explanation.ts";
+import type { Comparison } from "../../../../src/zookeeper/explain/explanation.ts";
 import { assertEqual, type NumberedEvent } from "./assertions.ts";
 import { compareReceivedVote, sameVote, supportOf } from "./quorums.ts";
 import type { ReferenceModel, ServerSnapshot } from "./reference-model.ts";

@@ -6,7 +6,7 @@ import type {
   JoinedFact,
   QuorumReachedFact,
   WaitBrokenFact,
-} from "../../../../src/zookeeper/explanation-types/explanation.ts";
+} from "../../../../src/zookeeper/explain/explanation.ts";
 import { assertEqual, assertTrue, findLastCitedEvent } from "./assertions.ts";
 import { checkSupport, electionsOf, findReporters, type SectionContext } from "./common-checks.ts";
 import { canWin, compare, compareReceivedVote, isQuorum, serverOf } from "./quorums.ts";

@@ -5,7 +5,7 @@ import type {
   ShortFact,
   TooFewFact,
   WaitedFact,
-} from "../../../../src/zookeeper/explanation-types/explanation.ts";
+} from "../../../../src/zookeeper/explain/explanation.ts";
 import { assertEqual, assertTrue, findLastCitedEvent } from "./assertions.ts";
 import { checkSupport, type SectionContext } from "./common-checks.ts";
 import { groupsOf, isQuorum, participants, sameVote, supportOf } from "./quorums.ts";

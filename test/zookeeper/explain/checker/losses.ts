@@ -4,13 +4,7 @@
  */
 
 import type { TraceServer, Vote } from "../../../../src/trace/format/events.ts";
-import type {
-  Answer,
-  Criterion,
-  Explanation,
-  Field,
-  Loss,
-} from "../../../../src/zookeeper/explanation-types/explanation.ts";
+import type { Answer, Criterion, Explanation, Field, Loss } from "../../../../src/zookeeper/explain/explanation.ts";
 import { assertEqual, assertTrue, checkLines, findLastCitedEvent, type NumberedEvent } from "./assertions.ts";
 import { checkNumbers, electionsOf } from "./common-checks.ts";
 import { canWin, compare, groupsOf, participants, sameVote, serverOf, supportOf } from "./quorums.ts";

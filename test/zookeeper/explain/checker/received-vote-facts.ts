@@ -7,7 +7,7 @@ import type {
   ReportedFact,
   VoteChangedFact,
   VoteLostFact,
-} from "../../../../src/zookeeper/explanation-types/explanation.ts";
+} from "../../../../src/zookeeper/explain/explanation.ts";
 import { assertEqual, assertTrue, findLastCitedEvent, type NumberedEvent } from "./assertions.ts";
 import { checkComparison, checkRound, findReporters, type SectionContext } from "./common-checks.ts";
 import { compareReceivedVote, isQuorum } from "./quorums.ts";

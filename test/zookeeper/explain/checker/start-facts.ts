@@ -4,7 +4,7 @@ import type {
   InitialVoteFact,
   LookingFact,
   StillLookingFact,
-} from "../../../../src/zookeeper/explanation-types/explanation.ts";
+} from "../../../../src/zookeeper/explain/explanation.ts";
 import { assertEqual, findLastCitedEvent } from "./assertions.ts";
 import { checkRound, type SectionContext } from "./common-checks.ts";
 

@@ -13,7 +13,7 @@ import type {
   SurvivedFact,
   SynchronizedFact,
   UndoneFact,
-} from "../../../../src/zookeeper/explanation-types/explanation.ts";
+} from "../../../../src/zookeeper/explain/explanation.ts";
 import { assertEqual, assertTrue, findCitedEvents, findLastCitedEvent } from "./assertions.ts";
 import type { SectionContext } from "./common-checks.ts";
 import { isQuorum, supportOf } from "./quorums.ts";

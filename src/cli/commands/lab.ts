@@ -1,0 +1,146 @@
+import { Command, Option } from "commander";
+import { fileError } from "../../app/files/file-errors.ts";
+import { loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
+import { formatDivergences } from "../../app/logs/extract-elections-from-logs.ts";
+import { readLabLogs } from "../../app/logs/read-logs-of-lab-servers.ts";
+import { loadProtocol } from "../../app/protocols/load-protocol.ts";
+import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any-protocol.ts";
+import { formatProblem } from "../../errors/input-error.ts";
+import { judgeRun } from "../../lab/compare-real-run-with-simulation.ts";
+import { LabError } from "../../lab/error-types.ts";
+import { formatVerdict } from "../../lab/format-verdict.ts";
+import type { LabRun } from "../../lab/real-server-run-result.ts";
+import { type Plan, planLab } from "../../lab/scenario-to-server-actions.ts";
+import { labMessagesOf } from "../../lab/translations.ts";
+import { tableMessagesOf } from "../../messages/translations.ts";
+import { serializeStep } from "../../scenario/normalize/cluster-to-scenario-json.ts";
+import { pairZxid } from "../../zxid.ts";
+import type { CommandDefinition } from "../command.ts";
+import {
+  addTraceOutputOptions,
+  isStdout,
+  optionValueError,
+  type TraceOutputOptions,
+} from "../options/output-options.ts";
+import { setOption } from "../options/protocol-options.ts";
+import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
+import { LogNotices } from "../terminal/print-log-warnings.ts";
+import { exitCode } from "../terminal/report-error.ts";
+import { createTracePrinter } from "../terminal/trace-printer.ts";
+import { Output, writeOutput } from "../terminal/write-output.ts";
+
+type LabOptions = TraceOutputOptions &
+  ScenarioOptions &
+  ProtocolOptions & { keep?: string; stay?: true; zookeeper?: string };
+
+/**
+ * `zk-elect lab [scenario]`: runs a scenario on real ZooKeeper servers, and compares the result with the simulation.
+ */
+export const labCommand: CommandDefinition<string | undefined, LabOptions> = {
+  define: () => {
+    const command = new Command("lab")
+      .argument("[scenario]")
+      .addOption(folderOption("keep"))
+      .option("--stay")
+      .addOption(folderOption("zookeeper"));
+    return addTraceOutputOptions(addScenarioOptions(command).addOption(setOption()), "ndjson");
+  },
+  run,
+};
+
+function folderOption(name: string): Option {
+  return new Option(`--${name} <dir>`).argParser((folder: string) => {
+    if (folder.trim() === "") throw optionValueError(name, ["fileName"], folder);
+    return folder;
+  });
+}
+
+async function run(scenario: string | undefined, options: LabOptions, context: CommandContext): Promise<number> {
+  const flags = toScenarioFlags(options);
+  const cluster = await loadCluster(await resolveInputName(scenario, flags, context), flags, context, options);
+  const notices = new LogNotices(context);
+  try {
+    const plan = planLab(cluster);
+    // Create a printer only to validate the output options before the servers start.
+    await createTracePrinter(await loadProtocol(), options, { write: () => {} }, context);
+    new Output(context.io, options.output).abandon();
+    return await runOnServers(plan, options, context, notices);
+  } catch (error) {
+    notices.progress.end();
+    if (!(error instanceof LabError)) throw error;
+    const messages = labMessagesOf(context.language);
+    for (const problem of error.problems) {
+      const path = problem.step === undefined ? (problem.path ?? "") : messages.step(problem.step);
+      notices.printError(formatProblem({ path, message: messages.problem(problem) }));
+    }
+    return exitCode.badInput;
+  }
+}
+
+async function runOnServers(plan: Plan, options: LabOptions, context: CommandContext, notices: LogNotices) {
+  const { io, language } = context;
+  const { keep, zookeeper, stay } = options;
+  const messages = labMessagesOf(language);
+  // Import this module late, because `--help` loads every command and must stay fast.
+  const { createEnsembleFor, runPlan } = await import("../../lab/node/run-scenario-on-real-servers.ts");
+  const onWait = () => notices.progress.update(() => messages.waiting(Math.floor(io.elapsedMs() / 1000)));
+  const ensemble = await createEnsembleFor(plan, { keep, zookeeper, env: io.env, onWait }).catch((error) => {
+    throw keep === undefined ? error : fileError(keep, error);
+  });
+  try {
+    const { prelude, changedZxids, actions } = plan;
+    const zxids = changedZxids.map(({ sid, zxid }) => `S${sid} ${pairZxid(zxid)}`).join(", ");
+    if (zxids !== "") notices.note(messages.changedZxids(zxids));
+    if (prelude) notices.note(messages.prelude(prelude.disks.size, prelude.leader));
+    const steps = actions.map((action, index) =>
+      tableMessagesOf(language).step(index + 1, actions.length, serializeStep({ action })),
+    );
+    const labRun = await runPlan(ensemble, plan, (index) => notices.note(steps[index] ?? ""));
+    notices.progress.end();
+    // Stop the servers before printing, because a pager can stay open for a long time.
+    if (!stay) await ensemble.dispose();
+    const code = await printRun(plan, labRun, options, context, notices);
+    if (keep !== undefined) notices.note(messages.kept(keep));
+    if (stay) {
+      notices.printError(messages.staying(ensemble.connectString));
+      await ensemble.sleep(Number.POSITIVE_INFINITY);
+    }
+    return code;
+  } finally {
+    await ensemble.dispose();
+  }
+}
+
+/** Prints the real servers' election and whether it matches the simulation. Returns the exit code. */
+async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context: CommandContext, notices: LogNotices) {
+  const { io, language } = context;
+  const folder = options.keep?.replace(/\/*$/, "/") ?? "";
+  const logs = labRun.logs.map((log) => ({ ...log, file: folder + log.file }));
+  const { lines, hasOnlySetupElection, tally } = await readLabLogs(plan, logs, (warning) => notices.warn(warning));
+  const verdict = judgeRun(labRun.leaders, plan.simulatedLeaders, tally.divergences.length);
+  const messages = labMessagesOf(language);
+  const intro = hasOnlySetupElection && verdict.kind === "agreement" ? `${messages.onlyPrelude}\n` : "";
+  const report = intro + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
+  const isTable = options.format === "table";
+  // Print whether the real servers matched the simulation. In formats other than the table, standard output is reserved
+  // for the trace, so use standard error. `--quiet` hides only the report of a match.
+  if (!isTable) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
+  // The real servers behaved differently from the simulation. The table's last lines say so, but the user may miss them
+  // with `| head` or `--output`. So warn on standard error too.
+  else if (verdict.kind === "contradiction" && !(io.stdout.isTTY && isStdout(options.output))) {
+    notices.printError(messages.contradiction);
+  }
+  await writeOutput(io, options.output, async (output) => {
+    const printer = await createTracePrinter(await loadProtocol(), options, output, context);
+    // Omit the table if the only election was the one that set up the initial leader. That election did not use the
+    // scenario's zxids, so its table would confuse the user.
+    const isOmitted = isTable && intro !== "";
+    if (!isOmitted) for (const line of lines) printer.line(line);
+    if (isTable) output.write(isOmitted ? report : `\n${report}`);
+    // With `--stay`, the servers keep running, and their network traffic passes through this process. A pager would
+    // block this process and so cut the servers off. Flushing now prevents the pager from opening.
+    if (options.stay) output.flush();
+  });
+  return { agreement: exitCode.done, contradiction: exitCode.negative, unfinished: exitCode.undecided }[verdict.kind];
+}

@@ -1,0 +1,45 @@
+import { Command } from "commander";
+import { formatRules, type RulesSubject } from "../../app/teaching/render-election-rules.ts";
+import { InputError } from "../../errors/input-error.ts";
+import type { CommandDefinition } from "../command.ts";
+import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
+import { exitCode } from "../terminal/report-error.ts";
+import { writeOutput } from "../terminal/write-output.ts";
+
+const formats = ["text", "markdown", "json", "document"] as const;
+
+interface Options extends TextOptions<(typeof formats)[number]> {
+  myths?: true;
+  source?: true;
+}
+
+/** `zk-elect rules [term]`: prints the rules of the election, or the entry for one term. */
+export const rulesCommand: CommandDefinition<string | undefined, Options> = {
+  define: () => addTextOptions(new Command("rules").argument("[term]").option("--myths").option("--source"), formats),
+  run,
+};
+
+async function run(term: string | undefined, options: Options, context: CommandContext): Promise<number> {
+  const text = formatRules(subjectOf(term, options), options.format, context.language, () =>
+    resolveStyle(options, context),
+  );
+  await writeOutput(context.io, options.output, (output) => output.write(text));
+  return exitCode.done;
+}
+
+/**
+ * Returns what `zk-elect rules` should print: the overview, one term, `--myths` or `--source`.
+ *
+ * @throws InputError if more than one of these was requested
+ */
+function subjectOf(term: string | undefined, { myths, source }: Options): RulesSubject {
+  const given = [...(term === undefined ? [] : [term]), ...(myths ? ["--myths"] : []), ...(source ? ["--source"] : [])];
+  const [first, second] = given;
+  if (first !== undefined && second !== undefined) {
+    throw new InputError([{ path: second, fault: ["goesNotWith", first] }]);
+  }
+  if (myths) return "myths";
+  if (source) return "source";
+  return term === undefined ? "page" : { term };
+}

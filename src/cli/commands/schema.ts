@@ -1,0 +1,56 @@
+import { Command } from "commander";
+import type { SchemaName } from "../../app/json-schemas.ts";
+import { loadJsonSchema, schemaNames } from "../../app/json-schemas.ts";
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
+import { InputError } from "../../errors/input-error.ts";
+import type { Language } from "../../messages/languages.ts";
+import { helpMessagesOf } from "../../messages/translations.ts";
+import type { CommandDefinition } from "../command.ts";
+import { langOption } from "../options/language-option.ts";
+import { outputOption } from "../options/output-options.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
+import { exitCode } from "../terminal/report-error.ts";
+import { writeOutput } from "../terminal/write-output.ts";
+
+interface Options {
+  json?: true;
+  output?: string;
+}
+
+/** `zk-elect schema [name]`: prints the JSON Schema of a format, or lists the formats. */
+export const schemaCommand: CommandDefinition<string | undefined, Options> = {
+  define: () =>
+    new Command("schema").argument("[name]").option("--json").addOption(outputOption()).addOption(langOption()),
+  run,
+};
+
+async function run(name: string | undefined, options: Options, { io, language }: CommandContext): Promise<number> {
+  const text =
+    name === undefined ? await listSchemas(options, language) : json(await loadJsonSchema(parseSchemaName(name)));
+  await writeOutput(io, options.output, (output) => output.write(text));
+  return exitCode.done;
+}
+
+/**
+ * Lists the names of all JSON Schemas, each with a short description. With `--json`, returns every schema, keyed by
+ * name.
+ */
+async function listSchemas({ json: isJson }: Options, language: Language): Promise<string> {
+  if (isJson) {
+    const schemas = schemaNames.map(async (name) => [name, await loadJsonSchema(name)] as const);
+    return json(Object.fromEntries(await Promise.all(schemas)));
+  }
+  const { schemas } = helpMessagesOf(language);
+  const width = Math.max(...schemaNames.map((name) => name.length));
+  return schemaNames.map((name) => `${name.padEnd(width)}  ${schemas[name]}\n`).join("");
+}
+
+function parseSchemaName(name: string): SchemaName {
+  const found = schemaNames.find((known) => known === name);
+  if (!found) throw new InputError([{ fault: unknownNameErrorCode("format", name, schemaNames) }]);
+  return found;
+}
+
+function json(value: object): string {
+  return `${JSON.stringify(value, undefined, 2)}\n`;
+}

@@ -1,0 +1,25 @@
+import { Command } from "commander";
+import { readTraceFile, rejectScenarioName } from "../../app/run/read-trace-file.ts";
+import { InputError } from "../../errors/input-error.ts";
+import type { CommandDefinition } from "../command.ts";
+import { addTraceOutputOptions, type TraceOutputOptions } from "../options/output-options.ts";
+import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
+import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
+import { writeOutput } from "../terminal/write-output.ts";
+
+/** `zk-elect table [trace]`: prints a saved trace the way `simulate` prints a run. */
+export const tableCommand: CommandDefinition<string | undefined, TraceOutputOptions> = {
+  define: () => addTraceOutputOptions(new Command("table").argument("[trace]"), "json"),
+  run,
+};
+
+async function run(trace: string | undefined, options: TraceOutputOptions, context: CommandContext): Promise<number> {
+  const { io } = context;
+  if (trace === undefined && !io.stdinIsPiped) throw new InputError([{ fault: ["noTrace"] }]);
+  const file = trace ?? "-";
+  rejectScenarioName(file, io);
+  const result = await writeOutput(io, options.output, (output) =>
+    readTraceFile(file, context, (protocol) => createTracePrinter(protocol, options, output, context)),
+  );
+  return expectationExitCode(result);
+}

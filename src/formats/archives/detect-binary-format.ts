@@ -1,0 +1,129 @@
+/** Detects binary file formats from their first bytes. */
+
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { withMinFirstChunk } from "../../text/detect-encoding.ts";
+import { shellQuote } from "../../text/shell-quote.ts";
+import { unpackCommandForName } from "./archive-file-extensions.ts";
+import { looksLikeTar } from "./tar-headers.ts";
+
+/**
+ * The magic bytes of compression formats other than gzip, each with the format's name and the command that unpacks it.
+ */
+const compressionFormats: readonly (readonly [magic: string, kind: string, command: string])[] = [
+  ["fd377a585a00", "xz", "xz -dk"],
+  ["425a68", "bzip2", "bzip2 -dk"],
+  ["28b52ffd", "zstd", "zstd -d"],
+  ["04224d18", "lz4", "lz4 -dk"],
+  ["504b0304", "zip", "unzip"],
+  // Archives made with `zip -s` (split) have 4 extra bytes before the usual zip signature, even if they have only one
+  // part.
+  ["504b0708504b0304", "zip", "unzip"],
+  ["504b3030504b0304", "zip", "unzip"],
+  ["526172211a07", "rar", "unrar x"],
+  ["377abcaf271c", "7z", "7z x"],
+  ["1f9d", "compress", "uncompress -k"],
+];
+
+/**
+ * The magic bytes of document formats such as PDF and Office. A .docx or .odt file is a zip archive, so the name of its
+ * first entry is checked too.
+ */
+const documents: readonly (readonly [begin: RegExp, program: string])[] = [
+  [/^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|xl\/|word\/)/s, "Office"],
+  [/^PK.{28}mimetypeapplication\/vnd\.oasis/s, "LibreOffice"],
+  [/^ÐÏ.à/s, "Office"],
+  [/^%PDF-/, "PDF"],
+  [/^\{\\rtf/, "RTF"],
+];
+
+/** The magic bytes of image formats, used to recognize screenshots. */
+const images: readonly (readonly [begin: RegExp, kind: string])[] = [
+  [/^\x89PNG/, "PNG"],
+  [/^\xff\xd8\xff/, "JPEG"],
+  [/^GIF8/, "GIF"],
+  [/^RIFF.{4}WEBP/s, "WebP"],
+];
+
+/**
+ * The magic bytes of ZooKeeper's data files: FileTxnLog.TXNLOG_MAGIC, FileSnap.SNAP_MAGIC, and Snappy-compressed
+ * snapshots.
+ */
+const dataFileFormats: readonly (readonly [begin: RegExp, which: "log" | "snapshot"])[] = [
+  [/^ZKLG/, "log"],
+  [/^ZKSN|^\x82SNAPPY\0/, "snapshot"],
+];
+
+/** The number of leading bytes needed to recognize a file's format. */
+const headLength = 512;
+
+export type ArchiveKind = "tar" | "tar.gz" | "zip";
+
+export function looksLikeGzip(bytes: Uint8Array): boolean {
+  return bytes[0] === 0x1f && bytes[1] === 0x8b;
+}
+
+/** Checks whether a file starts with the magic bytes of gzip or zip. */
+export function isCompressed(head: Uint8Array): boolean {
+  return /^(?:1f8b|504b)/.test(hex(head));
+}
+
+export function hex(head: Uint8Array): string {
+  return Buffer.from(head.subarray(0, headLength)).toString("hex");
+}
+
+function latin(head: Uint8Array): string {
+  return Buffer.from(head.subarray(0, headLength)).toString("latin1");
+}
+
+export function detectDocumentFormat(head: Uint8Array): string | undefined {
+  return documents.find(([begin]) => begin.test(latin(head)))?.[1];
+}
+
+/**
+ * Passes a byte stream through, unless its format cannot be read as text. The caller must decompress gzip first.
+ *
+ * @param file the file name for messages, `-` for standard input
+ * @throws {InputError} before yielding anything, for an archive, a compression other than gzip, a document, an image or
+ *   a ZooKeeper data file
+ */
+export async function* rejectUnreadableFormats(
+  file: string,
+  bytes: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
+  let isFirst = true;
+  for await (const chunk of withMinFirstChunk(bytes, headLength)) {
+    const fault = isFirst ? unreadableFormatError(file, chunk) : undefined;
+    if (fault) throw new InputError([{ file, fault }]);
+    isFirst = false;
+    yield chunk;
+  }
+}
+
+function unreadableFormatError(file: string, bytes: Uint8Array): ErrorCode | undefined {
+  const head = latin(bytes);
+  const program = detectDocumentFormat(bytes);
+  if (program !== undefined) return ["isDocument", program];
+  const [, image] = images.find(([begin]) => begin.test(head)) ?? [];
+  if (image !== undefined) return ["isImage", image];
+  const [, which] = dataFileFormats.find(([begin]) => begin.test(head)) ?? [];
+  if (which !== undefined) return ["isData", which];
+  const [kind, command] = detectCompression(bytes) ?? [];
+  return kind === undefined || command === undefined ? undefined : ["packed", kind, formatUnpackCommand(command, file)];
+}
+
+/** Returns the archive or compression format of a file and its unpack command. Undefined for gzip and plain files. */
+export function detectCompression(bytes: Uint8Array): readonly [kind: string, command: string] | undefined {
+  if (looksLikeTar(bytes)) return ["tar", "tar xf"];
+  const start = hex(bytes);
+  const [, kind, command] = compressionFormats.find(([magic]) => start.startsWith(magic)) ?? [];
+  return kind === undefined || command === undefined ? undefined : [kind, command];
+}
+
+/**
+ * Formats the shell command that unpacks a file, such as `tar xJf logs.tar.xz`. `command` is the fallback for an
+ * unknown extension.
+ */
+export function formatUnpackCommand(command: string, file: string): string {
+  return `${unpackCommandForName(file) ?? command} ${file === "-" ? "" : shellQuote(file)}`.trimEnd();
+}

@@ -1,0 +1,34 @@
+import { InputError } from "../../errors/input-error.ts";
+import { Archive } from "./archive-as-directory.ts";
+import type { ByteSource } from "./byte-stream-interface.ts";
+import { type ArchiveKind, formatUnpackCommand } from "./detect-binary-format.ts";
+import { bufferInMemory, type MemoryBudget } from "./memory-budget.ts";
+import { readTarEntries } from "./tar-entries.ts";
+import { readZipEntries } from "./zip-entries.ts";
+
+/** The shell command that unpacks each kind of archive. */
+const commands = { tar: "tar xf", "tar.gz": "tar xzf", zip: "unzip" } as const;
+
+/**
+ * Opens an archive and lists its files.
+ *
+ * @param source a file or a pipe
+ * @param outerCommand the command that unpacks the enclosing archive, if there is one
+ * @throws {InputError} if nothing can be read, or the unpacked size exceeds the limit
+ */
+export async function openArchive(
+  file: string,
+  source: ByteSource | AsyncIterable<Uint8Array>,
+  kind: ArchiveKind,
+  budget: MemoryBudget,
+  outerCommand?: string,
+): Promise<{ readonly contents: Archive; readonly isBroken: boolean }> {
+  const commandWith = (tool: string) => outerCommand ?? formatUnpackCommand(tool, file);
+  const command = commandWith(commands[kind]);
+  const { files, isBroken } =
+    kind === "zip"
+      ? await readZipEntries(file, "part" in source ? source : await bufferInMemory(file, source), commandWith, budget)
+      : await readTarEntries(file, source, kind, command, budget);
+  if (isBroken && files.length === 0) throw new InputError([{ file, fault: ["brokenArchive"] }]);
+  return { contents: new Archive(files, command, isBroken), isBroken };
+}

@@ -1,0 +1,122 @@
+import { deflateRawSync, inflateRawSync } from "node:zlib";
+import { InputError } from "../../errors/input-error.ts";
+import { looksLikeText } from "../../text/detect-encoding.ts";
+import { type ArchiveEntry, type ArchiveListing, headLengthFor } from "./archive-as-directory.ts";
+import { decompressWithLimit } from "./archive-size-limit.ts";
+import { RestartableReader, SequentialReader } from "./byte-reader.ts";
+import type { ByteSource } from "./byte-stream-interface.ts";
+import { exceedsSizeLimit } from "./decompressed-size-limit.ts";
+import { looksLikeGzip } from "./detect-binary-format.ts";
+import { type MemoryBudget, maxMegabytes } from "./memory-budget.ts";
+import { readTarMembers } from "./tar-headers.ts";
+
+/**
+ * Lists the files of a tar archive, with functions that read each file's contents.
+ *
+ * A .tar.gz or a pipe can only be read from start to end, but callers need to read several logs side by side. So file
+ * contents are cached in memory.
+ *
+ * @param budget limits the size of that cache
+ */
+export async function readTarEntries(
+  file: string,
+  source: ByteSource | AsyncIterable<Uint8Array>,
+  kind: "tar" | "tar.gz",
+  command: string,
+  budget: MemoryBudget,
+): Promise<ArchiveListing> {
+  const unpack = (packed: AsyncIterable<Uint8Array>) =>
+    kind === "tar" ? packed : decompressWithLimit(packed, file, ["unpacksToMore", command]);
+  const isPipe = !("part" in source);
+  const parts = isPipe ? undefined : kind === "tar" ? source : new RestartableReader(source, unpack);
+  const bytes = new SequentialReader(isPipe ? unpack(source) : parts === source ? source : unpack(source.part(0)));
+  const members = readTarMembers(bytes, (name, length) => bufferFile(name, length, bytes, budget, parts !== source));
+  const files: ArchiveEntry[] = [];
+  const byName = new Map<string, ArchiveEntry>();
+  const add = (stored: ArchiveEntry) => {
+    files.push(stored);
+    byName.set(keyOf(stored.name), stored);
+  };
+  let linkedBytes = 0;
+  for (;;) {
+    const next = await members.next();
+    if (next.done) {
+      // If the archive is truncated or damaged, its last file may be incomplete.
+      const last = next.value ? undefined : files.pop();
+      return { files: last ? [...files, { ...last, isTruncated: true }] : files, isBroken: !next.value };
+    }
+    if ("target" in next.value) {
+      const target = byName.get(keyOf(next.value.target));
+      if (!target) continue;
+      // Count each hard link as a full copy of its file. Otherwise a small archive with many links could bypass the
+      // size limit.
+      linkedBytes += target.length;
+      if (exceedsSizeLimit(linkedBytes, isPipe ? bytes.at : (source.length ?? 0))) {
+        await members.return(false);
+        throw new InputError([{ file, fault: ["unpacksToMore", command] }]);
+      }
+      add({ ...target, name: next.value.name });
+      continue;
+    }
+    const { name, from, length, isTruncated, taken } = next.value;
+    add({
+      name,
+      length,
+      isTruncated,
+      head: () => inflateRawSync(taken.head),
+      async *rest() {
+        for (const part of taken.more) yield inflateRawSync(part);
+        if (taken.length >= length) return;
+        if (!parts) throw new InputError([{ file, fault: ["longPipe", maxMegabytes] }]);
+        yield* parts.part(from + taken.length, from + length);
+      },
+    });
+  }
+}
+
+function keyOf(name: Uint8Array): string {
+  return Buffer.from(name).toString("latin1");
+}
+
+/**
+ * The part of an archived file that is kept in memory: its first bytes (`head`) and further chunks (`more`), each
+ * compressed separately.
+ */
+interface BufferedFile {
+  readonly head: Uint8Array;
+  readonly more: readonly Uint8Array[];
+  /** The uncompressed size in bytes of the part of the file that is kept in memory. */
+  readonly length: number;
+}
+
+const emptyDeflated = deflateRawSync(new Uint8Array(0));
+const partBytes = 1 << 20;
+
+/**
+ * Reads the start of an archived file and keeps it in memory, compressed.
+ *
+ * @param keepsWholeLog if true, also keeps the rest of a file that may be a log, as far as the memory budget allows
+ */
+async function bufferFile(
+  name: Uint8Array,
+  fileLength: number,
+  bytes: SequentialReader,
+  budget: MemoryBudget,
+  keepsWholeLog: boolean,
+): Promise<BufferedFile> {
+  const firstBytes = await bytes.take(Math.min(fileLength, headLengthFor(name)));
+  const isGzip = looksLikeGzip(firstBytes);
+  const packed = (part: Uint8Array) => budget.keep(deflateRawSync(part, { level: isGzip ? 0 : 1 }));
+  const head = firstBytes.length > 0 ? packed(firstBytes) : emptyDeflated;
+  if (head.length === 0) return { head: emptyDeflated, more: [], length: 0 };
+  const more: Uint8Array[] = [];
+  let { length } = firstBytes;
+  const isLog = keepsWholeLog && (isGzip || looksLikeText(firstBytes) || firstBytes.every((byte) => byte === 0));
+  while (isLog && length < fileLength && budget.hasRoomForWholeFiles) {
+    const part = await bytes.take(Math.min(fileLength - length, partBytes));
+    if (part.length === 0) break;
+    more.push(packed(part));
+    length += part.length;
+  }
+  return { head, more, length };
+}

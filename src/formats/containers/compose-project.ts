@@ -1,0 +1,189 @@
+/**
+ * Loads the services of a Compose project. Expands variables, merges the override file and reads env files, as the
+ * Compose Specification describes.
+ */
+
+import { positionAt, splitLines } from "../../text/line-and-column.ts";
+import { fieldsOf } from "../object-type-guards.ts";
+import { readYaml } from "../yaml.ts";
+import { interpolate } from "./compose-variable-interpolation.ts";
+import { type EnvFiles, parseEnvFile, stripDotSlash } from "./env-files.ts";
+import { type Variable, Variables } from "./env-variables.ts";
+
+type Fields = Record<string, unknown>;
+
+export interface ComposeService {
+  readonly name: string;
+  /**
+   * The number of the Docker Swarm replica. Set only if the service uses `{{.Task.Slot}}` to give each replica its own
+   * variables.
+   */
+  readonly task: number | undefined;
+  readonly fields: Fields;
+  /** The variables from `environment` and from the env files that were read. */
+  readonly variables: Variables;
+  readonly unreadEnvFiles: readonly string[];
+  readonly imageLine: number;
+}
+
+export interface ComposeProject {
+  readonly services: readonly ComposeService[];
+  readonly networks: Fields;
+  /** Whether the Compose file includes other files (`include`). The services in those files are not read. */
+  readonly hasIncludes: boolean;
+}
+
+/** A Compose service as the YAML defines it, before its env files are read. */
+interface Definition {
+  readonly fields: Fields;
+  readonly environment: ReadonlyMap<string, Variable>;
+  readonly line: number;
+  readonly imageLine: number | undefined;
+  /**
+   * Returns the YAML tag of a Compose field, without the "!": "reset", "override" or undefined. An override file uses
+   * `!reset` to delete a field of the main Compose file, and `!override` to replace it.
+   */
+  readonly tagOf: (...path: readonly string[]) => string | undefined;
+}
+
+/**
+ * Loads the services of a Docker Compose project, from its main file, override file and env files.
+ *
+ * @param override the text of the override file; its line numbers continue after those of `text`
+ */
+export async function loadComposeProject(text: string, files: EnvFiles, override?: string): Promise<ComposeProject> {
+  const known = parseEnvFile(files.get(".env") ?? "");
+  const base = await readComposeFile(text, known, 0);
+  const more = override === undefined ? undefined : await readComposeFile(override, known, splitLines(text).length);
+  const definitions = new Map(base.services);
+  for (const [name, own] of more?.services ?? []) {
+    const earlier = definitions.get(name);
+    definitions.set(name, earlier ? mergeDefinitions(earlier, own) : own);
+  }
+  const active = known.get("COMPOSE_PROFILES")?.split(/\s*,\s*/);
+  const isActive = ({ fields }: Definition) => {
+    const profiles = profilesOf(fields);
+    return !active || profiles.length === 0 || active.some((one) => one === "*" || profiles.includes(one));
+  };
+  return {
+    services: [...definitions].flatMap(([name, one]) => (isActive(one) ? toServices(name, one, files, known) : [])),
+    networks: { ...fieldsOf(base.root["networks"]), ...fieldsOf(more?.root["networks"]) },
+    hasIncludes: "include" in { ...base.root, ...more?.root },
+  };
+}
+
+export function profilesOf({ profiles }: Fields): string[] {
+  return Array.isArray(profiles) ? profiles.map(String) : [];
+}
+
+async function readComposeFile(written: string, known: ReadonlyMap<string, string>, linesBefore: number) {
+  // Replace `!!merge <<` with `<<`, because the YAML parser rejects the tag. Pad with spaces so that the offsets stay
+  // the same.
+  const text = written.replace(/!!merge +<</g, (key) => "<<".padEnd(key.length));
+  const { data, offset } = await readYaml(text);
+  const root = fieldsOf(mapStrings(data, (value) => interpolate(value, known)));
+  const lineOf = (path: readonly (string | number)[], key?: string) =>
+    linesBefore + positionAt(text, offset(["services", ...path], key)).line;
+  const services = Object.entries(fieldsOf(root["services"])).map(([name, service]): [string, Definition] => {
+    const { environment, ...fields } = fieldsOf(service);
+    const isList = Array.isArray(environment);
+    const variables = Object.entries(isList ? environment : fieldsOf(environment)).map(([key, entry]) => {
+      const line = isList ? lineOf([name, "environment", Number(key)]) : lineOf([name, "environment"], key);
+      const [, variable = key, value = null] = isList
+        ? (/^([^=]*)(?:=(.*))?$/s.exec(String(entry)) ?? [])
+        : ["", key, entry];
+      // A variable that is listed without a value takes its value from the shell or from the `.env` file.
+      return [variable, { value: String(value ?? interpolate(`\${${variable}}`, known)), line }] as const;
+    });
+    const tagOf = (...path: readonly string[]) => {
+      const start = offset(["services", name, ...path.slice(0, -1)], path.at(-1));
+      const [, key, tag] = /^["']?([\w.-]+)["']?: +!(reset|override)\b/.exec(text.slice(start, start + 200)) ?? [];
+      return key === path.at(-1) ? tag : undefined;
+    };
+    const imageLine = "image" in fields ? lineOf([name], "image") : undefined;
+    return [name, { fields, environment: new Map(variables), line: lineOf([], name), imageLine, tagOf }];
+  });
+  return { root, services };
+}
+
+function mapStrings(value: unknown, change: (text: string) => string): unknown {
+  if (typeof value === "string") return change(value);
+  if (Array.isArray(value)) return value.map((item) => mapStrings(item, change));
+  if (typeof value !== "object" || value === null) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapStrings(item, change)]));
+}
+
+/** Applies an override file's changes to a service (Compose Specification, "Merge and override"). */
+function mergeDefinitions(base: Definition, override: Definition): Definition {
+  const { tagOf } = override;
+  const fields = { ...base.fields };
+  for (const [key, value] of Object.entries(override.fields)) {
+    if (tagOf(key) === "reset") delete fields[key];
+    else if (tagOf(key) === "override" || key === "command" || key === "entrypoint") fields[key] = value;
+    else fields[key] = mergeValues(normalizeField(key, fields[key]), normalizeField(key, value));
+  }
+  const environment = new Map(tagOf("environment") ? [] : base.environment);
+  for (const [name, variable] of tagOf("environment") === "reset" ? [] : override.environment) {
+    if (tagOf("environment", name) === "reset") environment.delete(name);
+    else environment.set(name, variable);
+  }
+  return { ...base, fields, environment, imageLine: override.imageLine ?? base.imageLine };
+}
+
+/**
+ * Converts `networks` from a list to a map, and `env_file` from a string to a list, so that two files can be merged.
+ */
+function normalizeField(key: string, value: unknown): unknown {
+  if (key === "networks" && Array.isArray(value)) return Object.fromEntries(value.map((name) => [name, null]));
+  return key === "env_file" && typeof value === "string" ? [value] : value;
+}
+
+function mergeValues(base: unknown, override: unknown): unknown {
+  if (Array.isArray(base) && Array.isArray(override)) return [...base, ...override];
+  if (override === null) return base ?? null;
+  if (typeof override !== "object" || Array.isArray(override)) return override;
+  const earlier = fieldsOf(base);
+  const merged = Object.entries(override).map(([key, value]) => [key, mergeValues(earlier[key], value)]);
+  return { ...earlier, ...Object.fromEntries(merged) };
+}
+
+const taskSlot = /\{\{ *\.Task\.Slot *\}\}/g;
+
+/** Maximum number of Docker Swarm replicas that are read for one service. */
+export const maxTasks = 100;
+
+/**
+ * Builds a Docker Compose service from its definition and env files. Returns one service per Swarm replica if the
+ * definition uses the replica number (`{{.Task.Slot}}`).
+ */
+function toServices(
+  name: string,
+  { fields, environment, line, imageLine = line }: Definition,
+  files: EnvFiles,
+  known: ReadonlyMap<string, string>,
+): ComposeService[] {
+  const envFiles = [fields["env_file"] ?? []].flat().map((one) => stripDotSlash(String(fieldsOf(one)["path"] ?? one)));
+  const fromFiles = envFiles.flatMap((file) => [...parseEnvFile(files.get(file) ?? "", known)]);
+  const all = new Map([...fromFiles.map(([key, value]) => [key, { value, line }] as const), ...environment]);
+  const service = { name, imageLine, unreadEnvFiles: envFiles.filter((file) => !files.has(file)) };
+  const texts = [fields["hostname"], ...Array.from(all.values(), ({ value }) => value)];
+  const hasSlots = texts.some((text) => String(text).search(taskSlot) >= 0);
+  if (!hasSlots || fieldsOf(fields["deploy"])["mode"] === "global")
+    return [{ ...service, task: undefined, fields, variables: new Variables(all, line) }];
+  return Array.from({ length: Math.min(countReplicas(fields), maxTasks) }, (_, index) => {
+    const fill = (text: string) => text.replace(taskSlot, String(index + 1));
+    const own = new Map(Array.from(all, ([key, one]) => [key, { ...one, value: fill(one.value) }]));
+    return {
+      ...service,
+      task: index + 1,
+      fields: fieldsOf(mapStrings(fields, fill)),
+      variables: new Variables(own, line),
+    };
+  });
+}
+
+/** Returns how many containers a service starts. Assumes 2 for Swarm's `global` mode, which starts one per host. */
+export function countReplicas({ deploy, scale }: Fields): number {
+  const { mode, replicas = scale } = fieldsOf(deploy);
+  return mode === "global" ? 2 : /^\d+$/.test(String(replicas)) ? Number(replicas) : 1;
+}

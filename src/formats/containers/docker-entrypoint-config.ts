@@ -1,0 +1,261 @@
+/** Predicts the zoo.cfg and myid files that a Docker image writes at startup from its environment variables. */
+
+import type { Property } from "../java-properties.ts";
+import { bitnamiImage, confluentImage, type ImageProfile, officialImage } from "./docker-image-env-conventions.ts";
+import { findPlaceholders, hasPlaceholder, type Variable, Variables } from "./env-variables.ts";
+import { describeSetup, findImageProfile, type Setup } from "./look-up-docker-image.ts";
+import { type ListProblem, parseServerList } from "./parse-server-list-env-variable.ts";
+import { parseServerAddress } from "./parse-zoo-cfg-server-line.ts";
+
+const configurableImages = [officialImage, bitnamiImage, confluentImage];
+
+export const serverIdVariables: readonly string[] = configurableImages.map(({ variables }) => variables.id);
+export const serverListVariables: readonly string[] = [
+  ...new Set(configurableImages.map(({ variables }) => variables.list)),
+];
+
+/** A possible source of a container's ZooKeeper settings that zk-elect cannot read, such as a mounted zoo.cfg. */
+export interface Unevaluated {
+  /**
+   * The kind of thing that may change a container's ZooKeeper settings:
+   *
+   * - "variable": an environment variable whose value is set elsewhere.
+   * - "file": a file with variables or a server id.
+   * - "config": a mounted configuration file.
+   * - "image": an unknown Docker image.
+   * - "script": the container's start command.
+   */
+  readonly kind: "variable" | "file" | "config" | "image" | "script";
+  /**
+   * The name of the variable, file or Docker image that may change the ZooKeeper settings. For a start command or a
+   * mounted zoo.cfg, it is the container's name.
+   */
+  readonly name: string;
+}
+
+/** An environment variable that the Docker image ignores because its name is wrong. `wanted` is the right name. */
+export interface IgnoredVariable {
+  readonly name: string;
+  readonly wanted: string;
+  readonly line: number;
+  /**
+   * Set if the user wrote one variable per server, as in `ZOOKEEPER_SERVER_1=zk1:2888:3888`, instead of one server
+   * list.
+   *
+   * - `place`: the server's address, here `zk1:2888:3888`.
+   * - `id`: the name of the Docker image's variable for the server id, such as "ZOO_MY_ID".
+   */
+  readonly server?: { readonly place: string; readonly id: string };
+}
+
+export type VariableProblem = ListProblem | "no-client-port" | "no-id";
+
+/** An environment variable that is required but missing, or that has an invalid value. */
+export interface BadVariable {
+  readonly name: string;
+  readonly problem: VariableProblem;
+  readonly line: number;
+}
+
+interface ContainerSetting extends Property {
+  /** True if the setting's value is only assumed, because an unknown variable, file or image may change it. */
+  readonly isAssumed?: boolean;
+}
+
+/** The zoo.cfg settings and myid that a ZooKeeper container gets from its environment variables. */
+export interface ContainerServer {
+  /** The name of the service, container or Kubernetes object. */
+  readonly name: string;
+  /**
+   * The settings in the zoo.cfg that the container generates at startup. A setting's `line` points to its environment
+   * variable in the user's file. For a default value, it points to the container's definition.
+   */
+  readonly settings: readonly ContainerSetting[];
+  /** The content of the server's myid file. Undefined if it is not known, or if a standalone server has no id. */
+  readonly myid: { readonly text: string; readonly line: number } | undefined;
+  readonly ignored: readonly IgnoredVariable[];
+  readonly badVariables: readonly BadVariable[];
+  /**
+   * Which variables the image expects for the server id and the server list, and whether they are set. Undefined for an
+   * unknown image.
+   */
+  readonly setup: Setup | undefined;
+  readonly unevaluated: readonly Unevaluated[];
+}
+
+/**
+ * Predicts the zoo.cfg settings and myid that a container's image writes from its environment variables.
+ *
+ * @param image the image name; if undefined, the image is guessed from the names of the variables
+ * @param externalInfluences mounted files and start commands that may change the settings
+ */
+export function buildContainerServer(
+  name: string,
+  image: string | undefined,
+  given: Variables,
+  externalInfluences: readonly Unevaluated[] = [],
+): ContainerServer {
+  const known = findImageProfile(image ?? "");
+  const profile = known ?? guessProfile(given);
+  const isUnknownImage = image !== undefined && !known;
+  const { variables, files } = resolveValueFiles(given, profile);
+  const { id: idVariable, list: listVariable } = profile.variables;
+  const list = variables.get(...(known ? [listVariable] : serverListVariables));
+  const format = isUnknownImage && profile !== confluentImage ? undefined : profile.listFormat;
+  const { entries, problem } = parseServerList(list?.value ?? "", format);
+  // Ignore a malformed server list if the Docker image is unknown, because that image may have its own format.
+  const isReadable = !isUnknownImage || !entries.some(isMalformed);
+  const lines = list && isReadable ? entries.map((entry) => ({ ...entry, line: list.line, column: 1 })) : [];
+
+  // True if the Docker image is known and nothing else, such as a mounted file, can change its settings.
+  const isFullyKnown = known !== undefined && externalInfluences.length === 0;
+  const isAsWritten = known !== undefined && externalInfluences.every(({ kind }) => kind === "file");
+  const ignored = isFullyKnown && idVariable ? findIgnoredVariables(profile, variables) : [];
+  const id = variables.get(...(known ? [idVariable] : serverIdVariables));
+  const hasDefaultId = isFullyKnown && lines.length > 0 && !profile.requiresIdAndPort;
+  const myid = id?.value
+    ? id
+    : hasDefaultId
+      ? { value: "1", line: ignored[0]?.line ?? variables.definitionLine }
+      : undefined;
+  return {
+    name,
+    settings: [
+      { key: "dataDir", value: profile.dataDir, line: variables.definitionLine, column: 1 },
+      ...readSettings(profile, variables, externalInfluences.length === 0).map((one) =>
+        isUnknownImage ? { ...one, isAssumed: true } : one,
+      ),
+      ...lines,
+    ],
+    myid: myid && !hasPlaceholder(myid.value) ? { text: myid.value, line: myid.line } : undefined,
+    ignored,
+    badVariables: [
+      ...(isAsWritten && list && problem ? [{ name: listVariable, problem, line: list.line }] : []),
+      ...(isFullyKnown ? findMissingVariables(profile, variables, ignored) : []),
+    ],
+    setup: known && describeSetup(known, (variable) => variables.get(variable)?.value),
+    unevaluated: [
+      ...(isUnknownImage ? [{ kind: "image", name: image || name } as const] : []),
+      ...externalInfluences,
+      ...files,
+      ...findUnknownValues(profile, given),
+    ],
+  };
+}
+
+/** Guesses the image (Bitnami, Confluent or official) from the names of the environment variables. */
+function guessProfile(variables: Variables): ImageProfile {
+  if (variables.has(bitnamiImage.variables.id)) return bitnamiImage;
+  const isZoo = variables.get(officialImage.variables.id, officialImage.variables.list) !== undefined;
+  return !isZoo && variables.all.some(({ name }) => name.startsWith("ZOOKEEPER_")) ? confluentImage : officialImage;
+}
+
+function isMalformed({ key, value }: Pick<Property, "key" | "value">): boolean {
+  return key.startsWith("server.") && !parseServerAddress(value);
+}
+
+/** Returns the names of the environment variables that a Docker image reads to generate zoo.cfg and myid. */
+function namesReadBy({ variables, settings, extraLines, numberedSettings = {} }: ImageProfile): string[] {
+  const more = [...Object.values(settings), ...Object.values(numberedSettings)];
+  return [variables.id, variables.list, ...more, ...(extraLines ? [extraLines] : [])];
+}
+
+/**
+ * Handles variables such as `ZOO_SERVERS_FILE`, which tell a Docker image to read `ZOO_SERVERS` from a file. zk-elect
+ * cannot see that file, so it sets `ZOO_SERVERS` to a placeholder that stands for an unknown value.
+ */
+function resolveValueFiles(variables: Variables, profile: ImageProfile) {
+  const all = new Map<string, Variable>(variables.all.map((one) => [one.name, one]));
+  const files: Unevaluated[] = [];
+  for (const name of profile.readsValuesFromFiles ? namesReadBy(profile) : []) {
+    const file = variables.get(`${name}_FILE`);
+    if (!file) continue;
+    all.set(name, { value: `$${name}`, line: file.line });
+    files.push({ kind: "file", name: file.value });
+  }
+  return { variables: new Variables(all, variables.definitionLine), files };
+}
+
+function findUnknownValues(profile: ImageProfile, variables: Variables): Unevaluated[] {
+  const names = namesReadBy(profile).flatMap((name) => findPlaceholders(variables.get(name)?.value ?? ""));
+  return names.map((name) => ({ kind: "variable", name }));
+}
+
+/**
+ * Returns the zoo.cfg settings that a Docker image generates from its environment variables, without the server list.
+ */
+function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: boolean): ContainerSetting[] {
+  const { settings, defaults, yesNoSettings = [] } = profile;
+  const extra = readExtraSettings(profile, variables);
+  const keys = new Set([...Object.keys(settings), ...Object.keys(defaults)]);
+  for (const { key } of extra) keys.delete(key);
+  const mapped = [...keys].flatMap((key): ContainerSetting[] => {
+    const set = variables.get(settings[key] ?? "");
+    const place = { key, line: set?.line ?? variables.definitionLine, column: 1 };
+    if (set?.value && !hasPlaceholder(set.value))
+      return [
+        { ...place, value: yesNoSettings.includes(key) ? String(/^(?:yes|true|1)$/i.test(set.value)) : set.value },
+      ];
+    const value = defaults[key];
+    return value === undefined ? [] : [{ ...place, value, isAssumed: !areAllKnown || Boolean(set?.value) }];
+  });
+  return [...mapped, ...extra.filter(({ key, value }) => !hasPlaceholder(key + value))];
+}
+
+/**
+ * Returns the zoo.cfg settings from a Docker image's general-purpose environment variables, such as `ZOO_CFG_EXTRA`.
+ */
+function readExtraSettings({ extraLines, extraPrefix, numberedSettings = {} }: ImageProfile, variables: Variables) {
+  return variables.all.flatMap(({ name, value, line }): Property[] => {
+    const setting = (key: string, text: string) => ({ key, value: text, line, column: 1 });
+    if (name === extraLines)
+      return Array.from(value.matchAll(/(?<!\S)([^\s=]+)=(\S*)/g), ([, key = "", text = ""]) => setting(key, text));
+    if (extraPrefix && name.startsWith(extraPrefix))
+      return [setting(name.slice(extraPrefix.length).replaceAll("_", "."), value)];
+    const prefix = Object.keys(numberedSettings).find((key) => numberedSettings[key] === name);
+    return prefix && value ? value.split(";").map((text, index) => setting(`${prefix}.${index + 1}`, text)) : [];
+  });
+}
+
+function findIgnoredVariables({ variables: { id, list } }: ImageProfile, variables: Variables): IgnoredVariable[] {
+  const insteadOf = (wanted: string, names: readonly string[]) =>
+    variables.all.flatMap(({ name, line }) =>
+      names.includes(name) && !variables.has(wanted) ? [{ name, wanted, line }] : [],
+    );
+  // Find variables that define one server each, such as `ZOOKEEPER_SERVER_1=zk1:2888:3888`. Every known image ignores
+  // them.
+  const perServer = (variables.has(list) ? [] : variables.all).flatMap(({ name, value, line }) => {
+    const [, place] = /^(?:server\.\d+=)?([^\s=:;,|]+:\d+:\d+)/.exec(value) ?? [];
+    return place !== undefined && /SERVER_?\d+$/i.test(name)
+      ? [{ name, wanted: list, line, server: { place, id } }]
+      : [];
+  });
+  const lists = [...insteadOf(list, serverListVariables), ...perServer];
+  const isStandalone = lists.length === 0 && !variables.has(list);
+  return [...(isStandalone ? [] : insteadOf(id, serverIdVariables)), ...lists];
+}
+
+function findMissingVariables(
+  { requiresIdAndPort, variables: { id, list }, settings }: ImageProfile,
+  variables: Variables,
+  ignored: readonly IgnoredVariable[],
+): BadVariable[] {
+  if (!requiresIdAndPort) return [];
+  const isSet = (name = "") => Boolean(variables.get(name)?.value);
+  const { clientPort = "", secureClientPort } = settings;
+  const missing: BadVariable[] = [];
+  if (!isSet(clientPort) && !isSet(secureClientPort))
+    missing.push({ name: clientPort, problem: "no-client-port", line: variables.definitionLine });
+  if (isSet(list) && !isSet(id) && !ignored.some(({ wanted }) => wanted === id))
+    missing.push({ name: id, problem: "no-id", line: variables.definitionLine });
+  return missing;
+}
+
+/**
+ * Returns a container's zoo.cfg settings, without guessed values such as a default that a start script could override.
+ * If the container mounts its own zoo.cfg, only `dataDir` is returned.
+ */
+export function selectCertainSettings({ settings, unevaluated }: ContainerServer): Property[] {
+  const isMounted = unevaluated.some(({ kind }) => kind === "config");
+  return settings.filter(({ key, isAssumed }) => (isMounted ? key === "dataDir" : !isAssumed));
+}

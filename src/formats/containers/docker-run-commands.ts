@@ -1,0 +1,148 @@
+/** Finds ZooKeeper servers in text that contains `docker run` commands. */
+
+import { splitLines } from "../../text/line-and-column.ts";
+import { splitShellWords, unrollLoop } from "../shell-commands.ts";
+import { looksLikeEnsemble } from "./compose-network.ts";
+import {
+  buildContainerServer,
+  serverIdVariables,
+  serverListVariables,
+  type Unevaluated,
+} from "./docker-entrypoint-config.ts";
+import { type Variable, Variables } from "./env-variables.ts";
+import { parseImageVersion, variablesOfImage } from "./look-up-docker-image.ts";
+import { parsePortMappings, parsePublishedPorts } from "./port-mappings.ts";
+import type { ComposeServer } from "./servers-from-compose-file.ts";
+import { suppliesConfig } from "./volume-mounts.ts";
+
+/** Matches a `docker run` option that does not use the next word as its value, such as `-d` or `--name=zk1`. */
+const optionWithoutValue =
+  /^(?:-[dhitP]+|--(?:detach|interactive|tty|rm|init|privileged|publish-all|read-only)|--[\w-]+=.*)$/;
+
+/** Matches commands that inspect a container instead of starting the server. */
+const inspectionCommand = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|ping|zkCli\.sh)$/;
+
+/** Finds the ZooKeeper servers in `docker run` commands. Servers that look standalone are skipped. */
+export function parseDockerRunCommands(text: string): ComposeServer[] {
+  const lines = splitLines(text);
+  const hasNetworkConnect = /\b(?:docker|podman) network connect\b/.test(text);
+  const isEnsemble = /^[^\S\n]*server\.\d+ *=/m.test(text);
+  const servers = lines.flatMap((line, at) => {
+    if (!/\b(?:docker|podman) (?:container )?run\b/.test(line)) return [];
+    let to = at;
+    while (/\\\s*$/.test(lines[to] ?? "") && to + 1 < lines.length) to++;
+    return unrollLoop(lines, at, to).flatMap((own) => parseCommand(own, at + 1, hasNetworkConnect) ?? []);
+  });
+  const found = isEnsemble ? servers : markUnlisted(servers);
+  return found.flatMap(({ hasMountedConfig, setsIdOrServerList, firstLine, ...server }) =>
+    setsIdOrServerList || isEnsemble || server.unlisted !== undefined ? [server] : [],
+  );
+}
+
+/** Marks Docker containers that look like an ensemble but were started without a server list (ZOO_SERVERS). */
+function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] {
+  const withoutList = servers.filter(
+    ({ setup, ignored, hasMountedConfig }) => setup && !setup.isListSet && !hasMountedConfig && !ignored[0],
+  );
+  const serverIds = new Set(withoutList.flatMap(({ setup, myid }) => (setup?.isIdSet && myid ? [myid.text] : [])));
+  const names = withoutList.map(({ name }) => name);
+  const isEnsemble = serverIds.size > 1 || looksLikeEnsemble(names, []);
+  return servers.map((server) =>
+    isEnsemble && names.includes(server.name) ? { ...server, unlisted: server.firstLine } : server,
+  );
+}
+
+interface StartedContainer extends ComposeServer {
+  /** Whether the `docker run` command has a volume or env file that may configure the server. */
+  readonly hasMountedConfig: boolean;
+  /** Whether the `docker run` command sets a variable with the server id or the server list. */
+  readonly setsIdOrServerList: boolean;
+  readonly firstLine: number;
+}
+
+interface Word {
+  readonly text: string;
+  readonly line: number;
+}
+
+/**
+ * Parses one `docker run` command. Returns undefined if it does not start ZooKeeper, or uses shell variables for
+ * ZooKeeper's settings.
+ *
+ * @param first the number of the first line
+ * @param hasNetworkConnect whether `docker network connect` adds containers to a network later
+ */
+function parseCommand(
+  lines: readonly string[],
+  first: number,
+  hasNetworkConnect: boolean,
+): StartedContainer | undefined {
+  const words = lines.flatMap((line, at) => splitShellWords(line).map((text): Word => ({ text, line: first + at })));
+  const begin = words.findIndex(({ text }) => text === "run") + 1;
+  const variables = new Map<string, Variable>();
+  let name = "";
+  let network = "";
+  const ports: string[] = [];
+  const volumes: string[] = [];
+  const outside: Unevaluated[] = [];
+  // Whether all of the container's ports are reachable: all are published, or the container has its own IP address.
+  let areAllPortsOpen = false;
+  let hasMountedConfig = false;
+  let isScripted = false;
+  let isLinked = hasNetworkConnect;
+  let at = begin;
+  for (; at < words.length && words[at]?.text.startsWith("-"); at++) {
+    const { text, line } = words[at] as Word;
+    const [, option = text, inside] = /^(--[\w-]+)=(.*)$/s.exec(text) ?? [];
+    const value = inside ?? (optionWithoutValue.test(text) ? "" : (words[++at]?.text ?? ""));
+    if (option === "--name") name = value;
+    if (/^--net(?:work)?$/.test(option)) network = value;
+    isLinked ||= /^--(?:link|add-host|dns|pod)$/.test(option);
+    hasMountedConfig ||=
+      /^(?:-v|--volume|--mount|--env-file)$/.test(option) && /conf|\.cfg|\.properties|\.env/.test(value);
+    if (option === "-v" || option === "--volume") volumes.push(value);
+    if (option === "--env-file") outside.push({ kind: "file", name: value });
+    isScripted ||= option === "--entrypoint";
+    if (option === "-p" || option === "--publish") ports.push(value);
+    areAllPortsOpen ||= /^(?:-[dhitP]*P[dhitP]*|--publish-all|--ip)$/.test(option);
+    const [, key, content] = /^(\w+)(?:=(.*))?$/s.exec(value) ?? [];
+    // `docker run -e NAME` without `=value` takes the value from the user's shell. That value is unknown here, so store
+    // a placeholder.
+    if ((option === "-e" || option === "--env") && key !== undefined)
+      variables.set(key, { value: content ?? `\${${key}}`, line });
+  }
+  const image = words[at];
+  if (inspectionCommand.test(words[at + 1]?.text ?? "")) return undefined;
+  const setsIdOrServerList = [...serverIdVariables, ...serverListVariables].some((one) => variables.has(one));
+  const isZooKeeper = setsIdOrServerList || variablesOfImage(image?.text ?? "") !== undefined;
+  if (
+    !image ||
+    !isZooKeeper ||
+    [...variables].some(([key, { value }]) => key.startsWith("ZOO") && value.startsWith("$"))
+  )
+    return undefined;
+  const version = parseImageVersion(image.text, () => image.line);
+  // Docker's default network does not resolve container names.
+  const hasNoDns = (network === "" || network === "bridge") && !isLinked;
+  const neighbours = network === "host" ? undefined : hasNoDns ? [] : "untold";
+  const published = neighbours && !areAllPortsOpen ? parsePublishedPorts(ports) : undefined;
+  if (isScripted) outside.push({ kind: "script", name: name || image.text });
+  if (suppliesConfig(volumes)) outside.push({ kind: "config", name: name || image.text });
+  const server = buildContainerServer(name, image.text, new Variables(variables, first), outside);
+  const own = { ...server, ...(!setsIdOrServerList && { settings: [] }) };
+  const more = {
+    ...(published && { forwarded: parsePortMappings(ports) }),
+    ...(hasMountedConfig && { isOpen: true as const }),
+  };
+  return {
+    ...own,
+    ...more,
+    neighbours,
+    published,
+    copies: 1,
+    version,
+    hasMountedConfig,
+    setsIdOrServerList,
+    firstLine: first,
+  };
+}

@@ -1,0 +1,27 @@
+/** Parses the port mappings of Compose and `docker run`. */
+
+import { fieldsOf } from "../object-type-guards.ts";
+
+/** Maximum number of ports that are read from one range. */
+const maxPorts = 10_000;
+
+/**
+ * Returns the container ports in `2181:2181`, `127.0.0.1:2181:2181`, `2888-2890:2888-2890/tcp` or `{ target: 2181 }`.
+ */
+export function parsePublishedPorts(ports: unknown): number[] {
+  return (Array.isArray(ports) ? ports : []).flatMap((port) => {
+    const target = String(fieldsOf(port)["target"] ?? port).replace(/^.*:|\/\w+$/g, "");
+    const [from = Number.NaN, to = from] = target.split("-").map(Number);
+    return Array.from({ length: Math.min(Math.max(to - from + 1, 0), maxPorts) || 0 }, (_, index) => from + index);
+  });
+}
+
+/** Maps each host port to its container port, for `20001:2888` or `{ published: 20001, target: 2888 }`. */
+export function parsePortMappings(ports: unknown): Map<number, number> {
+  const pairs = (Array.isArray(ports) ? ports : []).flatMap((port): [number, number][] => {
+    const { published, target } = fieldsOf(port);
+    const [, hostPort = published, containerPort = target] = /(?:^|:)(\d+):(\d+)(?:\/tcp)?$/.exec(String(port)) ?? [];
+    return hostPort === undefined || containerPort === undefined ? [] : [[Number(hostPort), Number(containerPort)]];
+  });
+  return new Map(pairs);
+}

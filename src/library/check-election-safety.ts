@@ -1,0 +1,21 @@
+import { validateCheckSettings } from "../app/run/run-model-checker.ts";
+import { type CheckResult, type CheckSettings, checkElection } from "../zookeeper/check/check-election.ts";
+import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario-argument-types.ts";
+
+/** Options for checking an election from code. Each field is named after a command-line option of `zk-elect check`. */
+export interface CheckOptions extends CheckSettings, Pick<ScenarioOptions, "set"> {}
+
+/**
+ * Checks a scenario's last election for safety violations, like `zk-elect check`. It tries every order in which the
+ * messages could arrive.
+ *
+ * The search has limits, which the result lists in `bounds`. If the result's `complete` is false, the search ended
+ * before it had tried every order within those limits.
+ *
+ * @returns the document of `zk-elect check --json`; each violation also has a `trace` for `table` and `explain`
+ * @throws InputError for an invalid scenario or option, or a scenario without an election
+ */
+export function check(scenario: Scenario, options: CheckOptions = {}): CheckResult {
+  const settings = validateCheckSettings(options, "");
+  return checkElection(resolveCluster(scenario, options), settings);
+}

@@ -1,0 +1,91 @@
+/** Opens the in-memory files that a caller passes to the library. */
+
+import { InputError } from "../errors/input-error.ts";
+import { exceedsSizeLimit } from "../formats/archives/decompressed-size-limit.ts";
+import {
+  formatUnpackCommand,
+  looksLikeGzip,
+  rejectUnreadableFormats,
+} from "../formats/archives/detect-binary-format.ts";
+import type { LogWarning } from "../logs/model/log-record-types.ts";
+import type { LogSource } from "../logs/read/read-log.ts";
+import { withMinFirstChunk } from "../text/detect-encoding.ts";
+
+type Content = string | Uint8Array | AsyncIterable<Uint8Array>;
+
+/** File contents, keyed by file name. The names help to identify myid files and the server that wrote each log. */
+export type Files = Readonly<Record<string, string | Uint8Array | AsyncIterable<Uint8Array>>>;
+
+/**
+ * Opens one of the in-memory `files`, which must be text or gzipped text. If the file is missing or has another format,
+ * reading it throws an InputError.
+ */
+export function openFile(file: string, files: Files, warn: (warning: LogWarning) => void): LogSource {
+  return { file, chunks: rejectUnreadableFormats(file, bytesOf(file, files, warn)) };
+}
+
+/** Returns whether the content is a stream, which can be read only once. */
+export function isStream(content: Content): content is AsyncIterable<Uint8Array> {
+  return typeof content !== "string" && !(content instanceof Uint8Array);
+}
+
+async function* bytesOf(file: string, files: Files, warn: (warning: LogWarning) => void): AsyncGenerator<Uint8Array> {
+  if (!Object.hasOwn(files, file)) throw new InputError([{ file, fault: ["refused", ["ENOENT"]] }]);
+  const chunks = withMinFirstChunk(chunksOf(files[file] ?? ""), 2);
+  for await (const first of chunks) {
+    if (looksLikeGzip(first)) yield* gunzip(file, first, chunks, warn);
+    else {
+      yield first;
+      yield* chunks;
+    }
+  }
+}
+
+async function* chunksOf(content: Content): AsyncGenerator<Uint8Array> {
+  if (isStream(content)) yield* content;
+  else yield typeof content === "string" ? new TextEncoder().encode(content) : content;
+}
+
+/**
+ * Gzip data is decompressed in pieces of this many bytes. Small pieces limit memory use, because data can expand a lot.
+ */
+const gunzipChunkBytes = 16 << 10;
+
+/**
+ * Decompresses gzip data, and stops with a warning if it is damaged. It avoids node:zlib, because the library also runs
+ * in browsers.
+ */
+async function* gunzip(
+  file: string,
+  first: Uint8Array,
+  rest: AsyncIterable<Uint8Array>,
+  warn: (warning: LogWarning) => void,
+): AsyncGenerator<Uint8Array> {
+  const { readable, writable } = new DecompressionStream("gzip");
+  const writer = writable.getWriter();
+  let [packed, unpacked] = [0, 0];
+  const write = async (chunk: Uint8Array) => {
+    for (let at = 0; at < chunk.length; at += gunzipChunkBytes) {
+      const step = new Uint8Array(chunk.subarray(at, at + gunzipChunkBytes));
+      packed += step.length;
+      await writer.write(step);
+    }
+  };
+  const feed = async () => {
+    await write(first);
+    for await (const chunk of rest) await write(chunk);
+    await writer.close();
+  };
+  feed().catch((error: unknown) => writer.abort(error).catch(() => {}));
+  try {
+    for await (const chunk of readable) {
+      unpacked += chunk.length;
+      if (exceedsSizeLimit(unpacked, packed)) break;
+      yield chunk;
+    }
+  } catch {
+    warn({ file, kind: "broken-archive", args: [] });
+  }
+  if (exceedsSizeLimit(unpacked, packed))
+    throw new InputError([{ file, fault: ["unpacksToMore", formatUnpackCommand("gzip -dk", file)] }]);
+}

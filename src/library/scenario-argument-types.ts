@@ -1,0 +1,133 @@
+/** The ways in which a library caller can specify a scenario. */
+import {
+  applyProtocolOptions,
+  normalize,
+  unknownScenarioErrorCode,
+} from "../app/protocols/parse-scenario-for-any-protocol.ts";
+import { InputError } from "../errors/input-error.ts";
+import { pathToLocation } from "../errors/path-to-invalid-field.ts";
+import { isMapping } from "../formats/object-type-guards.ts";
+import { canonicalize } from "../scenario/importers/aliases/expand-shorthand-fields.ts";
+import { builtinDescription } from "../scenario/importers/builtin-scenarios.ts";
+import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/cluster.ts";
+import type { Description } from "../scenario/model/unvalidated-scenario.ts";
+import { serializeCluster } from "../scenario/normalize/cluster-to-scenario-json.ts";
+import { isValueTooDeep, maxDepth } from "../text/limit-json-nesting.ts";
+import { normalizeSettings, type Settings } from "./validate-options.ts";
+
+/** A zxid: a 64-bit number, a hexadecimal string such as `"0x100000008"`, or `"1:8"` for epoch and counter. */
+export type ZxidText = number | bigint | string;
+
+/** A server in a scenario. Only `sid` is required. */
+export interface ServerDescription {
+  readonly sid: number;
+  readonly zxid?: ZxidText;
+  readonly epoch?: number;
+  readonly acceptedEpoch?: number;
+  readonly log?: readonly ZxidText[];
+  readonly snapshot?: ZxidText;
+  readonly electionEpoch?: number;
+  readonly role?: "participant" | "observer";
+  readonly weight?: number;
+  readonly group?: number;
+}
+
+/** A network link: one-way with `from` and `to`, or two-way with `between`. Omit `from` or `to` to mean all servers. */
+export interface LinkDescription {
+  readonly from?: number;
+  readonly to?: number;
+  readonly between?: readonly [number, number];
+}
+
+/** A scenario step, such as `{ fail: [3] }`. */
+export type StepDescription = Readonly<Record<string, unknown>>;
+
+/** A scenario as a plain object, with the same fields as a JSON or YAML scenario file. */
+export interface ClusterDescription {
+  /** The number of servers (their sids start at 1), or a list of sids or server objects. */
+  readonly servers: number | readonly (number | ServerDescription)[];
+  readonly title?: LocalizedText;
+  readonly source?: string;
+  readonly protocol?: string;
+  readonly epoch?: number;
+  readonly leader?: number | null;
+  /** Servers that are down from the start. */
+  readonly down?: readonly number[];
+  readonly committed?: ZxidText;
+  readonly commitLogCount?: number;
+  readonly release?: "3.8.0" | "3.8.5" | "3.9.3";
+  readonly until?: "elected" | "established";
+  readonly steps?: readonly StepDescription[];
+  readonly network?: {
+    readonly latency?: number | readonly [min: number, max: number];
+    readonly loss?: number;
+    readonly seed?: number;
+    readonly slow?: readonly (LinkDescription & {
+      readonly latency?: number | readonly [min: number, max: number];
+      readonly loss?: number;
+    })[];
+    readonly cut?: readonly LinkDescription[];
+  };
+  readonly timing?: Partial<Timing>;
+  readonly expect?: { readonly leader: number | null };
+  /** Options for one protocol, such as `raft: { preVote: true }`. */
+  readonly [protocol: string]: unknown;
+}
+
+/** A scenario: the name of a built-in one, a plain object, or the result of `readScenario` or `builtin`. */
+export type Scenario = string | ClusterDescription | Cluster;
+
+/** Options that correspond to `--protocol` and `--set`. */
+export interface ScenarioOptions {
+  /** The protocol to run, overriding the one in the scenario. */
+  readonly protocol?: string;
+  /** Protocol and timing settings, such as `["raft.preVote=true"]` or `{ timing: { tickTime: 1000 } }`. */
+  readonly set?: Settings;
+}
+
+/**
+ * Loads and validates a scenario, and applies the options to it.
+ *
+ * @throws InputError that lists every invalid field
+ */
+export function resolveCluster(scenario: Scenario, { protocol, set = [] }: ScenarioOptions = {}): Cluster {
+  const settings = normalizeSettings(set);
+  const isChanged = protocol !== undefined || settings.length > 0;
+  if (isCluster(scenario) && !isChanged) return scenario;
+  const base = typeof scenario === "string" ? loadBuiltin(scenario) : toDescription(scenario);
+  return normalize(applyProtocolOptions(base, { ...(protocol !== undefined && { protocol }), set: settings }));
+}
+
+function loadBuiltin(name: string): Description {
+  const found = builtinDescription(name);
+  if (found) return found;
+  throw new InputError([{ fault: unknownScenarioErrorCode(name) }]);
+}
+
+function toDescription(scenario: ClusterDescription | Cluster): Description {
+  if (isCluster(scenario)) return { data: serializeCluster(scenario), faults: [], place: pathToLocation };
+  if (isValueTooDeep(scenario)) throw new InputError([{ fault: ["deepJson", maxDepth] }]);
+  return canonicalize({ data: omitUndefined(scenario, maxCleanedDepth), faults: [], place: pathToLocation });
+}
+
+/** `omitUndefined` stops at this depth. No valid scenario is nested so deeply. */
+const maxCleanedDepth = 10;
+
+/** Returns a deep copy without undefined fields, so that `{ leader: undefined }` is treated like `{}`. */
+function omitUndefined(value: unknown, levels: number): unknown {
+  if (typeof value !== "object" || value === null || levels === 0) return value;
+  if (Array.isArray(value)) return value.map((item) => omitUndefined(item, levels - 1));
+  const given = Object.entries(value).filter(([, field]) => field !== undefined);
+  return Object.fromEntries(given.map(([name, field]) => [name, omitUndefined(field, levels - 1)]));
+}
+
+/** Returns true if the scenario has already been validated and has all its defaults filled in. */
+function isCluster(scenario: Scenario): scenario is Cluster {
+  if (!isMapping(scenario) || !Array.isArray(scenario.servers) || !Array.isArray(scenario.steps)) return false;
+  const [server] = scenario.servers as readonly Partial<Server>[];
+  const hasServerDefaults =
+    typeof server?.zxid === "bigint" && server.electionEpoch !== undefined && server.role !== undefined;
+  return (
+    hasServerDefaults && scenario.steps.every((step) => typeof step === "object" && step !== null && "action" in step)
+  );
+}

@@ -1,0 +1,49 @@
+/**
+ * Options that the library functions share. `format` and `set` are validated at run time, because JavaScript callers
+ * can pass anything.
+ */
+
+import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
+import { InputError } from "../errors/input-error.ts";
+import { isMapping } from "../formats/object-type-guards.ts";
+import type { Language } from "../messages/languages.ts";
+
+/** Options for text output. */
+export interface TextOptions {
+  /** The output language. Default: English. */
+  readonly language?: Language;
+  /** The line width in columns. Default: 80. */
+  readonly width?: number;
+  /** Use only ASCII symbols. Text from the scenario itself is not converted. */
+  readonly ascii?: boolean;
+}
+
+/** Returns `format` if it is in `known`, and otherwise throws an InputError. */
+export function validateFormat<T extends string>(format: T, known: readonly T[]): T {
+  if (known.includes(format)) return format;
+  throw new InputError([{ path: "format", fault: unknownNameErrorCode("format", String(format), known) }]);
+}
+
+/**
+ * Settings as for `--set`: a `name=value` string, an array of them, or an object such as `{ "raft.preVote": true }` or
+ * `{ raft: { preVote: true } }`.
+ */
+export type Settings = string | readonly string[] | { readonly [name: string]: unknown };
+
+/**
+ * Converts settings to a list of `name=value` strings.
+ *
+ * @throws InputError if the value is not a string, an array or an object
+ */
+export function normalizeSettings(set: Settings): readonly string[] {
+  if (typeof set === "string") return [set];
+  if (isMapping(set)) return settingsIn(set, "");
+  if (Array.isArray(set)) return set.map(String);
+  throw new InputError([{ path: "set", fault: ["expected", ["setting"], ["written", String(set)]] }]);
+}
+
+function settingsIn(fields: Readonly<Record<string, unknown>>, path: string): string[] {
+  return Object.entries(fields).flatMap(([name, value]) =>
+    isMapping(value) ? settingsIn(value, `${path}${name}.`) : `${path}${name}=${JSON.stringify(value)}`,
+  );
+}

@@ -1,0 +1,144 @@
+/**
+ * Queries running servers for their state, using only read-only commands. No client session is opened, because
+ * ZooKeeper treats opening a session as a write.
+ */
+import {
+  parseServerMode,
+  parseStatusFields,
+  type ServerMode,
+  type StatusFields,
+} from "../formats/server-status-response.ts";
+import { splitLines } from "../text/line-and-column.ts";
+import { maskSecrets } from "../text/mask-secrets.ts";
+import { sanitize } from "../text/strip-control-characters.ts";
+import { maxZxid } from "../zxid.ts";
+import type { Reply, Send } from "./network-client-interface.ts";
+import type { Target } from "./parse-addresses.ts";
+import { type Membership, parseConfMembership, parseOwnSid, parseVotingView } from "./parse-ensemble-members.ts";
+import type { ResponseError, ServerState } from "./status-json-types.ts";
+
+/** Everything that one server reported about itself. */
+export interface ServerReport {
+  readonly target: Target;
+  readonly state: ServerState | null;
+  readonly error?: ResponseError;
+  readonly sid?: number | undefined;
+  readonly zxid?: bigint;
+  /**
+   * True if the server is processing writes or other requests: some were in progress, or its zxid changed between two
+   * status responses.
+   */
+  readonly isBusy?: boolean;
+  readonly isConfRefused?: boolean;
+  readonly membership?: Membership | undefined;
+  /** The sid of the server's leader. Only the AdminServer reports it. */
+  readonly leaderSid?: number | undefined;
+  /** The number of synchronized followers. Only a leader reports it. */
+  readonly synced?: number | undefined;
+  /** The number of voters, from a leader's response to mntr. */
+  readonly voters?: number | undefined;
+}
+
+const servingStates: Partial<Record<ServerMode, ServerState>> = {
+  leader: "LEADING",
+  follower: "FOLLOWING",
+  observer: "OBSERVING",
+  standalone: "STANDALONE",
+  "read-only": "READ_ONLY",
+};
+
+const failureStates: Partial<Record<ResponseError["kind"], ServerState>> = {
+  connect: "UNREACHABLE",
+  silent: "NO_ANSWER",
+  closed: "NO_ANSWER",
+};
+
+export function isServing({ state }: { readonly state: ServerState | null }): boolean {
+  return state === "LEADING" || state === "FOLLOWING" || state === "OBSERVING";
+}
+
+/** Sends `srvr` to all servers at once. ZooKeeper allows this command by default, unlike `stat` or `mntr`. */
+export function queryStates(targets: readonly Target[], send: Send): Promise<ServerReport[]> {
+  return Promise.all(targets.map((target) => queryState(target, send)));
+}
+
+/** Asks for details with commands such as `conf` and `mntr`. Skips servers that are neither serving nor read-only. */
+export function queryDetails(reports: readonly ServerReport[], send: Send): Promise<ServerReport[]> {
+  return Promise.all(
+    reports.map((report) => (isServing(report) || report.state === "READ_ONLY" ? addDetails(report, send) : report)),
+  );
+}
+
+async function queryState(target: Target, send: Send): Promise<ServerReport> {
+  const reply = await ask(target, "srvr", send);
+  const failed = (kind: ResponseError["kind"], detail: string | null = null): ServerReport => ({
+    target,
+    sid: target.sid,
+    state: failureStates[kind] ?? null,
+    error: { kind, detail },
+  });
+  if ("failure" in reply) return failed(reply.failure, reply.code);
+  const { mode, zxid, outstanding = 0 } = parseResponse(reply.text);
+  if (mode === "not-serving") return { target, sid: target.sid, state: "NOT_SERVING" };
+  if ((reply.httpStatus ?? 200) !== 200) return failed("http", String(reply.httpStatus));
+  if (mode === "refused") return failed("refused");
+  const state = mode && servingStates[mode];
+  if (state && zxid !== undefined && zxid <= maxZxid) {
+    return { target, sid: target.sid, state, zxid, isBusy: outstanding > 0 };
+  }
+  // Never quote an HTTP response in the error, because a web server may echo the request's credentials.
+  return failed("malformed", target.admin ? null : excerptOf(reply.text));
+}
+
+async function addDetails(report: ServerReport, send: Send): Promise<ServerReport> {
+  const { target } = report;
+  const isLeader = report.state === "LEADING";
+  const read = async (command: string) => {
+    const reply = await ask(target, command, send);
+    return "text" in reply && (reply.httpStatus ?? 200) === 200 ? reply.text : "";
+  };
+  const [conf, view, leader, mntr, secondReport] = await Promise.all([
+    read(target.admin ? "configuration" : "conf"),
+    target.admin ? read("voting_view") : "",
+    target.admin ? read("leader") : "",
+    isLeader ? read("mntr") : "",
+    isLeader ? queryState(target, send) : report,
+  ]);
+  const { synced, voters } = parseResponse(mntr);
+  return {
+    ...report,
+    sid: parseOwnSid(conf) ?? report.sid,
+    isBusy: report.isBusy === true || secondReport.isBusy === true || secondReport.zxid !== report.zxid,
+    isConfRefused: parseServerMode(conf) === "refused",
+    membership: target.admin ? parseVotingView(view) : parseConfMembership(conf),
+    leaderSid: parseResponse(leader).leader,
+    synced,
+    voters,
+  };
+}
+
+function ask({ host, port, tls, admin }: Target, command: string, send: Send): Promise<Reply> {
+  const request = admin ? { path: `${admin.path}/${command}`, credentials: admin.credentials } : { word: command };
+  return send({ host, port, tls, ...request });
+}
+
+/** Matches the status lines to parse, skipping all but two of the hundreds of `zk_…` metrics that `mntr` prints. */
+const wantedLine = /^(?!zk_)|^zk_(?:synced_followers|quorum_size)/;
+
+function parseResponse(text: string): StatusFields & { mode?: ServerMode | undefined } {
+  const response: ReturnType<typeof parseResponse> = {};
+  for (const line of splitLines(text)) {
+    if (!wantedLine.test(line)) continue;
+    response.mode ??= parseServerMode(line);
+    Object.assign(response, parseStatusFields(line));
+  }
+  return response;
+}
+
+/** Returns the start of an untrusted response as printable ASCII. */
+function excerptOf(text: string): string {
+  const [line = ""] = splitLines(text.trimStart().slice(0, 1000));
+  return maskSecrets(sanitize(line))
+    .replace(/[^ -~]/g, "?")
+    .slice(0, 40);
+}

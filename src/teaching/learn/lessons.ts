@@ -1,0 +1,146 @@
+/**
+ * Defines the election that each lesson shows and the questions that it asks. The text is in each language's
+ * `lessons.ts`.
+ */
+import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
+import type { Mistake, Question } from "../quiz/questions/question-types.ts";
+import type { MythId } from "../rules/myths.ts";
+
+/** Says what a lesson's quiz asks about: a simulated election, or a common false belief about ZooKeeper (`myth`). */
+export type LessonQuiz =
+  | {
+      readonly election: string | ScenarioFlags;
+      readonly kinds: readonly Question["kind"][];
+      /** If set, the lesson asks only questions that test for this misconception. */
+      readonly mistake?: Mistake;
+    }
+  | { readonly myth: MythId };
+
+interface Lesson {
+  /** The name of the built-in scenario that the lesson shows. */
+  readonly shows: string;
+  /** The command that the lesson suggests for more detail. */
+  readonly more: string;
+  readonly asks: readonly LessonQuiz[];
+  /** The letter of the right answer to each question. Example: "cb" means c for the first and b for the second. */
+  readonly answers: string;
+}
+
+/** A scenario in which leader S2 fails. Among the remaining servers, S3 has the newest write but not the highest id. */
+const leaderFails: ScenarioFlags = {
+  ...{ servers: "5", zxid: "7,9,9,8,8", epoch: "1", leader: "2" },
+  steps: [{ flag: "fail", text: "2" }],
+};
+
+/** The lessons, in teaching order. Do not rename one, because saved progress refers to it by its key. */
+export const lessons = {
+  majority: {
+    shows: "no-quorum",
+    more: "zk-elect simulate partition",
+    asks: [
+      { election: "four-servers", kinds: ["needed"] },
+      { election: { servers: "3", steps: [{ flag: "start", text: "1" }] }, kinds: ["leader"] },
+    ],
+    answers: "cb",
+  },
+  vote: {
+    shows: "five-server-zxid-wins",
+    more: "zk-elect explain five-server-zxid-wins --why-not 5",
+    asks: [
+      { election: "three-server-same-zxid", kinds: ["vote"] },
+      { election: "three-server-leader-fails", kinds: ["vote"] },
+    ],
+    answers: "ab",
+  },
+  rounds: {
+    shows: "five-server-restart",
+    more: "zk-elect simulate --play",
+    asks: [{ election: leaderFails, kinds: ["leader", "vote", "needed"] }],
+    answers: "aab",
+  },
+  start: {
+    shows: "five-server-cold-start",
+    more: "zk-elect explain five-server-cold-start",
+    asks: [
+      { election: "three-server-first-pair", kinds: ["leader"] },
+      { election: "late-joiner", kinds: ["leader"], mistake: "takeover" },
+    ],
+    answers: "ba",
+  },
+  epoch: {
+    shows: "old-epoch-loses",
+    more: "zk-elect rules epoch",
+    asks: [
+      { election: "epoch-beats-zxid", kinds: ["leader"] },
+      { election: "higher-clock-loses", kinds: ["leader", "clock"] },
+    ],
+    answers: "acb",
+  },
+  wait: {
+    shows: "better-vote-in-time",
+    more: "zk-elect simulate late-vote",
+    asks: [{ election: "five-server-restart", kinds: ["decision"] }, { myth: "majority-ends-it" }],
+    answers: "ca",
+  },
+  return: {
+    shows: "deposed-leader",
+    more: "zk-elect simulate deposed-leader-late",
+    asks: [{ election: "late-joiner", kinds: ["data"] }, { myth: "every-failure-elects" }],
+    answers: "ab",
+  },
+  serving: {
+    shows: "far-behind",
+    more: "zk-elect simulate far-behind --phases",
+    asks: [{ election: "five-server-restart", kinds: ["epoch", "data"] }],
+    answers: "bc",
+  },
+  writes: {
+    shows: "leader-fails-before-commit",
+    more: "zk-elect explain leader-fails-before-commit",
+    asks: [{ election: "leader-fails-while-committing", kinds: ["last-write"] }, { myth: "minority-writes-go" }],
+    answers: "ab",
+  },
+  pause: {
+    shows: "paused-leader",
+    more: "zk-elect explain paused-leader",
+    asks: [{ election: "partition", kinds: ["leader"] }, { myth: "last-one-goes-on" }],
+    answers: "ca",
+  },
+  java: {
+    shows: "five-server-restart",
+    more: "zk-elect rules --source",
+    asks: [{ myth: "held-vote-stays" }, { myth: "result-is-sent" }, { myth: "read-only" }],
+    answers: "baa",
+  },
+  others: {
+    shows: "raft-leader-fails",
+    more: "zk-elect compare five-server-restart",
+    asks: [{ myth: "only-candidates" }, { myth: "kafka-no-split-brain" }, { myth: "offline-preferred" }],
+    answers: "bab",
+  },
+  logs: {
+    shows: "five-server-restart",
+    more: "zk-elect help diagnose",
+    asks: [{ myth: "round-is-epoch" }, { myth: "id-in-zoo-cfg" }],
+    answers: "ba",
+  },
+  live: {
+    shows: "five-server-zxid-wins",
+    more: "zk-elect help lab",
+    asks: [{ myth: "reported-leader-commits" }, { myth: "same-winner-always" }],
+    answers: "ab",
+  },
+  guarantee: {
+    shows: "two-elected",
+    more: "zk-elect check",
+    asks: [{ myth: "only-one-elected" }, { myth: "both-leaders-commit" }],
+    answers: "ba",
+  },
+} as const satisfies Record<string, Lesson>;
+
+export type LessonId = keyof typeof lessons;
+export const lessonIds = Object.keys(lessons) as readonly LessonId[];
+
+export function getLesson(id: LessonId): Lesson {
+  return lessons[id];
+}

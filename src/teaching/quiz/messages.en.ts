@@ -1,0 +1,200 @@
+import { capitalize, duration, list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
+import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import {
+  formatCandidate,
+  formatLabelledPairs,
+  formatLabelledVote,
+  type VoteText,
+} from "../../zookeeper/views/votes.en.ts";
+import type { DecisionTiming, LearnerDataOutcome, Mistake } from "./questions/question-types.ts";
+
+/** A vote that a server receives in a quiz question. */
+interface ReceivedVoteText {
+  readonly from: number;
+  readonly vote: VoteText;
+  readonly election: { readonly epoch: number; readonly isNewer: boolean } | undefined;
+}
+
+const describeVoteChanges = (count: number) =>
+  count === 0 ? "not changed its vote" : `changed its vote ${["once", "twice"][count - 1] ?? `${count} times`}`;
+
+/** Lists received votes, grouped by the election that they come from. */
+function listReceivedVotes(heard: readonly ReceivedVoteText[]): string {
+  const groups = groupBy(heard, ({ election }) => String(election?.epoch));
+  const texts = groups.map((group) => {
+    const [{ election }] = group;
+    const votes = list(group.map(({ from, vote }) => `${formatLabelledVote(vote)} from S${from}`));
+    if (!election) return votes;
+    return `${votes}, which ${pluralForm(group, "is", "are")} ${election.isNewer ? "already" : "still"} in election ${election.epoch}`;
+  });
+  return texts.join(", and ");
+}
+
+/** The quiz messages, in English. */
+export const texts = {
+  /** Formats "Question 2 of 5". `total` is undefined if the quiz is endless or is printed as a worksheet. */
+  progress: (number: number, total: number | undefined, right: number | undefined) =>
+    `Question ${number}${total === undefined ? "" : ` of ${total}`}${right === undefined ? "" : `, ${right} right so far`}`,
+
+  vote: (
+    sid: number,
+    holds: VoteText,
+    election: number | undefined,
+    hasQuorum: boolean,
+    heard: readonly ReceivedVoteText[],
+  ) => {
+    const where = election === undefined ? "" : `, in election ${election}`;
+    const already = hasQuorum ? ` That vote has a majority, and S${sid} is waiting for a better one.` : "";
+    return `S${sid} has the vote ${formatLabelledVote(holds)}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
+  },
+  /**
+   * Builds the quiz question "Who leads in the end?". The text first names the current leader (`leads`) and the initial
+   * `votes`, unless the caller leaves them out.
+   */
+  leader: (leads: number | undefined, votes: readonly VoteText[]) => {
+    const now = leads === undefined ? "" : `S${leads} leads now. `;
+    return `${now}${votes.length === 0 ? "" : `The votes are ${formatLabelledPairs(votes)}. `}Who leads in the end?`;
+  },
+  needed: (voters: number, up: number) =>
+    `${plural(voters, "server")} ${pluralForm(voters, "is", "are")} configured, and ${up} of them ${pluralForm(up, "is", "are")} up. How many votes does a leader need?`,
+  decision: (sid: number, { have, of: total, unit }: Support) =>
+    `S${sid} has the votes of ${have} of ${total} ${unit === "votes" ? "servers" : "groups"}. When does it become the leader?`,
+  epoch: (leader: number, accepted: number) =>
+    `S${leader} is elected. The newest epoch known to S${leader} or its followers is ${accepted}. Which epoch starts now?`,
+  clock: (
+    sid: number,
+    was: number,
+    changes: number,
+    newer: { readonly sid: number; readonly electionEpoch: number } | undefined,
+  ) =>
+    `Each election has a number, which ZooKeeper logs as n.round. S${sid} was in election ${was}, and then became LOOKING. Since then, S${sid} has ${newer ? `received a vote from S${newer.sid}, which is in election ${newer.electionEpoch}` : describeVoteChanges(changes)}. Which election is S${sid} in now?`,
+  data: (sid: number, leader: number, own: string, leaders: string) =>
+    `S${sid} starts following S${leader}. S${sid}'s last write has zxid ${own}, and S${leader}'s has zxid ${leaders}. What happens to S${sid}'s data?`,
+  lastWrite: (
+    failed: number,
+    leader: number,
+    writes: readonly { readonly sids: readonly number[]; readonly zxid: string }[],
+  ) =>
+    `When leader S${failed} failed, the last write (zxid) was ${writes.map(({ sids, zxid }) => `${zxid} on ${servers(sids)}`).join(", and ")}. What is the last write after S${leader} becomes the leader?`,
+
+  nobody: "nobody",
+  moment: (moment: DecisionTiming, total: number, waitMs: number) =>
+    ({
+      "at-once": "at once",
+      "after-wait": `${duration(waitMs)} later, if no better vote arrives`,
+      "all-voted": `when all ${total} have voted`,
+    })[moment],
+  fate: (fate: LearnerDataOutcome, sid: number, leader: number) =>
+    ({
+      gets: `S${sid} gets the writes that it lacks`,
+      copies: `S${sid} gets a full copy of the data (a snapshot)`,
+      drops: `S${sid} discards the writes that S${leader} does not have`,
+      keeps: `S${sid} keeps its data unchanged, and adds only new writes`,
+      gives: `S${leader} copies the newer writes from S${sid}`,
+    })[fate],
+
+  prompt: (keys: readonly string[]) => `${keys.join(", ")}? (Enter: show the answer, q: stop) `,
+  unknownKey: (keys: readonly string[]) => `Type ${keys.slice(0, -1).join(", ")} or ${keys.at(-1)}.`,
+  right: (answer: string) => `Right: ${answer}.`,
+  wrong: (answer: string) => `Wrong. The answer: ${answer}.`,
+  shown: (answer: string) => `The answer: ${answer}.`,
+  score: (right: number, total: number) => `${right} of ${total} right.`,
+  key: "Answers",
+  nothing:
+    "This run has no election for the quiz to ask about. To cause an election, add --fail with the leader's server id.",
+  see: (command: string) => `See it happen: ${command}`,
+  explainElection: "To explain the election in this question:",
+  more: "For more questions: zk-elect quiz --random",
+
+  reasons: (texts: readonly string[]) => texts.map(capitalize).join(". "),
+  wins: (winner: VoteText, over: readonly { readonly vote: VoteText; readonly sign: string }[]) =>
+    over
+      .map(
+        ({ vote, sign }, at) =>
+          `${at === 0 ? formatCandidate(winner) : `S${winner.sid} also`} beats ${formatCandidate(vote)}, because ${sign}`,
+      )
+      .join(". "),
+  older: (sid: number) => `S${sid} ignores votes from older elections, and changes its vote only for a better one`,
+  restarts: (sid: number, election: number, initial: VoteText) =>
+    `Election ${election} is newer, so S${sid} joins that election and starts again with its initial vote ${formatLabelledVote(initial)}`,
+  because: {
+    stays: (leader: number) =>
+      `S${leader} is already the leader, and stays the leader until it fails or loses its majority`,
+    noMajority: (need: number, total: number) =>
+      `${need} of ${total} votes are needed, and no candidate gets that many`,
+    elected: (winner: VoteText) => `${formatCandidate(winner)} is the best candidate among the LOOKING servers`,
+    enough: (leader: number) => `more than half of the servers end up voting for S${leader}`,
+    unheard: (leader: number, sids: readonly number[]) =>
+      `S${leader} has enough votes, and the better ${pluralForm(sids, "vote", "votes")} of ${servers(sids)} ${pluralForm(sids, "does", "do")} not arrive in time`,
+    needed: (need: number, total: number) =>
+      `a majority of ${total} servers is ${need}, no matter how many servers are up`,
+    decision: (waitMs: number) =>
+      `the server has enough votes, but waits ${duration(waitMs)} because a better vote may be on its way`,
+    epoch: (accepted: number) => `the new epoch is the newest known epoch (${accepted}) plus one`,
+    clock: (newer: boolean): string =>
+      newer
+        ? "a server that receives a vote from a newer election joins that election"
+        : "the election number increases by one when a server becomes LOOKING, not when it changes its vote",
+    data: (fate: LearnerDataOutcome, sid: number, leader: number) =>
+      fate === "drops"
+        ? `a follower's log must match the log of its leader, S${leader}`
+        : fate === "copies"
+          ? `S${leader} can no longer send S${sid} the missing writes one by one`
+          : `S${leader} sends its followers the writes that they lack`,
+    lastWrite: "the new leader keeps all writes that are in its own log, and no other writes",
+  },
+
+  /** What the user is told after a wrong answer, for each kind of mistake. */
+  mistakes: {
+    "largest-sid": "You chose the higher id. The id decides only if the epochs and the last writes are equal.",
+    "zxid-alone": "You compared only the last writes (zxids). If they are equal, the server with the higher id wins.",
+    "epoch-ignored": "You ignored the epoch. Votes are compared by epoch first, and only then by the last write.",
+    clock:
+      "You chose the vote from the newer election. The election number only shows which election a vote belongs to, and never decides who wins.",
+    "held-vote":
+      "You kept the server's current vote. In a newer election, a server starts again with a vote for itself.",
+    "older-election": "You compared votes from different elections. A vote from an older election is ignored.",
+    "at-once": "A majority does not end the election at once. For 200 ms, a better vote can still win.",
+    "all-needed": "Not every server has to vote: more than half of all servers are enough.",
+    "those-up": "You counted only the running servers. A leader needs more than half of all configured servers.",
+    "half-is-enough":
+      "Half of the votes is not enough. Otherwise, each half of the servers could elect its own leader.",
+    takeover: "A better vote does not replace a leader. A server that starts later follows the current leader.",
+    "old-leader-stays":
+      "A leader that has lost its majority keeps running for a while, but it cannot confirm writes and must step down.",
+    "epoch-stays": "Each new leader starts a new epoch, so that its writes are newer than all earlier writes.",
+    "epoch-is-clock":
+      "You chose the election number (n.round in logs), which only counts elections. The question asks for the leader's epoch.",
+    "epoch-per-vote": "The election number increases only when a server becomes LOOKING, not with each vote.",
+    "clock-stays": "A server that becomes LOOKING starts a new election, so the election number increases.",
+    "clock-counts-up":
+      "A server does add one to its election number when it becomes LOOKING. But this server then learned of a newer election, and took that election's number.",
+    "learner-keeps": "Every follower changes its log to match the leader's log, so that servers never disagree.",
+    "learner-gives":
+      "A leader never copies writes from other servers. Writes that only the joining server has are discarded.",
+    "all-copied": "The leader sends a snapshot only if it can no longer send the missing writes one by one.",
+    "one-by-one":
+      "A leader sends missing writes one by one only if they are recent. A server that is further behind gets a snapshot.",
+    "newest-write-stays":
+      "A write is lost if none of the servers that elect the new leader has it. Such a write was never confirmed to a client.",
+    "only-committed-stay": "The new leader cannot tell which writes were confirmed. It simply keeps its whole log.",
+  } satisfies Record<Mistake, string>,
+
+  /**
+   * A quiz question that asks the user for one change to the scenario that makes server `sid` the leader.
+   *
+   * @param other another server, used in the example answers
+   */
+  open: (sid: number, other: number) =>
+    `Your turn: which single change makes S${sid} the leader? Type a server's number and the change: ${other}.zxid=5 gives S${other} the zxid 5. You can use ${other}.epoch=2, ${other}.up and ${other}.down in the same way. Or type a start order: start=1+2,3 starts S1 and S2 together, then S3.`,
+  openPrompt: "Your answer? (Enter: show an answer, q: stop) ",
+  openRight: (sid: number, change: string) => `Right: your answer "${change}" makes S${sid} the leader.`,
+  openWrong: (change: string, leader: number | null) =>
+    `Wrong: with your answer "${change}", ${leader === null ? "nobody leads" : `S${leader} leads`}. Try again.`,
+  openSeveral: (changes: number) => `You made ${changes} changes, but one is enough. Try again.`,
+  openSmallest: (sid: number, change: string) => `One answer that makes S${sid} the leader is "${change}".`,
+};
+
+/** The quiz messages that each language must provide. */
+export type QuizMessages = typeof texts;

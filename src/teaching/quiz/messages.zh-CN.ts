@@ -1,0 +1,122 @@
+import { duration, list, padBeforeChinese, servers } from "../../messages/grammar.zh-CN.ts";
+import { formatCandidate, formatLabelledPairs, formatLabelledVote } from "../../zookeeper/views/votes.zh-CN.ts";
+import type { QuizMessages } from "./messages.en.ts";
+
+/** The quiz messages, in simplified Chinese. */
+export const texts: QuizMessages = {
+  progress: (number, of, right) =>
+    `第 ${number} 题${of === undefined ? "" : `（共 ${of} 题）`}${right === undefined ? "" : `，已答对 ${right} 题`}`,
+
+  vote: (sid, holds, election, hasQuorum, heard) => {
+    const where = election === undefined ? "" : `处于选举轮次 ${election}，`;
+    const already = hasQuorum ? "，这张选票已过半，它还在等待更优的选票" : "";
+    const texts = heard.map(({ from, vote, election: other }) => {
+      const place = other === undefined ? "" : `（${other.isNewer ? "已在" : "仍在"}选举轮次 ${other.epoch}）`;
+      return `${padBeforeChinese(`S${from}${place}`)}的选票${formatLabelledVote(vote)}`;
+    });
+    return `S${sid} ${where}当前的选票是${formatLabelledVote(holds)}${already}。随后它${texts.length > 1 ? "依次" : ""}收到 ${list(texts)}。现在 S${sid} 的选票是什么？`;
+  },
+  leader: (leads, votes) => {
+    const now = leads === undefined ? "" : `现在 S${leads} 是 Leader。`;
+    return `${now}${votes.length === 0 ? "" : `选票是 ${formatLabelledPairs(votes)}。`}最后谁是 Leader？`;
+  },
+  needed: (voters, up) => `集群配置了 ${voters} 台服务器，其中 ${up} 台在运行。当选 Leader 需要几票？`,
+  decision: (sid, { have, of, unit }) =>
+    `S${sid} 统计到 ${have}/${of} ${unit === "votes" ? "票" : "组"}投给自己。它什么时候成为 Leader？`,
+  epoch: (leader, accepted) => `S${leader} 当选。它和跟随者知道的最新 epoch 是 ${accepted}。现在开始的是哪个 epoch？`,
+  clock: (sid, was, changes, newer) =>
+    `S${sid} 原来的选举轮次（日志里的 n.round）是 ${was}，之后它进入 LOOKING，${newer ? `并收到 S${newer.sid} 的选票，S${newer.sid} 的选举轮次是 ${newer.electionEpoch}` : changes === 0 ? "没有改投过" : `改投了 ${changes} 次`}。现在 S${sid} 的选举轮次是几？`,
+  data: (sid, leader, own, leaders) =>
+    `S${sid} 开始跟随 S${leader}。S${sid} 最后一次写入的 zxid 是 ${own}，S${leader} 的是 ${leaders}。S${sid} 的数据会怎样？`,
+  lastWrite: (failed, leader, writes) =>
+    `Leader S${failed} 宕机时，各服务器最后一次写入的 zxid 是：${writes.map(({ sids, zxid }) => `${servers(sids)} 为 ${zxid}`).join("，")}。S${leader} 成为 Leader 之后，最后的写入是哪一个？`,
+
+  nobody: "没有 Leader",
+  moment: (moment, of, waitMs) =>
+    ({
+      "at-once": "立即",
+      "after-wait": `再过 ${duration(waitMs)}，如果没有更优的选票`,
+      "all-voted": `等 ${of} 台都投票之后`,
+    })[moment],
+  fate: (fate, sid, leader) =>
+    ({
+      gets: "补上它缺少的写入",
+      copies: "得到全部数据的副本（快照）",
+      drops: `丢弃 S${leader} 没有的写入`,
+      keeps: "保持不变，只接收新的写入",
+      gives: `S${leader} 接收 S${sid} 较新的写入`,
+    })[fate],
+
+  prompt: (keys) => `${keys.join("、")}？（回车：显示答案，q：结束）`,
+  unknownKey: (keys) => `请输入 ${keys.slice(0, -1).join("、")} 或 ${keys.at(-1)}。`,
+  right: (answer) => `对：${answer}。`,
+  wrong: (answer) => `不对，应是：${answer}。`,
+  shown: (answer) => `答案：${answer}。`,
+  score: (right, of) => `答对 ${right}/${of} 题。`,
+  key: "答案",
+  nothing: "这次运行没有选举，无法出题。可以用 --fail 加上 Leader 的 sid，让它宕机。",
+  see: (command) => `查看经过：${command}`,
+  explainElection: "查看本题这次选举的解释：",
+  more: "更多题目，每次不同：zk-elect quiz --random",
+
+  reasons: (texts) => texts.join("。"),
+  wins: (winner, over) =>
+    `${formatCandidate(winner)}${over.map(({ vote, sign }) => `胜过 ${formatCandidate(vote)}，因为 ${sign}`).join("；也")}`,
+  older: (sid) => `S${sid} 忽略较旧选举的选票，只在收到更优的选票时才改投`,
+  restarts: (sid, election, initial) =>
+    `选举轮次 ${election} 较新，S${sid} 加入这次选举，从自己最初的选票${formatLabelledVote(initial)}重新开始`,
+  because: {
+    stays: (leader) => `S${leader} 已经是 Leader，直到宕机或失去过半的支持`,
+    noMajority: (need, of) => `需要 ${of} 票中的 ${need} 票，没有哪台服务器得到这么多票`,
+    elected: (winner) => `在处于 LOOKING 的服务器中，${formatCandidate(winner)}是最优的候选者`,
+    enough: (leader) => `过半的服务器最后投给 S${leader}`,
+    unheard: (leader, sids) => `S${leader} 的票数已够；${servers(sids)} 的选票更优，但没有及时送到`,
+    needed: (need, of) => `${of} 台的过半是 ${need} 台，与几台在运行无关`,
+    decision: (waitMs) => `票数已够，但还要等 ${duration(waitMs)}，因为更优的选票可能还在路上`,
+    epoch: (accepted) => `它们已知的最新 epoch 是 ${accepted}，新的再加一`,
+    clock: (newer) =>
+      newer ? "收到较新选举的选票，就加入那次选举" : "选举轮次在服务器进入 LOOKING 时加一，改票时不变",
+    data: (fate, sid, leader) =>
+      fate === "drops"
+        ? `以 Leader S${leader} 的日志为准，跟随者截掉只有自己才有的写入`
+        : fate === "copies"
+          ? `S${leader} 已经不能逐个补发 S${sid} 缺少的写入`
+          : `S${leader} 把缺少的写入发给跟随者`,
+    lastWrite: "新 Leader 保留自己日志里的全部写入，也只保留这些",
+  },
+
+  mistakes: {
+    "largest-sid": "你选了 ID 较大的。只有 epoch 和最后的写入都相同，才比较 ID。",
+    "zxid-alone": "你只比较了最后的写入。相同时，ID 较大者胜。",
+    "epoch-ignored": "你漏掉了 epoch。它最先比较，然后才是最后的写入。",
+    clock: "你选了选举轮次较大的。它只说明选票属于哪次选举，不决定谁胜出。",
+    "held-vote": "你保留了它当时持有的选票。进入较新的选举时，服务器从最初投给自己的选票重新开始。",
+    "older-election": "你把不同选举的选票放在一起比较了。较旧选举的选票会被忽略。",
+    "at-once": "过半并不立即结束选举。在 200 ms 之内，更优的选票仍可胜出。",
+    "all-needed": "不必全部投票，过半就够了。",
+    "those-up": "你只计算了在运行的服务器。需要的是全部已配置服务器的过半。",
+    "half-is-enough": "一半不够，必须过半，否则两半可能各选出一个 Leader。",
+    takeover: "更优的选票不能取代现任 Leader。后来的服务器跟随已有的 Leader。",
+    "old-leader-stays": "失去过半支持的 Leader 还会运行一会儿，但不能确认任何写入，最终必须退位。",
+    "epoch-stays": "每个新 Leader 都开始新的 epoch，它的写入因此比以前的都新。",
+    "epoch-is-clock": "你选的是选举轮次（日志里的 n.round），它只是选举的计数。题目问的是 Leader 的 epoch。",
+    "epoch-per-vote": "选举轮次不随改票增加，只在服务器进入 LOOKING 时加一。",
+    "clock-stays": "进入 LOOKING 就是开始一次新的选举，选举轮次加一。",
+    "clock-counts-up": "服务器进入 LOOKING 时，选举轮次确实加一。但它随后得知有更新的选举，就改用那次选举的轮次。",
+    "learner-keeps": "所有日志都会与 Leader 一致，所以服务器之间不会有分歧。",
+    "learner-gives": "Leader 从不接收别人的写入。只有新来者才有的写入会被丢弃。",
+    "all-copied": "只有 Leader 不能再逐个补发时，才发送全部数据的副本。",
+    "one-by-one": "Leader 只能逐个补发最近的写入。落后更多的服务器会收到完整的快照。",
+    "newest-write-stays": "如果选出新 Leader 的服务器都没有某次写入，它就会丢失。这样的写入从未向客户端确认过。",
+    "only-committed-stay": "新 Leader 分不清哪些写入已确认，也不需要分清：它保留自己的全部日志。",
+  },
+
+  open: (sid, other) =>
+    `最后由你来改：只改一处，让 S${sid} 成为 Leader。输入服务器编号和改动：${other}.zxid=5 表示把 S${other} 的 zxid 改为 5，${other}.epoch=2、${other}.up、${other}.down 同理。也可以输入启动顺序：start=1+2,3 表示 S1、S2 同时启动，然后启动 S3。`,
+  openPrompt: "你的改动？（回车：显示一个答案，q：结束）",
+  openRight: (sid, change) => `对：改为 ${change} 后，S${sid} 当选。`,
+  openWrong: (change, leader) =>
+    `不对：改为 ${change} 后，${leader === null ? "没有 Leader" : `S${leader} 当选`}。再试一次。`,
+  openSeveral: (changes) => `这是 ${changes} 处改动，一处就够了。再试一次。`,
+  openSmallest: (sid, change) => `例如，改为 ${change} 就能让 S${sid} 当选。`,
+};

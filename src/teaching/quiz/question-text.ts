@@ -1,0 +1,236 @@
+/** Renders quiz questions in the user's language. */
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import type { Symbols } from "../../render/colour-width-and-language.ts";
+import type { Block } from "../../render/document-element-types.ts";
+import { firstDifference, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
+import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import type { Vote } from "../../trace/format/events.ts";
+import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import {
+  type ElectionTableNotation,
+  formatElectionTableVote,
+  formatElectionTableZxid,
+  toElectionTableVoteText,
+} from "../../zookeeper/views/common/vote-and-zxid-notation.ts";
+import { chooseQuizNotation, renderElectionTableBefore } from "./election-table-for-question.ts";
+import type { QuizMessages } from "./messages.en.ts";
+import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "./questions/question-types.ts";
+
+export interface RenderedChoice {
+  /** The letter to type for this choice: a, b, c or d. */
+  readonly key: string;
+  readonly text: string;
+  /** The id of the misconception behind this wrong choice. Absent for the right choice. */
+  readonly mistake?: string;
+  readonly command?: string;
+  readonly why?: string;
+}
+
+export interface RenderedQuestion {
+  readonly kind: Question["kind"] | "myth";
+  readonly electionTable: readonly Block[];
+  readonly text: string;
+  readonly choices: readonly RenderedChoice[];
+  /** The letter of the right choice. */
+  readonly answer: string;
+  readonly because?: string;
+  /** The numbers of the trace lines that prove the quiz question's answer. */
+  readonly lines: readonly number[];
+}
+
+interface Words {
+  readonly quiz: QuizMessages;
+  readonly electionTable: ElectionTableMessages;
+  readonly signs: Symbols;
+}
+
+const keys = ["a", "b", "c", "d"];
+/**
+ * The maximum number of server columns that fit in a quiz's election table when votes include an epoch, as in `(2, 8,
+ * e1)`.
+ */
+const maxServersWithEpochs = 4;
+
+export function renderQuestionTexts(
+  view: ZooKeeperView,
+  questions: readonly Question[],
+  words: Words,
+): RenderedQuestion[] {
+  const notation = chooseQuizNotation(view, questions);
+  return questions.map((asked) => {
+    const question = rotateChoices(asked);
+    const texts = textsOf(question, view, notation, words.quiz);
+    const right = question.choices.findIndex(({ mistake }) => mistake === undefined);
+    const why = (mistake: Mistake, at: number) =>
+      words.electionTable.sentences([
+        words.electionTable.ends(texts.against?.[at] ?? texts.because),
+        words.quiz.mistakes[mistake],
+      ]);
+    return {
+      kind: question.kind,
+      electionTable: renderElectionTableBefore(view, question.before, {
+        words: words.electionTable,
+        signs: words.signs,
+        notation,
+      }),
+      text: texts.text,
+      choices: question.choices.map(({ mistake }, at) => ({
+        key: keys[at] ?? "",
+        text: texts.choices[at] ?? "",
+        ...(mistake && { mistake, why: why(mistake, at), command: `zk-elect simulate ${refutingScenarios[mistake]}` }),
+      })),
+      answer: keys[right] ?? "",
+      because: texts.because,
+      lines: question.lines,
+    };
+  });
+}
+
+/** Rotates a quiz question's choices. In sorted order, the right answer would usually be in the middle. */
+function rotateChoices<Q extends Question>(question: Q): Q {
+  const { choices, before } = question;
+  const first = before % choices.length;
+  return { ...question, choices: [...choices.slice(first), ...choices.slice(0, first)] };
+}
+
+interface Texts {
+  readonly text: string;
+  readonly choices: readonly string[];
+  readonly because: string;
+  /**
+   * One explanation per quiz choice, which says why the vote in that choice loses to the right answer. Example: "S2
+   * (zxid 8) beats S4 (zxid 7) because zxid 8 > 7". An entry is undefined if there is no simple reason.
+   */
+  readonly against?: readonly (string | undefined)[];
+}
+
+function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTableNotation, words: QuizMessages): Texts {
+  const { because } = words;
+  const zxid = (value: bigint) => formatElectionTableZxid(value, notation);
+  const numbers = (choices: readonly { readonly value: number }[]) => choices.map(({ value }) => String(value));
+  switch (question.kind) {
+    case "vote":
+      return voteTexts(question, notation, words);
+    case "leader": {
+      const { leads, votes, choices } = question;
+      // With many servers, votes that include an epoch do not fit in the table. The quiz then lists them in the
+      // sentence that asks who wins.
+      const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > maxServersWithEpochs;
+      const rendered = isWide ? votes.map((vote) => toElectionTableVoteText(vote, notation)) : [];
+      return {
+        text: words.leader(leads, rendered),
+        choices: choices.map(({ value }) => (value === null ? words.nobody : `S${value}`)),
+        because: explainLeaderAnswer(question, view, notation, words),
+      };
+    }
+    case "needed": {
+      const { voters, up, choices } = question;
+      const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? 0;
+      return { text: words.needed(voters, up), choices: numbers(choices), because: because.needed(right, voters) };
+    }
+    case "decision": {
+      const { sid, support, voters, choices, waitMs } = question;
+      return {
+        text: words.decision(sid, support),
+        choices: choices.map(({ value }) => words.moment(value, voters, waitMs)),
+        because: because.decision(waitMs),
+      };
+    }
+    case "epoch": {
+      const { leader, accepted, choices } = question;
+      return {
+        text: words.epoch(leader, accepted),
+        choices: numbers(choices),
+        because: because.epoch(accepted),
+      };
+    }
+    case "clock": {
+      const { sid, was, changes, newer, choices } = question;
+      return {
+        text: words.clock(sid, was, changes, newer),
+        choices: numbers(choices),
+        because: because.clock(newer !== undefined),
+      };
+    }
+    case "data": {
+      const { sid, leader, choices } = question;
+      const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? "gets";
+      return {
+        text: words.data(sid, leader, zxid(question.zxid), zxid(question.leaderZxid)),
+        choices: choices.map(({ value }) => words.fate(value, sid, leader)),
+        because: because.data(right, sid, leader),
+      };
+    }
+    case "last-write": {
+      const { failed, leader, writes, choices } = question;
+      const groups = groupBy(writes, (write) => String(write.zxid));
+      const rendered = groups.map((group) => ({ sids: sidsOf(group), zxid: zxid(group[0].zxid) }));
+      return {
+        text: words.lastWrite(failed, leader, rendered),
+        choices: choices.map(({ value }) => zxid(value)),
+        because: because.lastWrite,
+      };
+    }
+  }
+}
+
+function voteTexts(question: VoteQuestion, notation: ElectionTableNotation, words: QuizMessages): Texts {
+  const { sid, holds, electionEpoch, hasQuorum, heard, choices, initial } = question;
+  const write = (vote: Vote) => toElectionTableVoteText(vote, notation);
+  const isOneElection = heard.every((one) => one.electionEpoch === electionEpoch);
+  const rendered = heard.map(({ from, vote, electionEpoch: epoch }) => ({
+    ...{ from, vote: write(vote) },
+    election: epoch === electionEpoch ? undefined : { epoch, isNewer: epoch > electionEpoch },
+  }));
+  const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? holds;
+  const newest = Math.max(...heard.map((one) => one.electionEpoch));
+  const restarts = newest > electionEpoch ? [words.restarts(sid, newest, write(initial))] : [];
+  const explainWinOver = (votes: readonly Vote[]) => {
+    const worse = distinct(votes).filter((vote) => isBetterVote(right, vote));
+    const texts = worse.map((vote) => ({ vote: write(vote), sign: formatComparison(right, vote, notation) }));
+    return worse.length === 0 ? undefined : words.wins(write(right), texts);
+  };
+  const wins = explainWinOver([holds, ...heard.map(({ vote }) => vote)]) ?? words.older(sid);
+  return {
+    text: words.vote(sid, write(holds), isOneElection ? undefined : electionEpoch, hasQuorum, rendered),
+    choices: choices.map(({ value }) => formatElectionTableVote(value, notation)),
+    because: words.reasons([...restarts, wins]),
+    against: choices.map(({ value }) => (isOneElection ? explainWinOver([value]) : undefined)),
+  };
+}
+
+function distinct(votes: readonly Vote[]): Vote[] {
+  return votes.filter((vote, at) => votes.findIndex((other) => sameVote(other, vote)) === at);
+}
+
+/** Formats why one vote beats another, such as `zxid 8 > 7`. */
+function formatComparison(better: Vote, worse: Vote, notation: ElectionTableNotation): string {
+  const field = firstDifference(better, worse);
+  if (field === "peerEpoch") return `epoch ${better.peerEpoch} > ${worse.peerEpoch}`;
+  if (field === "zxid")
+    return `zxid ${formatElectionTableZxid(better.zxid, notation)} > ${formatElectionTableZxid(worse.zxid, notation)}`;
+  return `sid ${better.leader} > ${worse.leader}`;
+}
+
+function explainLeaderAnswer(
+  { choices, leads, before, unheard }: Extract<Question, { kind: "leader" }>,
+  view: ZooKeeperView,
+  notation: ElectionTableNotation,
+  { because }: QuizMessages,
+): string {
+  const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? null;
+  if (right === null) {
+    const { need, of } = supportOf(view.trace.header.cluster, []);
+    return because.noMajority(need, of);
+  }
+  if (right === leads) return because.stays(right);
+  if (unheard === undefined) return because.enough(right);
+  if (unheard.length > 0) return because.unheard(right, unheard);
+  const decision = view
+    .ofType("decide", { from: before, to: view.trace.events.length })
+    .map(({ event }) => event)
+    .find(({ sid, leader }) => sid === right && leader === right);
+  return decision ? because.elected(toElectionTableVoteText(decision.vote, notation)) : because.stays(right);
+}

@@ -1,0 +1,172 @@
+/** Looks up the FAQ answer for a term or a question, which may be written in any supported language. */
+
+import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
+import type { ErrorCode } from "../../../errors/error-codes.ts";
+import { InputError } from "../../../errors/input-error.ts";
+import { quote } from "../../../errors/quote-value-in-error.ts";
+import { type Language, languages } from "../../../messages/languages.ts";
+import { sourceTourNames } from "../../../zookeeper/source-tour/stops.ts";
+import { faqMessagesOf, glossaryMessagesOf, rulesMessagesOf } from "../../translations.ts";
+import { buildRulesData, listRuleNames } from "../election-rules-overview.ts";
+import { extractCandidateNames } from "../glossary.ts";
+import { listGlossaryEntries, listTermNames } from "../render-glossary-term.ts";
+import { findClosestFaqEntry, findFaqEntry, findQuorumFaqEntry, findSubjectTerms } from "./match-question-to-entry.ts";
+import { texts as en } from "./messages.en.ts";
+import { type FaqEntry, faqAnswers } from "./question-patterns.ts";
+import {
+  answerSystemQuestion,
+  findOtherSystems,
+  isAboutUncoveredSystem,
+} from "./questions-about-non-zookeeper-systems.ts";
+import { parseQuorumQuestion } from "./quorum-size-questions.ts";
+import { appendRelatedEntries } from "./related-entries.ts";
+import {
+  buildPageForEntry,
+  buildPageForNames,
+  type FaqPage,
+  markAsBestMatch,
+  markAsClosestMatch,
+  prependQuorumAnswers,
+} from "./render-answer.ts";
+import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";
+
+/** Matches a prefix such as "1.", "Q2:" or "##" in a question that was copied from a list. */
+const listNumber = /^\s*(?:[qQ]?\d*\s*[.、:：)）]|#+)\s*/;
+
+/** Matches text that looks like code: a call or a class member. */
+const looksLikeCode = /\w[(.#]\w|\w\(\)/;
+
+/**
+ * Caches the word dictionary of each language, because building a dictionary takes longer than answering a question.
+ */
+const dictionaries = new Map<Language, Dictionary>();
+
+/**
+ * Returns the FAQ answer for a question or a glossary term. A term can be given by any of its names.
+ *
+ * @throws InputError if there is no answer and no related entry
+ */
+export function lookUpPage(phrase: string, language: Language): FaqPage {
+  const own = buildPageForNames([phrase], language) ?? findPageForEntryId(phrase, language);
+  if (own) return own;
+  const { called, found } = listAllNames(language);
+  const question = phrase.replace(listNumber, "");
+  const systems = findOtherSystems(question);
+  const dictionary = dictionaries.get(language) ?? buildDictionary([...called, ...listQuestionWords()], found);
+  dictionaries.set(language, dictionary);
+  const words = tokenize(question, dictionary);
+  if (systems.length > 0) {
+    const about = answerSystemQuestion(systems, question, [...called, ...found], [...called, ...listQuestionWords()]);
+    const page = about && buildPageForEntry(about, language);
+    if (page) return markAsBestMatch(page, language);
+    const nearest = buildPageForEntry({ terms: systems.flatMap(({ electionTerms }) => electionTerms) }, language);
+    if (nearest && !isAboutUncoveredSystem(question)) return markAsClosestMatch(nearest, language);
+  }
+  const answer = findAnswerPage(question, words, language);
+  if (answer) return answer;
+  const page = findPageForNameIn(phrase, words, language);
+  if (page) return page;
+  const nearest = isAboutUncoveredSystem(question) ? undefined : findClosestFaqEntry(words);
+  const near = nearest && buildPageForEntry(nearest, language);
+  if (near) return appendRelatedEntries(markAsClosestMatch(near, language), words, language);
+  const known = [...new Set([...called, ...found].map(([name]) => name))];
+  throw new InputError([{ fault: buildUnknownTermError(phrase, words, known, language) }]);
+}
+
+/**
+ * Returns the FAQ page that answers a question. If the question contains a server count, the page starts with the
+ * computed quorum size.
+ */
+function findAnswerPage(question: string, words: readonly Token[], language: Language): FaqPage | undefined {
+  const entry = findFaqEntry(words);
+  const counts = isAboutUncoveredSystem(question) ? [] : parseQuorumQuestion(question);
+  const quorumEntry = counts.length > 0 ? findQuorumFaqEntry(entry, counts, words) : undefined;
+  const page = (quorumEntry ?? entry) && buildPageForEntry((quorumEntry ?? entry) as FaqEntry, language);
+  if (!page) return undefined;
+  // The user only asked for a definition, as in "what is a zxid". Return the definition without suggesting other FAQ
+  // entries.
+  if (!quorumEntry && !faqAnswers.some((answer) => answer.entry === entry)) return page;
+  const listed = appendRelatedEntries(page, words, language);
+  if (!quorumEntry) return markAsBestMatch(listed, language);
+  const computed = prependQuorumAnswers(counts, listed, language);
+  // If the user's question has a word that the FAQ does not know, the answer may not fit. Label the answer as the
+  // closest match.
+  return words.some(({ meanings }) => meanings.size === 0) ? markAsClosestMatch(computed, language) : computed;
+}
+
+/** Returns the FAQ page for a misconception's id, such as "half-survives". */
+function findPageForEntryId(id: string, language: Language): FaqPage | undefined {
+  const found = faqAnswers.find(({ entry }) => "myth" in entry && entry.myth === id);
+  return found && buildPageForEntry(found.entry, language);
+}
+
+/**
+ * Lists the words that a user can look up in the FAQ, each paired with the id of its entry. Returns an object with two
+ * lists:
+ * - `called`: synonyms, such as ["quorum", "majority"].
+ * - `found`: related keywords, such as ["snapshot", "SNAP"].
+ */
+function listAllNames(language: Language) {
+  const [rules, terms] = [listRuleNames(rulesMessagesOf(language)), listTermNames(languages.map(glossaryMessagesOf))];
+  const javaNames = sourceTourNames.map((name) => [memberOf(name), name] as const);
+  return { called: [...rules.called, ...terms.called], found: [...rules.found, ...terms.found, ...javaNames] };
+}
+
+/**
+ * Lists the everyday words that the FAQ search understands, in all languages. Each is paired with its category, as in
+ * ["how come", "why"].
+ */
+function listQuestionWords() {
+  return languages.flatMap((language) =>
+    Object.entries(faqMessagesOf(language)).flatMap(([meaning, words]) =>
+      words.split(/[,，、]/).map((word) => [word, meaning] as const),
+    ),
+  );
+}
+
+/**
+ * Searches the user's input for a glossary term or a Java name, and returns the FAQ page about it. For example,
+ * `Leader.lead()` contains the name `Leader.lead`.
+ */
+function findPageForNameIn(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
+  const isQuestion = words.some(({ meanings }) => [...meanings].some((one) => Object.hasOwn(en, one)));
+  const isKnown = words.every(({ meanings }) => meanings.size > 0);
+  if ((isQuestion || !isKnown) && !looksLikeCode.test(phrase)) return undefined;
+  return extractCandidateNames(phrase)
+    .map((name) => buildPageForNames([name], language))
+    .find((page) => page !== undefined);
+}
+
+/** Builds the error for an unknown phrase, with the most similar known names as suggestions. */
+function buildUnknownTermError(
+  phrase: string,
+  words: readonly Token[],
+  known: readonly string[],
+  language: Language,
+): ErrorCode {
+  const subjects = findSubjectTerms(words).map(({ text }) => text);
+  if (subjects.length > 0) return buildSuggestionError(phrase, subjects);
+  const fault = unknownNameErrorCode("term", phrase, known);
+  if (fault[0] !== "unknownOf") return fault;
+  const alike = findNamesSharingWords(phrase, known);
+  if (alike.length > 0) return buildSuggestionError(phrase, alike);
+  // Nothing resembles the user's search phrase, so list all glossary terms in the error.
+  const { rules, epochs } = buildRulesData(rulesMessagesOf(language));
+  const terms = listGlossaryEntries(glossaryMessagesOf(language), [...rules, ...epochs]).map(({ term }) => term);
+  return ["unknownOf", fault[1], fault[2], ["epoch", ...terms]];
+}
+
+function buildSuggestionError(phrase: string, names: readonly string[]): ErrorCode {
+  return ["unknownNear", "term", quote(phrase), [...new Set(names)].slice(0, 3)];
+}
+
+/** Returns the known FAQ terms that contain a word from the user's search phrase. */
+function findNamesSharingWords(phrase: string, known: readonly string[]): readonly string[] {
+  const words = extractCandidateNames(phrase).filter((word) => word.length >= (/\p{Script=Han}/u.test(word) ? 2 : 5));
+  return words.flatMap((word) => known.filter((name) => name.includes(word)));
+}
+
+/** Returns the last part of a qualified name, such as `lookForLeader` for `FastLeaderElection.lookForLeader`. */
+function memberOf(name: string): string {
+  return name.slice(name.lastIndexOf(".") + 1);
+}

@@ -1,0 +1,218 @@
+/**
+ * Finds the FAQ entry that answers a user's question.
+ *
+ * Matching uses word categories, which the code calls "meanings", so that it works in every language. For example,
+ * "crash" and "die" both belong to the category `fails`.
+ */
+
+import type { TermId } from "../glossary.ts";
+import { texts as en, type FaqMessages } from "./messages.en.ts";
+import { type FaqEntry, faqAnswers } from "./question-patterns.ts";
+import { isNumeral } from "./quorum-size-questions.ts";
+import type { QuorumCounts } from "./quorum-sizes.en.ts";
+import type { Token } from "./tokenize.ts";
+
+type WordCategory = keyof FaqMessages;
+type Meaning = WordCategory | TermId | "epoch";
+
+/**
+ * Categories of common words, such as "how" and "server". These words never prevent a user's question from matching an
+ * FAQ entry.
+ */
+const neutralMeanings: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];
+
+/** Word categories that may appear in a request for a definition, such as "what is a zxid". */
+const definitionMeanings: readonly WordCategory[] = [
+  "filler",
+  "how",
+  "what",
+  "needs",
+  "and",
+  "acts",
+  "purpose",
+  "differ",
+];
+/**
+ * Glossary terms that occur in many FAQ questions, such as "server". The search prefers more specific terms when it
+ * looks for a question's topic. The most general group comes first.
+ */
+const generalTerms: readonly (readonly string[])[] = [
+  ["server", "ensemble"],
+  ["leader", "follower", "election", "vote", "Zab"],
+  ["state", "role"],
+];
+
+/** A parsed question pattern. Example: [["why", "purpose"], ["majority"]] means (why or purpose) and majority. */
+type Pattern = readonly (readonly string[])[];
+
+/** Returns the FAQ entry with the longest pattern that matches a question and passes the `fits` check. */
+function findBestEntry(
+  words: readonly Token[],
+  fits: (parts: Pattern, optionalMeanings: readonly string[]) => boolean,
+): FaqEntry | undefined {
+  const fitting = faqAnswers.flatMap(({ entry, patterns, alsoAllowed = "" }) =>
+    patterns
+      .map(parsePattern)
+      .filter((parts) => parts.every((part) => words.some((word) => canMean(word, part))))
+      .filter((parts) => fits(parts, alsoAllowed.split(" ")))
+      .map((parts) => ({ entry, parts: parts.length })),
+  );
+  const [best] = fitting.toSorted((a, b) => b.parts - a.parts);
+  return best?.entry;
+}
+
+/** Returns the FAQ entry that matches every word of a question, or undefined. */
+export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
+  if (words.some(({ meanings }) => meanings.size === 0)) return undefined;
+  const best = findBestEntry(words, (parts, optionalMeanings) =>
+    words.every((word) => canMean(word, [...parts.flat(), ...optionalMeanings, ...neutralMeanings])),
+  );
+  return best ?? findDefinitionEntry(words);
+}
+
+/** Ranks the FAQ entries for a question, best first. A matching pattern and shared rare words raise an entry's rank. */
+export function rankFaqEntries(question: readonly Token[]): FaqEntry[] {
+  const words = withoutNumerals(question);
+  const common = [...neutralMeanings, ...generalTerms.flat(), ...questionMeanings, "elects", "not"];
+  const specific = words.filter((word) => !canMean(word, common));
+  const scored = faqAnswers.map(({ entry, patterns: asked, alsoAllowed = "" }) => {
+    const patterns = asked.map(parsePattern);
+    const matching = patterns.filter((parts) => parts.every((part) => words.some((word) => canMean(word, part))));
+    const longest = Math.max(0, ...matching.map(({ length }) => length));
+    const named = specific.filter((word) => canMean(word, patterns.flat(2)));
+    const rarity = named.reduce((sum, word) => sum + 2 / countEntriesWith(word), 0);
+    const covered = words.filter((word) => canMean(word, [...patterns.flat(2), ...alsoAllowed.split(" ")])).length;
+    return { entry, score: longest + rarity + covered / (4 * words.length) };
+  });
+  return scored
+    .filter(({ score }) => score > 0)
+    .toSorted((a, b) => b.score - a.score)
+    .map(({ entry }) => entry);
+}
+
+/**
+ * Removes numbers from a user's question. The tokenizer treats a number like the words "how many", so "5 servers" would
+ * wrongly match the FAQ entry for "how many servers".
+ */
+function withoutNumerals(words: readonly Token[]): readonly Token[] {
+  return words.filter(({ text }) => !isNumeral(text));
+}
+
+function countEntriesWith(word: Token): number {
+  return faqAnswers.filter(({ patterns }) => canMean(word, patterns.flatMap(parsePattern).flat())).length;
+}
+
+function parsePattern(pattern: string): Pattern {
+  return pattern.split(" ").map((part) => part.split("|"));
+}
+
+/**
+ * The ids of the FAQ entries about quorum sizes. They serve as background text for a computed answer such as "3 of 7
+ * servers may fail".
+ */
+const quorumEntryIds: readonly string[] = ["service", "odd", "majority", "two-at-least", "half-survives"];
+const quorumMeanings: readonly Meaning[] = ["howMany", "majority", "fails", "works", "acts", "needs", "tally", "least"];
+
+/**
+ * Returns the FAQ entry to print below the answer to a quorum question such as "how many of 7 may fail". Undefined for
+ * other questions.
+ *
+ * @param entry the entry that the question's words match, if any
+ */
+export function findQuorumFaqEntry(
+  entry: FaqEntry | undefined,
+  counts: readonly QuorumCounts[],
+  words: readonly Token[],
+): FaqEntry | undefined {
+  const id = entry && ("question" in entry ? entry.question : "myth" in entry ? entry.myth : "");
+  const isAsked =
+    withoutNumerals(words).some((word) => canMean(word, quorumMeanings)) &&
+    !words.some((word) => canMean(word, ["who", "why", "howLong"]));
+  if (entry ? !quorumEntryIds.includes(id ?? "") : !isAsked) return undefined;
+  if (counts.every(({ servers }) => servers <= 2)) return { myth: "two-at-least" };
+  return entry && id !== "two-at-least" ? entry : { question: "service" };
+}
+
+/**
+ * Finds an FAQ entry for a question that has no exact match. Returns the best partial match, or else the glossary terms
+ * in the question, or else undefined.
+ */
+export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefined {
+  if (!words.some((word) => canMean(word, questionMeanings))) return undefined;
+  const best = findBestEntry(withoutNumerals(words), (parts) => parts.length > 1 || isSpecific(parts));
+  const terms = [...new Set(findSubjectTerms(words).flatMap(({ meanings }) => termsAmong(meanings)))];
+  return best ?? (terms.length > 0 ? { terms: terms.slice(0, maxTerms) } : undefined);
+}
+
+/**
+ * Categories of distinctive words, such as `paxos`. If no FAQ entry matches a question exactly, one such word is enough
+ * to suggest an entry.
+ */
+const specificMeanings = "firstStart ties sites grows speed consistent sequence paxos odd leadsNow uncommitted".split(
+  " ",
+);
+
+function isSpecific(parts: Pattern): boolean {
+  return parts.flat().every((part) => specificMeanings.includes(part));
+}
+
+/**
+ * If no FAQ entry answers a question, glossary terms from the question are shown instead. This is the maximum number of
+ * them, because a longer list would not help.
+ */
+const maxTerms = 3;
+/**
+ * The kinds of words that suggest that the user's input is a question. One such word is enough. `filler` covers common
+ * words such as "is" and "the".
+ */
+const questionMeanings: readonly WordCategory[] = [
+  "why",
+  "what",
+  "how",
+  "when",
+  "who",
+  "howLong",
+  "howMany",
+  "differ",
+  "handles",
+  "filler",
+];
+
+/** Returns the glossary terms to show if the question only asks for their definitions. */
+function findDefinitionEntry(words: readonly Token[]): FaqEntry | undefined {
+  const subjects = findSubjectTerms(words);
+  const isAsked = (word: Token) =>
+    subjects.includes(word) || canMean(word, [...definitionMeanings, ...generalTerms.flat()]);
+  const terms = [...new Set(subjects.map(({ meanings }) => termsAmong(meanings).join(" ")))];
+  if (terms.length === 0 || (terms.length > 1 && !isList(words)) || !words.every(isAsked)) return undefined;
+  return { terms: [...new Set(terms.flatMap((one) => one.split(" ")))] };
+}
+
+/**
+ * Returns the glossary terms in a phrase. A general term such as "server" is dropped if there is a more specific one.
+ */
+export function findSubjectTerms(words: readonly Token[]): readonly Token[] {
+  const named = words.filter(({ meanings }) => termsAmong(meanings).length > 0);
+  const tests = [
+    (word: Token) => !canMean(word, definitionMeanings),
+    ...(isList(words) ? generalTerms.slice(0, 1) : generalTerms).map(
+      (ids) => (word: Token) => !termsAmong(word.meanings).every((id) => ids.includes(id)),
+    ),
+  ];
+  return tests.reduce((remaining, test) => (remaining.some(test) ? remaining.filter(test) : remaining), named);
+}
+
+/** Checks whether a phrase asks about several terms together, as in `leader / follower` or `zxid 和 epoch 的区别`. */
+function isList(words: readonly Token[]): boolean {
+  return (
+    words.every(({ meanings }) => termsAmong(meanings).length > 0) || words.some((w) => canMean(w, ["differ", "and"]))
+  );
+}
+
+function termsAmong(means: ReadonlySet<string>): string[] {
+  return [...means].filter((one) => !Object.hasOwn(en, one));
+}
+
+function canMean({ meanings: means }: Token, meanings: readonly string[]): boolean {
+  return meanings.some((one) => means.has(one));
+}

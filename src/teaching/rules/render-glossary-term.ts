@@ -1,0 +1,96 @@
+import type { Block } from "../../render/document-element-types.ts";
+import type { GlossaryMessages } from "./glossary.en.ts";
+import { normalizeTermName, type TermId, termOf, terms } from "./glossary.ts";
+
+/** A glossary term in the user's language. */
+export interface Entry {
+  readonly id: TermId;
+  readonly term: string;
+  readonly text: string;
+  /**
+   * An election rule to print below the definition of this glossary term. Absent if the term has no rule, or if the
+   * rule is itself used as the definition.
+   */
+  readonly rule?: { readonly term: string; readonly text: string };
+  /** One or two full sentences that correct a misunderstanding of the term. Printed after the label "caution". */
+  readonly not?: string;
+  readonly names: readonly string[];
+  readonly java: readonly string[];
+  readonly command: string;
+}
+
+/** An election rule from `zk-elect rules`. Its `id` is the glossary term that it explains. */
+interface Rule {
+  readonly id: string;
+  readonly term?: string;
+  readonly text: string;
+}
+
+const ids = Object.keys(terms) as TermId[];
+
+export function getGlossaryEntry(id: TermId, { terms: texts }: GlossaryMessages, rules: readonly Rule[]): Entry {
+  const { label, what, not, names = [] } = texts[id];
+  const rule = rules.find((one) => one.id === id);
+  const { names: others, java = [], run } = termOf(id);
+  return {
+    ...{ id, term: label ?? rule?.term ?? id, text: what ?? rule?.text ?? "" },
+    ...(what !== undefined && rule && { rule: { term: rule.term ?? id, text: rule.text } }),
+    ...(not !== undefined && { not }),
+    ...{ names: [...others, ...names], java, command: `zk-elect ${run}` },
+  };
+}
+
+export function listGlossaryEntries(texts: GlossaryMessages, rules: readonly Rule[]): Entry[] {
+  return ids.map((id) => getGlossaryEntry(id, texts, rules));
+}
+
+/**
+ * Returns the glossary term with this name. If there is none, returns all terms that list the name as a search keyword.
+ *
+ * @param languages the glossaries whose names are searched
+ */
+export function findTermsByName(name: string, languages: readonly GlossaryMessages[]): readonly TermId[] {
+  const asked = normalizeTermName(name);
+  const isAmong = (names: readonly string[]) => names.map(normalizeTermName).includes(asked);
+  const isOwn = (id: TermId) => isAmong([id, ...languages.map(({ terms: texts }) => texts[id].label ?? id)]);
+  const called = ids.find(isOwn) ?? ids.find((id) => isAmong(namesOf(id, languages)));
+  return called === undefined ? ids.filter((id) => isAmong(keywordsOf(id, languages))) : [called];
+}
+
+/** Lists the glossary's search words as [word, id] pairs: exact names in `called`, related words in `found`. */
+export function listTermNames(languages: readonly GlossaryMessages[]) {
+  const pairs = (names: (id: TermId) => readonly string[]) =>
+    ids.flatMap((id) => names(id).map((name) => [name, id] as const));
+  return { called: pairs((id) => [id, ...namesOf(id, languages)]), found: pairs((id) => keywordsOf(id, languages)) };
+}
+
+function namesOf(id: TermId, languages: readonly GlossaryMessages[]): readonly string[] {
+  return [
+    ...termOf(id).names,
+    ...languages.flatMap(({ terms: texts }) => [texts[id].label ?? [], texts[id].names ?? []].flat()),
+  ];
+}
+
+function keywordsOf(id: TermId, languages: readonly GlossaryMessages[]): readonly string[] {
+  return [...(termOf(id).found ?? []), ...languages.flatMap(({ terms: texts }) => texts[id].found ?? [])];
+}
+
+/**
+ * Renders a glossary entry: its definition, a caution, Java names, synonyms and an example command.
+ *
+ * @param isOneOfSeveral whether the page shows several terms
+ */
+export function renderGlossaryEntry(entry: Entry, { labels }: GlossaryMessages, isOneOfSeveral: boolean): Block[] {
+  const { term, text, rule, not, names, java, command } = entry;
+  const line = (label: string, value: string, whole = false): Block[] =>
+    value === "" ? [] : [{ kind: "entry", label, text: value, ...(whole && { whole }) }];
+  return [
+    { kind: isOneOfSeveral ? "heading" : "subheading", text: term },
+    { kind: "entry", text },
+    ...(rule ? line(rule.term, rule.text) : []),
+    ...line(labels.not, not ?? ""),
+    ...line(labels.java, java.join(labels.between)),
+    ...line(labels.names, names.filter((name) => name !== term).join(labels.between)),
+    ...line(labels.run, command, true),
+  ];
+}

@@ -1,0 +1,23 @@
+import { createMessageLookup } from "../messages/languages.ts";
+import * as lessonsEn from "./learn/lessons.en.ts";
+import * as lessonsZh from "./learn/lessons.zh-CN.ts";
+import * as quizEn from "./quiz/messages.en.ts";
+import * as quizZh from "./quiz/messages.zh-CN.ts";
+import * as faqEn from "./rules/faq/messages.en.ts";
+import * as faqZh from "./rules/faq/messages.zh-CN.ts";
+import * as sizesEn from "./rules/faq/quorum-sizes.en.ts";
+import * as sizesZh from "./rules/faq/quorum-sizes.zh-CN.ts";
+import * as glossaryEn from "./rules/glossary.en.ts";
+import * as glossaryZh from "./rules/glossary.zh-CN.ts";
+import * as mythsEn from "./rules/myths.en.ts";
+import * as mythsZh from "./rules/myths.zh-CN.ts";
+import * as rulesEn from "./rules/rules.en.ts";
+import * as rulesZh from "./rules/rules.zh-CN.ts";
+
+export const lessonMessagesOf = createMessageLookup({ en: lessonsEn, "zh-CN": lessonsZh });
+export const faqMessagesOf = createMessageLookup({ en: faqEn, "zh-CN": faqZh });
+export const quorumAnswerMessagesOf = createMessageLookup({ en: sizesEn, "zh-CN": sizesZh });
+export const quizMessagesOf = createMessageLookup({ en: quizEn, "zh-CN": quizZh });
+export const glossaryMessagesOf = createMessageLookup({ en: glossaryEn, "zh-CN": glossaryZh });
+export const mythMessagesOf = createMessageLookup({ en: mythsEn, "zh-CN": mythsZh });
+export const rulesMessagesOf = createMessageLookup({ en: rulesEn, "zh-CN": rulesZh });

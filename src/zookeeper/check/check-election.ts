@@ -1,0 +1,132 @@
+import { InputError } from "../../errors/input-error.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
+import { buildCounterexample, type Counterexample } from "./counterexample.ts";
+import { ElectionModel } from "./election-state-space.ts";
+import { findElectionStart } from "./find-election-to-check.ts";
+import {
+  type CheckBounds,
+  type CheckDocument,
+  type PropertyName,
+  propertyNames,
+  type WaitRule,
+} from "./result-types.ts";
+import { violationLabel, winnerLabel } from "./safety-properties.ts";
+import {
+  bytesPerState,
+  type SearchOptions,
+  type SearchProgress,
+  searchBreadthFirst,
+} from "./search/breadth-first-search.ts";
+import { walkRandomly } from "./search/random-walks.ts";
+
+/** The options of `zk-elect check`. Each field has the name of its command-line flag. */
+export interface CheckSettings {
+  /**
+   * Whether a server's election timer must wait for the messages in flight. With the default, `any`, the timer can
+   * expire at any moment.
+   */
+  readonly wait?: WaitRule | undefined;
+  /**
+   * The maximum number of connections on which the model checker may delay messages.
+   *
+   * Default: 2 if five or more voters are running, to keep the search small, and unlimited otherwise. If `wait` or
+   * `walks` is set, the default is always unlimited.
+   */
+  readonly slow?: number | undefined;
+  /** The maximum number of lost messages, resend timeouts and crashes in one run. Each defaults to 0. */
+  readonly faults?: Partial<CheckBounds["faults"]> | undefined;
+  /** The safety properties of the election to check, such as "one-leader". Default: all. */
+  readonly property?: readonly PropertyName[] | undefined;
+  /**
+   * The model checker stops after this many distinct states of the cluster. Default: 8 million, or fewer if they would
+   * not fit in 500 MB.
+   */
+  readonly states?: number | undefined;
+  /** If set, the check tries this many random runs instead of searching all runs. */
+  readonly walks?: number | undefined;
+  /** The random seed for `--walks`, which checks randomly chosen message orders instead of all of them. Default: 1. */
+  readonly seed?: number | undefined;
+}
+
+/** The document that `zk-elect check --json` prints, with the trace of each violation. */
+export interface CheckResult extends CheckDocument {
+  readonly violations: readonly Counterexample[];
+}
+
+interface CheckControl {
+  /** Whether model checking stops at the first violated property. The result is then reported as incomplete. */
+  readonly stopsAtViolation?: boolean;
+  readonly onProgress?: (progress: SearchProgress | { readonly walks: number }) => void;
+}
+
+/**
+ * The maximum number of voters that `zk-elect check` accepts. Memory per state grows with the square of this number,
+ * and each voter needs one bit in a bit mask.
+ */
+export const maxVoters = 15;
+/** With this many running voters or more, an election is too large for the model checker to try every message order. */
+const largeElection = 5;
+const defaultSlow = 2;
+const defaultStates = 8_000_000;
+const defaultBytes = 500_000_000;
+export const maxSearchBytes = 4_000_000_000;
+
+/**
+ * Model-checks the last election of a scenario, by trying the possible orders of its messages and timeouts.
+ *
+ * @throws InputError if the scenario has no election or too many voters, or the search would need too much memory
+ */
+export function checkElection(
+  cluster: Cluster,
+  settings: CheckSettings,
+  { stopsAtViolation = false, onProgress }: CheckControl = {},
+): CheckResult {
+  if (cluster.protocol !== undefined) throw new InputError([{ path: "check", fault: ["notIn", cluster.protocol] }]);
+  const configured = cluster.servers.filter(({ role }) => role === "participant").length;
+  if (configured > maxVoters) throw new InputError([{ fault: ["tooManyVoters", configured, maxVoters] }]);
+  const start = findElectionStart(cluster);
+  const voters = start.servers.map(({ state }) => state.self.sid);
+  const { wait, walks, seed = 1 } = settings;
+  const isLarge = voters.length >= largeElection && wait === undefined && walks === undefined;
+  const slow = settings.slow ?? (isLarge ? defaultSlow : undefined);
+  const { loss = 0, timeout = 0, crash = 0 } = settings.faults ?? {};
+  const bounds = { wait: wait ?? "any", ...(slow !== undefined && { slow }), faults: { loss, timeout, crash } };
+
+  const properties = propertyNames.filter((name) => settings.property?.includes(name) ?? true);
+  const stopAt = stopsAtViolation ? properties.reduce((mask, name) => mask | violationLabel(name), 0) : 0;
+
+  const createModel = () => new ElectionModel(start, bounds);
+  const { paths, ...counts } =
+    walks === undefined
+      ? search(createModel(), settings.states, { stopAt, onProgress })
+      : walkRandomly(createModel, walks, createSeededRandom(seed), (done) => onProgress?.({ walks: done }));
+
+  return {
+    type: "check",
+    version: 1,
+    step: start.position.step + 1,
+    voters,
+    bounds,
+    properties,
+    ...(walks !== undefined && { walks, seed }),
+    ...counts,
+    winners: voters.filter((_, server) => paths.has(winnerLabel(server))),
+    violations: properties.flatMap((property) => {
+      const path = paths.get(violationLabel(property));
+      return path ? [buildCounterexample(cluster, start, createModel(), property, path)] : [];
+    }),
+  };
+}
+
+function search(model: ElectionModel, states: number | undefined, options: Omit<SearchOptions, "maxStates">) {
+  const statesIn = (bytes: number) => Math.floor(bytes / bytesPerState(model));
+  if (states !== undefined && states > statesIn(maxSearchBytes)) {
+    const expected = ["integer", 1, statesIn(maxSearchBytes)] as const;
+    throw new InputError([{ path: "--states", fault: ["expected", expected, ["written", `"${states}"`]] }]);
+  }
+  return searchBreadthFirst(model, {
+    ...options,
+    maxStates: states ?? Math.min(defaultStates, statesIn(defaultBytes)),
+  });
+}

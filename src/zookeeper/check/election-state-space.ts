@@ -1,0 +1,270 @@
+import { down, noMessage, type ServerEntry, ServerTable, type Transition } from "./deduplicate-server-states.ts";
+import type { ElectionStart } from "./find-election-to-check.ts";
+import type { CheckAction, CheckBounds, FaultKind } from "./result-types.ts";
+import { createLabeller } from "./safety-properties.ts";
+import { IdTable, type Model } from "./search/model-interface.ts";
+
+/** The messages in flight on one connection in the model checker, oldest first. */
+interface Queue {
+  readonly messages: readonly number[];
+  readonly rest: number;
+  /** Each distinct queue has a numeric id. `afterAppend[messageId]` caches the id of this queue plus that message. */
+  readonly afterAppend: number[];
+}
+
+/**
+ * Tracks the model checker's limits along one sequence of actions. `faults` says how many more lost messages, timeouts
+ * and crashes are allowed. `slow` lists the connections that have delayed a message so far.
+ */
+interface Budget {
+  readonly faults: CheckBounds["faults"];
+  readonly slow: readonly number[];
+  /**
+   * A cache for the model checker's `#spend` method, which uses up one allowed fault or message delay. The key is the
+   * kind of fault, or the index of the connection that delays a message. The value is the method's result.
+   */
+  readonly next: Map<FaultKind | number, number>;
+}
+
+/**
+ * One thing that the model checker can make happen, such as a crash or a message delivery. `server` and `connection`
+ * are indexes into the lists in `ElectionStart`. `connection` is -1 if the action involves no message.
+ */
+interface IndexedAction {
+  readonly kind: CheckAction["kind"];
+  readonly server: number;
+  readonly connection: number;
+}
+
+const emptyQueue = 0;
+/**
+ * Returned instead of an id if an action is not allowed, because it would cause more faults or delayed connections than
+ * the model checker permits.
+ */
+const exceeded = -1;
+
+/**
+ * Models one election as a state machine for the model checker. A state is an array of numbers, each the id of an
+ * object in a lookup table. The array holds, in this order:
+ *
+ * - the state of each server;
+ * - the message queue of each connection;
+ * - how many more faults and delays are allowed;
+ * - the last message on each connection, which is resent when its receiver restarts (only if servers may crash).
+ */
+export class ElectionModel implements Model {
+  readonly initial: Uint16Array;
+  readonly actionCount: number;
+  readonly labelsOf: (state: Uint16Array) => number;
+  readonly #start: ElectionStart;
+  readonly #bounds: CheckBounds;
+  readonly #actions: readonly IndexedAction[];
+  readonly #servers = new ServerTable();
+  readonly #queues = new IdTable<Queue>();
+  readonly #budgets = new IdTable<Budget>();
+  readonly #restarts: readonly Transition[];
+  /** The outgoing connections of each server, with the receiver's array index and sid. */
+  readonly #outgoing: readonly (readonly { connection: number; to: number; sid: number }[])[];
+  /** The index in a state array at which the ids of the message queues begin. */
+  readonly #queuesAt: number;
+  readonly #budgetAt: number;
+  readonly #lastSentAt: number;
+
+  constructor(start: ElectionStart, bounds: CheckBounds) {
+    const { servers, connections } = start;
+    const table = this.#servers;
+    this.#start = start;
+    this.#bounds = bounds;
+    this.#actions = listActions(start, bounds);
+    this.actionCount = this.#actions.length;
+    this.#queuesAt = servers.length;
+    this.#budgetAt = servers.length + connections.length;
+    this.#lastSentAt = this.#budgetAt + 1;
+    this.#outgoing = servers.map((_, server) =>
+      connections.flatMap(({ from, to }, connection) =>
+        from === server ? [{ connection, to, sid: this.#sidOf(to) }] : [],
+      ),
+    );
+    this.#queueOf([]);
+    const ids = [
+      ...servers.map(({ state, data }) => table.idOf({ state, data, leader: undefined })),
+      ...connections.map(({ inFlight }) => this.#queueOf(inFlight.map((message) => table.idOfMessage(message)))),
+      this.#budgetOf(bounds.faults, []),
+      ...(bounds.faults.crash > 0 ? connections.map(({ lastSent }) => table.idOfMessage(lastSent)) : []),
+    ];
+    this.initial = Uint16Array.from(ids.length % 2 === 0 ? ids : [...ids, 0]);
+    this.#restarts = servers.map(({ state, dataOnDisk }) => table.restart(state, dataOnDisk));
+    this.labelsOf = createLabeller(start, (state, server) => this.serverIn(state, server));
+  }
+
+  /** Returns the state of the server with this index, or undefined if it has crashed. */
+  serverIn(state: Uint16Array, server: number): ServerEntry | undefined {
+    return this.#servers.get(state[server]);
+  }
+
+  describe(action: number): CheckAction {
+    const { kind, server, connection } = this.#actions[action] as IndexedAction;
+    const sid = this.#sidOf(server);
+    if (kind !== "deliver" && kind !== "loss") return { kind, sid };
+    return { kind, sid, from: this.#sidOf(this.#start.connections[connection]?.from) };
+  }
+
+  apply(state: Uint16Array, action: number, next: Uint16Array): boolean {
+    const { kind, server, connection } = this.#actions[action] as IndexedAction;
+    if (connection >= 0 ? state[this.#queuesAt + connection] === emptyQueue : !this.#canAct(state, kind, server))
+      return false;
+    let budget = state[this.#budgetAt] as number;
+    if (kind === "loss" || kind === "timeout" || kind === "crash") budget = this.#spend(budget, kind);
+    if (kind !== "crash" && kind !== "restart") budget = this.#markSkippedAsSlow(state, budget, connection);
+    if (budget === exceeded) return false;
+
+    for (let at = 0; at < state.length; at++) next[at] = state[at] as number;
+    next[this.#budgetAt] = budget;
+    if (kind === "crash") this.#crash(next, server);
+    else if (kind === "restart") this.#restart(next, server);
+    else {
+      const message = connection < 0 ? noMessage : this.#dequeue(next, connection);
+      if (kind !== "loss") this.#perform(next, server, this.#servers.step(next[server] as number, message));
+    }
+    if (this.#bounds.faults.crash > 0) this.#forgetLastSent(next);
+    return true;
+  }
+
+  /** Checks whether a crash, a restart or a timer expiry is possible for this server in this state. */
+  #canAct(state: Uint16Array, kind: IndexedAction["kind"], server: number): boolean {
+    const election = this.serverIn(state, server)?.state;
+    if (kind === "crash" || kind === "restart") return (election === undefined) === (kind === "restart");
+    if (election?.peerState !== "LOOKING" || election.finalizing !== (kind === "decide")) return false;
+    const { wait } = this.#bounds;
+    return wait === "any" || this.#hasNothingInFlight(state, wait === "own" ? server : undefined);
+  }
+
+  /** Returns true if no message is in flight to `server`. If `server` is undefined, all servers are checked. */
+  #hasNothingInFlight(state: Uint16Array, server: number | undefined): boolean {
+    return this.#start.connections.every(
+      ({ to }, index) => state[this.#queuesAt + index] === emptyQueue || to !== (server ?? to),
+    );
+  }
+
+  /**
+   * Marks connections as slow when the model checker skips their waiting messages. `--slow` limits the number of slow
+   * connections.
+   *
+   * The normal order is to deliver messages by connection index, and then to fire timers. Going out of that order skips
+   * the earlier connections. A delivery on a connection that is already slow marks nothing.
+   *
+   * @param budget the id of the record that lists the slow connections so far
+   * @param connection the connection that delivers now, or -1 if a timer expires
+   * @returns the id of the updated record, or `exceeded` if too many connections are slow
+   */
+  #markSkippedAsSlow(state: Uint16Array, budget: number, connection: number): number {
+    if (this.#bounds.slow === undefined || budget === exceeded) return budget;
+    if (this.#budgets.get(budget).slow.includes(connection)) return budget;
+    const ahead = connection < 0 ? this.#start.connections.length : connection;
+    let after = budget;
+    for (let other = 0; other < ahead && after !== exceeded; other++) {
+      if (state[this.#queuesAt + other] !== emptyQueue) after = this.#spend(after, other);
+    }
+    return after;
+  }
+
+  /**
+   * Uses up one of the faults or delayed connections that the model checker allows.
+   *
+   * @param budget the id of the `Budget` object that says what is still allowed
+   * @returns the id of the `Budget` that is left, or `exceeded`
+   */
+  #spend(budget: number, on: FaultKind | number): number {
+    const { faults, slow, next } = this.#budgets.get(budget);
+    let after = next.get(on);
+    if (after !== undefined) return after;
+    if (typeof on === "number") {
+      const all = [...new Set([...slow, on])].sort((a, b) => a - b);
+      after = all.length > (this.#bounds.slow ?? 0) ? exceeded : this.#budgetOf(faults, all);
+    } else after = faults[on] === 0 ? exceeded : this.#budgetOf({ ...faults, [on]: faults[on] - 1 }, slow);
+    next.set(on, after);
+    return after;
+  }
+
+  #perform(state: Uint16Array, server: number, transition: Transition): void {
+    state[server] = transition.server;
+    for (const { to: receiver, message } of transition.sends) {
+      for (const { connection, to, sid } of this.#outgoing[server] ?? []) {
+        if (receiver !== undefined && receiver !== sid) continue;
+        if (this.#bounds.faults.crash > 0) state[this.#lastSentAt + connection] = message;
+        if (state[to] !== down) this.#enqueue(state, connection, message);
+      }
+    }
+  }
+
+  /** Stops a server. The messages in flight to and from it are lost. */
+  #crash(state: Uint16Array, server: number): void {
+    state[server] = down;
+    this.#start.connections.forEach(({ from, to }, connection) => {
+      if (from === server || to === server) state[this.#queuesAt + connection] = emptyQueue;
+      if (from === server) state[this.#lastSentAt + connection] = noMessage;
+    });
+  }
+
+  /** Restarts a crashed server. Each other server reconnects and resends its last message (SendWorker.run). */
+  #restart(state: Uint16Array, server: number): void {
+    this.#start.connections.forEach(({ to }, connection) => {
+      const message = state[this.#lastSentAt + connection] as number;
+      if (to === server && message !== noMessage) this.#enqueue(state, connection, message);
+    });
+    this.#perform(state, server, this.#restarts[server] as Transition);
+  }
+
+  /**
+   * Forgets the last message sent to each running server, once no more crashes are allowed. Those messages are needed
+   * only to resend them after a restart. Forgetting them reduces the number of distinct states.
+   */
+  #forgetLastSent(state: Uint16Array): void {
+    if (this.#budgets.get(state[this.#budgetAt]).faults.crash > 0) return;
+    this.#start.connections.forEach(({ to }, connection) => {
+      if (state[to] !== down) state[this.#lastSentAt + connection] = noMessage;
+    });
+  }
+
+  #enqueue(state: Uint16Array, connection: number, message: number): void {
+    const { messages, afterAppend } = this.#queues.get(state[this.#queuesAt + connection]);
+    afterAppend[message] ??= this.#queueOf([...messages, message]);
+    state[this.#queuesAt + connection] = afterAppend[message];
+  }
+
+  #dequeue(state: Uint16Array, connection: number): number {
+    const { messages, rest } = this.#queues.get(state[this.#queuesAt + connection]);
+    state[this.#queuesAt + connection] = rest;
+    return messages[0] as number;
+  }
+
+  #queueOf(messages: readonly number[]): number {
+    const rest = messages.length > 0 ? this.#queueOf(messages.slice(1)) : emptyQueue;
+    return this.#queues.idOf(String(messages), { messages, rest, afterAppend: [] });
+  }
+
+  #budgetOf(faults: Budget["faults"], slow: readonly number[]): number {
+    return this.#budgets.idOf(JSON.stringify([faults, slow]), { faults, slow, next: new Map() });
+  }
+
+  #sidOf(server: number | undefined): number {
+    return this.#start.servers[server ?? -1]?.state.self.sid ?? -1;
+  }
+}
+
+/**
+ * Lists all actions that the model checker can try. Message deliveries come first, so that the search prefers them to
+ * faults and timeouts.
+ */
+function listActions({ servers, connections }: ElectionStart, { faults }: CheckBounds): IndexedAction[] {
+  const perConnection = (kind: "deliver" | "loss") =>
+    connections.map(({ to }, connection) => ({ kind, server: to, connection }));
+  const perServer = (kind: IndexedAction["kind"]) => servers.map((_, server) => ({ kind, server, connection: -1 }));
+  return [
+    ...perConnection("deliver"),
+    ...(faults.loss > 0 ? perConnection("loss") : []),
+    ...perServer("decide"),
+    ...(faults.timeout > 0 ? perServer("timeout") : []),
+    ...(faults.crash > 0 ? [...perServer("crash"), ...perServer("restart")] : []),
+  ];
+}

@@ -1,0 +1,310 @@
+import type { Ensemble } from "../../logs/membership/ensemble-from-configs-and-logs.ts";
+import type { Member } from "../../logs/membership/member-types.ts";
+import type { Membership } from "../../logs/membership/reconfiguration-history.ts";
+import type { Entry, LogRecord } from "../../logs/model/log-record-types.ts";
+import type { TimedRecord } from "../../logs/timeline/timestamped-log-record.ts";
+import { applyMembership } from "../../trace/cluster/apply-membership-change.ts";
+import type { ServerResult, ServerState, TraceEvent } from "../../trace/format/events.ts";
+import { QuorumVerifier } from "../election/quorum.ts";
+import type { ServerConfig } from "../election/server-state.ts";
+import { InferredServers } from "./infer-state-of-servers-without-logs.ts";
+import { ballotOf, Lookahead } from "./server/log-record-iterator.ts";
+import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
+import { Replica } from "./server/replay-one-server-log.ts";
+import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/replay-settings-and-callbacks.ts";
+import type { Snapshot } from "./server-states-at-one-moment.ts";
+import type { AnnotatedRecord } from "./split-log-by-election.ts";
+
+/**
+ * If server clocks differ, a vote can seem to arrive before it was sent. To correct this, log lines are reordered by at
+ * most this many ms.
+ */
+const maxReorderMs = 1000;
+
+/**
+ * Replaces a negative electionEpoch with 0, because the trace format does not allow it in most events. The exceptions
+ * are `send` and `receive` events, which keep the -1 that a real notification can carry.
+ */
+function clampElectionEpoch(event: TraceEvent): TraceEvent {
+  if (!("electionEpoch" in event) || event.electionEpoch >= 0) return event;
+  return event.type === "receive" || event.type === "send" ? event : { ...event, electionEpoch: 0 };
+}
+
+/** Receives the trace events made from real logs, and any mismatch between a log and the election algorithm. */
+export interface ReplayListener {
+  /** Called for each event with the log record that it comes from. `event.t` is in ms since 1970. */
+  readonly event: (event: TraceEvent, record: LogRecord) => void;
+  readonly divergence: (divergence: Divergence) => void;
+}
+
+/**
+ * Converts log records into trace events, by feeding each server's received votes into the election algorithm. Events
+ * are ordered so that causes come before effects.
+ */
+export class Replay {
+  /** All past, present and future members of the ensemble, each with its current role. */
+  #members: readonly Member[];
+  /** Membership changes, keyed by the log record at which they take effect. */
+  readonly #changes: ReadonlyMap<LogRecord, Membership>;
+  readonly #departures: ReadonlyMap<LogRecord, number>;
+  readonly #context: ReplayContext;
+  readonly #inferred: InferredServers;
+  /**
+   * One `Replica` per server process, which replays that process's log. The key is the sid. If further processes use
+   * the same sid by mistake, their keys are strings: "<sid> <process number>".
+   */
+  readonly #replicas = new Map<number | string, Replica>();
+  readonly #logged: ReadonlySet<number>;
+  readonly #listener: ReplayListener;
+  /** Events that are waiting to be sorted by time and emitted. */
+  #events: { readonly t: number; readonly event: TraceEvent; readonly record: LogRecord }[] = [];
+  /** The records in the current batch in which a server logs that it is LEADING. */
+  #leadingRecords: readonly AnnotatedRecord[] = [];
+  /** The time of the last emitted event. Later events are never given an earlier time. */
+  #lastEmittedMs = Number.NEGATIVE_INFINITY;
+  readonly #lastRecordMs = new Map<Replica, number>();
+
+  /** @param logged the sids of the servers whose logs are available */
+  constructor(
+    { members: all, history, departures }: Ensemble,
+    logged: ReadonlySet<number>,
+    waits: ElectionTimeouts,
+    listener: ReplayListener,
+  ) {
+    const members = history ? applyMembership(all, history.first) : all;
+    this.#members = members;
+    this.#departures = departures ?? new Map();
+    this.#changes = new Map(history?.changes.map((change) => [change.record, change]));
+    this.#logged = logged;
+    this.#listener = listener;
+    this.#context = {
+      verifier: verifierOf(members),
+      electorateOf: (sid) => this.#electorateOf(sid),
+      timing: waits,
+      states: new Map(members.map(({ sid }) => [sid, "DOWN"])),
+      casts: new CastVoteRegistry(),
+      established: new Map(),
+      emit: (event, record) => {
+        const own = event.t;
+        const t = Math.max(own, this.#lastEmittedMs);
+        this.#events.push({ t, event: clampElectionEpoch(t === own ? event : { ...event, t }), record });
+      },
+      leaderBesides: (sid, ms) => this.#leaderBesides(sid, ms),
+      handedOver: (sid, t, record) => this.#handOver(sid, t, record),
+      decided: (ballot, t, record) => this.#inferred.applyDecision(ballot, t, record),
+      diverge: listener.divergence,
+    };
+    this.#inferred = new InferredServers(this.#context, members, logged);
+  }
+
+  get states(): ReadonlyMap<number, ServerState> {
+    return this.#context.states;
+  }
+
+  /** Replays a batch of records, which must be in chronological order. */
+  run(records: readonly AnnotatedRecord[]): void {
+    this.#leadingRecords = records.filter(
+      ({ record: { entry }, processNumber }) => processNumber === 0 && isLead(entry),
+    );
+    const queues = new Map<Replica, AnnotatedRecord[]>();
+    for (const timed of records) {
+      const replica = this.#replicaOf(timed);
+      const queue = queues.get(replica);
+      if (queue) queue.push(timed);
+      else queues.set(replica, [timed]);
+    }
+    const all = [...queues].map(([replica, queue]) => ({ replica, ahead: new Lookahead(queue) }));
+    for (let next = this.#pickNextServer(all); next; next = this.#pickNextServer(all)) {
+      const { head } = next.ahead;
+      if (!head) throw new Error("a replay continued after its records had ended");
+      const ms = this.#timeOf(head, next.replica);
+      const timed = ms === head.ms ? head : { ...head, ms };
+      this.#lastRecordMs.set(next.replica, timed.ms);
+      this.#inferFromNotification(timed);
+      this.#applyMembershipChange(timed);
+      if (timed.died) for (const sid of timed.died) this.#markDown(sid, timed);
+      const departed = this.#departures.get(timed.record);
+      if (departed !== undefined) this.#markDown(departed, timed);
+      next.replica.handle(timed, next.ahead);
+      if (timed.record.entry.kind === "quorum") {
+        for (const replica of this.#replicas.values()) replica.established(timed.record.sid, timed.ms, timed.record);
+      }
+      next.ahead.next();
+    }
+    this.#inferred.emitCompletedJoins(records.at(-1)?.ms ?? 0);
+    this.#flushEvents();
+  }
+
+  /**
+   * Returns a log record's time, corrected for clock errors. Time must not go backwards, and a vote must not arrive
+   * before it was cast.
+   */
+  #timeOf({ record: { sid, entry }, ms }: TimedRecord, replica: Replica): number {
+    const last = Math.max(ms, this.#lastEmittedMs, this.#lastRecordMs.get(replica) ?? ms);
+    if (entry.kind !== "notification" || entry.from === sid) return last;
+    return Math.max(last, this.#context.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? last);
+  }
+
+  /** Sorts the buffered events by time and emits them. Events of different servers may have been added out of order. */
+  #flushEvents(): void {
+    const events = this.#events;
+    this.#events = [];
+    events.sort((a, b) => a.t - b.t);
+    for (const { event, record } of events) this.#listener.event(event, record);
+    this.#lastEmittedMs = events.at(-1)?.t ?? this.#lastEmittedMs;
+  }
+
+  /** Emits the remaining events at the end of the logs. */
+  finish(): void {
+    for (const replica of this.#replicas.values()) replica.finish();
+    this.#flushEvents();
+  }
+
+  /**
+   * Makes the servers follow `leader`, which took over without an election when a reconfiguration removed the old
+   * leader.
+   */
+  #handOver(leader: number, t: number, record: LogRecord): void {
+    for (const [sid, state] of this.states) {
+      if (sid !== leader && state === "LEADING" && !this.#logged.has(sid)) this.#inferred.markDown(sid, t, record);
+    }
+    for (const replica of this.#replicas.values()) if (replica.sid !== leader) replica.follow(leader);
+  }
+
+  /**
+   * Returns the sid of the leader at time `ms`, ignoring server `sid`. A server that becomes LEADING within the next
+   * second also counts.
+   */
+  #leaderBesides(sid: number, ms: number): number | undefined {
+    const leadingRecord = this.#leadingRecords.findLast(
+      ({ record, ms: at }) => record.sid !== sid && at <= ms + maxReorderMs,
+    );
+    const others = this.#members.filter((other) => other.sid !== sid && this.states.get(other.sid) === "LEADING");
+    return leadingRecord?.record.sid ?? others[0]?.sid;
+  }
+
+  #electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote"> {
+    const { verifier } = this.#context;
+    const isNonMember = this.#members.some((one) => one.sid === sid && one.member === false);
+    if (!isNonMember) return { verifier, canVote: verifier.indexOf(sid) !== undefined };
+    const own = this.#members.map((one) => (one.sid === sid ? { ...one, role: "participant" as const } : one));
+    return { verifier: verifierOf(own), canVote: true };
+  }
+
+  /** Applies the membership change that takes effect at this record, if there is one. */
+  #applyMembershipChange({ record, ms }: TimedRecord): void {
+    const change = this.#changes.get(record);
+    if (!change) return;
+    const { voters, observers } = change;
+    this.#members = applyMembership(this.#members, change);
+    this.#context.verifier = verifierOf(this.#members);
+    for (const replica of this.#replicas.values()) replica.applyMembership();
+    const event = { type: "members", t: ms, voters, ...(observers.length > 0 && { observers }) } as const;
+    this.#context.emit(event, record);
+  }
+
+  #markDown(sid: number, { ms, record }: TimedRecord): void {
+    if (this.#logged.has(sid)) this.#replicas.get(sid)?.markDown(ms, record, "crash");
+    else this.#inferred.markDown(sid, ms, record);
+  }
+
+  /** Returns the current state and membership of every server. */
+  results(): Snapshot {
+    return { members: this.#members, servers: this.#members.map((member) => this.#resultOf(member)) };
+  }
+
+  #resultOf({ sid, member }: Member): ServerResult {
+    const replica = this.#replicas.get(sid);
+    const fle = replica?.fle;
+    const looking = fle && this.states.get(sid) === "LOOKING";
+    const ballot = looking
+      ? { vote: fle.proposal, electionEpoch: fle.logicalClock }
+      : (replica?.decided ?? this.#inferred.lastVoteOf(sid));
+    const { leader = null, zxid = replica?.zxid ?? 0n, peerEpoch = replica?.currentEpoch ?? 0 } = ballot?.vote ?? {};
+    return {
+      sid,
+      state: this.states.get(sid) ?? "DOWN",
+      leader,
+      zxid,
+      peerEpoch: Math.max(0, peerEpoch),
+      electionEpoch: Math.max(0, ballot?.electionEpoch ?? 0),
+      currentEpoch: Math.max(0, replica?.currentEpoch ?? peerEpoch),
+      ...(member === false && { member }),
+    };
+  }
+
+  #replicaOf({ record: { sid }, processNumber }: TimedRecord): Replica {
+    const key = processNumber === 0 ? sid : `${sid} ${processNumber}`;
+    const known = this.#replicas.get(key);
+    if (known) return known;
+    const replica = new Replica(sid, this.#context, processNumber > 0);
+    this.#replicas.set(key, replica);
+    return replica;
+  }
+
+  /**
+   * Picks the server whose log line to replay next, normally the one with the earliest timestamp. But sending a vote
+   * must come before receiving it, even if the timestamps say otherwise.
+   */
+  #pickNextServer<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
+    const first = earliest(all);
+    if (!first || this.#isReady(first.ahead.head as TimedRecord, all)) return first;
+    return earliest(all.filter(({ ahead: { head } }) => head && this.#isReady(head, all))) ?? first;
+  }
+
+  /** Checks whether a log record can be replayed now. A received vote must wait until its sender has cast it. */
+  #isReady(
+    { record: { sid, entry }, ms }: TimedRecord,
+    all: readonly { replica: Replica; ahead: Lookahead }[],
+  ): boolean {
+    if (entry.kind !== "notification" || entry.from === sid) return true;
+    const sender = all.find(({ replica }) => replica.sid === entry.from);
+    const head = sender?.ahead.head;
+    if (!head || head.ms > ms + maxReorderMs) return true;
+    const ballot = ballotOf(entry);
+    const { casts, verifier } = this.#context;
+    if (entry.state === "LOOKING") {
+      // Replay a received vote only after the sender's log has shown the sender casting it. An observer need not wait
+      // if the vote names a leader that the sender chose earlier. ZooKeeper can put that old leader in its replies to
+      // observers (FastLeaderElection.WorkerReceiver.run).
+      const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
+      return answer || casts.hasCast(entry.from, ballot);
+    }
+    // The sender says that it is FOLLOWING or LEADING. Wait until the replay of the sender's own log has reached that
+    // state.
+    return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
+  }
+
+  #inferFromNotification({ record, ms, inferredLooking, processNumber }: AnnotatedRecord): void {
+    const { entry, sid } = record;
+    if (entry.kind !== "notification" || processNumber > 0 || this.#logged.has(entry.from)) return;
+    const leaderBallot = inferredLooking && this.#replicas.get(sid)?.decided;
+    if (leaderBallot) {
+      this.#inferred.look(entry.from, ballotOf(entry), inferredLooking, leaderBallot, ms, record);
+      return;
+    }
+    this.#inferred.handleNotification(entry.from, ballotOf(entry), entry.state, ms, record);
+  }
+}
+
+/** Returns the server whose next log record has the earliest time. On a tie, the first in the list wins. */
+function earliest<T extends { ahead: Lookahead }>(all: readonly T[]): T | undefined {
+  let first: T | undefined;
+  let firstMs = Number.POSITIVE_INFINITY;
+  for (const each of all) {
+    const ms = each.ahead.head?.ms ?? firstMs;
+    if (ms >= firstMs) continue;
+    first = each;
+    firstMs = ms;
+  }
+  return first;
+}
+
+function isLead(entry: Entry): boolean {
+  return (entry.kind === "state" || entry.kind === "phase") && entry.state === "LEADING";
+}
+
+function verifierOf(members: readonly Member[]): QuorumVerifier {
+  const voters = members.filter(({ role }) => role === "participant");
+  return new QuorumVerifier(voters.map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group })));
+}

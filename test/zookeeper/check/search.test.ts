@@ -1,0 +1,89 @@
+/** Compares the search with a naive one, and with the simulation. */
+import { expect, test } from "vitest";
+import { check } from "../../../src/library/check-election-safety.ts";
+import { simulate } from "../../../src/library/simulate.ts";
+import { property } from "../../property-runs.ts";
+import { exploreNaively, type NaiveBounds } from "./naive-explorer.ts";
+
+test.each<[NaiveBounds, number]>([
+  [{ wait: "any" }, 11_448],
+  [{ wait: "own" }, 3683],
+  [{ wait: "all" }, 1325],
+  [{ wait: "own", faults: { timeout: 1 } }, 8566],
+  [{ wait: "all", faults: { loss: 1 } }, 3808],
+  [{ wait: "all", faults: { crash: 1 } }, 13_539],
+  [{ slow: 2 }, 5402],
+  [{ slow: 0, faults: { loss: 1, timeout: 1, crash: 1 } }, 2584],
+])(
+  "with %j, the search and a naive one find the same %i states, edges and shortest runs",
+  property,
+  (bounds, count) => {
+    const { states, edges, depth, winners, violations, complete } = check({ servers: 3 }, bounds);
+    const runs = violations.map(({ property, actions }) => [
+      property,
+      actions.map((action) => `${action.kind} ${action.sid}${"from" in action ? ` from ${action.from}` : ""}`),
+    ]);
+    expect({ states, edges, depth, winners, shortest: Object.fromEntries(runs) }).toEqual(exploreNaively(bounds));
+    expect({ states, complete }).toEqual({ states: count, complete: true });
+  },
+);
+
+test.each([
+  [{ wait: "any" }, { agreement: 4, "one-leader": 9 }],
+  [{ wait: "own" }, {}],
+  [{ wait: "all" }, {}],
+  [{ slow: 1 }, {}],
+  [{ slow: 2 }, { agreement: 10, "one-leader": 10 }],
+  [
+    { wait: "own", faults: { loss: 1 } },
+    { agreement: 7, "one-leader": 11 },
+  ],
+] as const)("with %j, three servers violate the properties in %j steps", (bounds, steps) => {
+  const { violations } = check({ servers: 3 }, bounds);
+  expect(Object.fromEntries(violations.map((violation) => [violation.property, violation.steps]))).toEqual(steps);
+});
+
+test("the winners are exactly the servers that win simulations with random latency", () => {
+  const servers = [9, 7, 8].map((zxid, at) => ({ sid: at + 1, zxid, epoch: 1 }));
+  const simulated = new Set<number>();
+  for (let seed = 1; seed <= 200; seed++) {
+    simulate({ servers, network: { latency: [1, 600], seed } }, (event) => {
+      if (event.type === "state" && event.to === "LEADING") simulated.add(event.sid);
+    });
+  }
+  expect([...simulated].sort()).toEqual([1, 3]);
+  expect(check({ servers }).winners).toEqual([1, 3]);
+});
+
+test.each([
+  ["five-server-restart", { step: 1, voters: [1, 2, 4], winners: [2] }],
+  // S4 and S5 start later, and only join the leader.
+  ["five-server-cold-start", { step: 3, voters: [1, 2, 3], winners: [3] }],
+  ["no-quorum", { voters: [1, 2], winners: [] }],
+  ["split-in-half", { voters: [1, 2, 3, 4], winners: [] }],
+  ["observer", { voters: [1, 2, 3] }],
+])("the check of %s starts where the simulation enters its last election", (name, expected) => {
+  expect(check(name)).toMatchObject({ ...expected, complete: true });
+});
+
+test("a server that starts after the election takes no part in it", () => {
+  const steps = [{ fail: [4] }, { start: [5] }];
+  expect(check({ servers: 5, leader: 4, steps })).toMatchObject({ step: 1, voters: [1, 2, 3], winners: [3] });
+});
+
+test("a step with a time limit in which a server only joins is not an election", () => {
+  const steps = [{ start: [1, 2] }, { start: [3], for: 1000 }];
+  expect(check({ servers: 3, steps })).toMatchObject({ step: 1, winners: [2] });
+});
+
+test("an old leader behind a partition is neither a winner nor a second leader", () => {
+  const steps = [{ cut: [{ from: 3 }] }];
+  expect(check({ servers: 3, leader: 3, steps })).toMatchObject({ winners: [2], violations: [], complete: true });
+});
+
+test("five running voters are searched with two slow connections, unless a wait rule is given", () => {
+  expect(check({ servers: 5 }, { states: 10 }).bounds.slow).toBe(2);
+  expect(check({ servers: 5 }, { states: 10, wait: "any" }).bounds.slow).toBeUndefined();
+  expect(check({ servers: 5 }, { walks: 1 }).bounds.slow).toBeUndefined();
+  expect(check({ servers: 4 }, { states: 10 }).bounds.slow).toBeUndefined();
+});
