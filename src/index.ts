@@ -6,22 +6,21 @@ import { formatErrorCode } from "./messages/format-error.ts";
 // Make the library's errors show English messages instead of raw error codes.
 setErrorFormatter(formatErrorCode);
 
-export { builtin, readScenario } from "./app/protocols/parse-scenario-for-any-protocol.ts";
-export type { RunEvent } from "./app/protocols/trace-event-union-type.ts";
+export type { RunEvent } from "./app/protocols/events.ts";
+export { builtin, readScenario } from "./app/protocols/parse-scenario.ts";
 export { InputError, type Problem } from "./errors/input-error.ts";
 export { TraceError } from "./errors/invalid-trace-error.ts";
-export { type CheckOptions, check } from "./library/check-election-safety.ts";
-export { type CompareOptions, compare } from "./library/compare-protocols.ts";
+export { type CheckOptions, check } from "./library/check.ts";
+export { type CompareOptions, compare } from "./library/compare.ts";
 export {
   type ExplainOptions,
   explain,
   type Subject,
   type TableOptions,
   table,
-} from "./library/explain-election.ts";
+} from "./library/explain.ts";
 export type { Files } from "./library/in-memory-files.ts";
-export { readTrace, traceText } from "./library/read-and-write-traces.ts";
-export { type DiagnoseOptions, diagnose, type TraceLogsOptions, traceLogs } from "./library/read-server-logs.ts";
+export { type DiagnoseOptions, diagnose, type TraceLogsOptions, traceLogs } from "./library/logs.ts";
 export type {
   ClusterDescription,
   LinkDescription,
@@ -32,6 +31,7 @@ export type {
   ZxidText,
 } from "./library/scenario-argument-types.ts";
 export { type Run, run, simulate, simulateProtocol } from "./library/simulate.ts";
+export { readTrace, traceText } from "./library/traces.ts";
 export type { Settings, TextOptions } from "./library/validate-options.ts";
 export type { Language } from "./messages/languages.ts";
 export { builtinScenarios } from "./scenario/importers/builtin-scenarios.ts";
@@ -39,7 +39,7 @@ export type { Action, Cluster, LocalizedText, Network, Server, Step, Timing } fr
 export { traceHeader } from "./simulation/trace-header.ts";
 export { encodeLine, encodeLine as encodeProtocolLine } from "./trace/format/encode-as-ndjson.ts";
 export type * from "./trace/format/events.ts";
-export type { AnyEvent, AnyResult, ProtocolEvent, ProtocolResult } from "./trace/format/non-zookeeper-event-types.ts";
+export type { AnyEvent, AnyResult, ProtocolEvent, ProtocolResult } from "./trace/format/protocol-events.ts";
 export type { CheckResult } from "./zookeeper/check/check-election.ts";
 export { Explainer } from "./zookeeper/explain/build-full-explanation.ts";
 export type * from "./zookeeper/explain/explanation.ts";

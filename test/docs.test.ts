@@ -12,7 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { findingKinds } from "../src/diagnose/model/list-of-finding-kinds.ts";
+import { findingKinds } from "../src/diagnose/model/finding-kinds.ts";
 import { argumentsOf, runIn } from "./cli/fake-io.ts";
 import { renderFindingsPage } from "./diagnose/support/findings-page.ts";
 

@@ -13,7 +13,7 @@ let cachedBuilds;
 
 /** Returns esbuild's results for the player, the engine and the style. They are cached. */
 export function bundlePage() {
-  cachedBuilds ??= Promise.all(["entry-point.tsx", "in-browser-simulator.ts", "page.css"].map(bundleFile));
+  cachedBuilds ??= Promise.all(["entry.tsx", "engine.ts", "page.css"].map(bundleFile));
   return cachedBuilds;
 }
 

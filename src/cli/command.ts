@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { CommandContext } from "./terminal/context-passed-to-commands.ts";
+import type { CommandContext } from "./context.ts";
 
 /** The interface of a CLI command. A command parses options, calls `app/`, prints, and returns an exit code. */
 export interface CommandDefinition<Argument, Options> {

@@ -1,4 +1,4 @@
-import { supportOf } from "../trace/cluster/count-votes-toward-quorum.ts";
+import { supportOf } from "../trace/cluster/quorum.ts";
 import type { StepAction, TraceCluster } from "../trace/format/events.ts";
 import { type Difference, groupRows, type Span, type Two } from "./protocol-difference-types.ts";
 import type { Row } from "./results-per-protocol.ts";

@@ -1,8 +1,8 @@
 import type { ServerState, StepEvent } from "../trace/format/events.ts";
-import type { AnyEvent, MessageEvent, RoleEvent } from "../trace/format/non-zookeeper-event-types.ts";
+import type { AnyEvent, MessageEvent, RoleEvent } from "../trace/format/protocol-events.ts";
+import { LeadershipTimes } from "./leader-time.ts";
 import type { Run } from "./results-per-protocol.ts";
 import type { Summary } from "./simulation-metrics-types.ts";
-import { LeadershipTimes } from "./time-with-and-without-leader.ts";
 
 /** The fields that the last line of a trace (the result) has in every protocol. */
 export interface RunResult {

@@ -1,6 +1,6 @@
-import type { Support } from "../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../trace/cluster/quorum.ts";
+import type { TwoLeadersUntil } from "./leader-time.ts";
 import type { Row, Runs } from "./results-per-protocol.ts";
-import type { TwoLeadersUntil } from "./time-with-and-without-leader.ts";
 
 export type Span = readonly [least: number, most: number];
 

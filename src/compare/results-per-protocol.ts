@@ -1,7 +1,7 @@
 /** The results of `compare` for each protocol, as plain data. All output formats are rendered from them. */
 
+import type { TwoLeadersUntil } from "./leader-time.ts";
 import type { Summary } from "./simulation-metrics-types.ts";
-import type { TwoLeadersUntil } from "./time-with-and-without-leader.ts";
 
 /** The measurements of one run of one protocol. */
 export interface Run extends Summary {

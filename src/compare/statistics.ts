@@ -1,5 +1,5 @@
+import type { TwoLeadersUntil } from "./leader-time.ts";
 import type { Bucket, Numbers, Run, Runs } from "./results-per-protocol.ts";
-import type { TwoLeadersUntil } from "./time-with-and-without-leader.ts";
 
 /**
  * Returns the median. For an even number of values, returns the mean of the two middle values. Values may be infinite.

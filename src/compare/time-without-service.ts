@@ -1,6 +1,6 @@
 import { initialServerStates } from "../trace/cluster/initial-states.ts";
-import type { AnyEvent, ProtocolTrace, RoleEvent } from "../trace/format/non-zookeeper-event-types.ts";
-import { ActiveTimeClock } from "../trace/trackers/elapsed-time-without-idle-periods.ts";
+import type { AnyEvent, ProtocolTrace, RoleEvent } from "../trace/format/protocol-events.ts";
+import { ActiveTimeClock } from "../trace/trackers/active-time.ts";
 import { Reachability } from "../trace/trackers/reachability.ts";
 import type { Summary } from "./simulation-metrics-types.ts";
 

@@ -4,13 +4,13 @@
  */
 
 import { classifyStackTraces } from "./analysis/process-exits.ts";
+import { type LinkedFindings, separateCausesFromEffects } from "./engine/causes-and-effects.ts";
 import {
   markByClosingStatus,
   markByLaterStatus,
   markRestarted,
   markServingAtEnd,
 } from "./engine/downgrade-resolved-problems.ts";
-import { addQuorumImpact } from "./engine/impact-of-faults-on-quorum.ts";
 import type { AnyRule } from "./engine/look-up-rules.ts";
 import {
   mergeByRule,
@@ -19,10 +19,10 @@ import {
   mergeServerTraits,
   quoteStartupComplaint,
 } from "./engine/merge-findings.ts";
-import { type LinkedFindings, separateCausesFromEffects } from "./engine/separate-causes-from-effects.ts";
+import { addQuorumImpact } from "./engine/quorum-impact.ts";
 import { putObservedCausesFirst, registryOrder, reportOrder } from "./engine/sort-findings.ts";
-import type { Facts } from "./facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "./facts/final-leader-and-followers.ts";
+import type { Facts } from "./facts/facts.ts";
+import { determineLeadership } from "./facts/leadership.ts";
 import type { Finding } from "./model/finding.ts";
 import { errorsInLogsWithoutElections } from "./rules/general/unknown-error.ts";
 import { rules } from "./rules/index.ts";

@@ -1,6 +1,6 @@
 /** Suggests corrections for mistyped names. */
 import type { ErrorCode, UnknownNameKind } from "./error-codes.ts";
-import { quote } from "./quote-value-in-error.ts";
+import { quote } from "./quote-value.ts";
 
 /** Returns the known word closest to a mistyped word, allowing one mistake per three letters. */
 export function findClosestWord(word: string, known: readonly string[]): string | undefined {

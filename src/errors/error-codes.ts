@@ -1,4 +1,4 @@
-import type { MessagePart } from "./expected-and-found-value-types.ts";
+import type { MessagePart } from "./message-parts.ts";
 
 /** The kinds of name that an "unknown …" error can be about. */
 export type UnknownNameKind =

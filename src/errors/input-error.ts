@@ -1,7 +1,7 @@
 import { defaultErrorMessage } from "./default-error-formatter.ts";
 import type { ErrorCode } from "./error-codes.ts";
-import { maskFault } from "./mask-secrets-in-errors.ts";
-import { escapeControlCharacters } from "./quote-value-in-error.ts";
+import { maskFault } from "./mask-errors.ts";
+import { escapeControlCharacters } from "./quote-value.ts";
 
 /** A position in the user's input. */
 export interface InputLocation {

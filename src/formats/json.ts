@@ -4,9 +4,9 @@
  */
 
 import type { ErrorCode } from "../errors/error-codes.ts";
-import type { MessagePart } from "../errors/expected-and-found-value-types.ts";
-import type { Path } from "../errors/path-to-invalid-field.ts";
-import { quote } from "../errors/quote-value-in-error.ts";
+import type { Path } from "../errors/field-path.ts";
+import type { MessagePart } from "../errors/message-parts.ts";
+import { quote } from "../errors/quote-value.ts";
 import { maxDepth } from "../text/limit-json-nesting.ts";
 
 /**

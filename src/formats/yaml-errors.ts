@@ -4,7 +4,7 @@
  */
 import type { YAMLError } from "yaml";
 import type { ErrorCode } from "../errors/error-codes.ts";
-import { escapeControlCharacters, quote } from "../errors/quote-value-in-error.ts";
+import { escapeControlCharacters, quote } from "../errors/quote-value.ts";
 import { maxDepth } from "../text/limit-json-nesting.ts";
 
 export interface YamlProblem {

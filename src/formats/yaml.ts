@@ -1,7 +1,7 @@
 /** Parses YAML and records the offset of every value. The yaml package is slow to load, so it is imported on demand. */
 import type { Document } from "yaml";
-import type { Path } from "../errors/path-to-invalid-field.ts";
-import { quote } from "../errors/quote-value-in-error.ts";
+import type { Path } from "../errors/field-path.ts";
+import { quote } from "../errors/quote-value.ts";
 import { isValueTooDeep, maxDepth } from "../text/limit-json-nesting.ts";
 import { translateYamlError, unknownAliasProblem, type YamlProblem } from "./yaml-errors.ts";
 
@@ -20,7 +20,7 @@ export interface ParsedYaml {
   offset(path: Path, key?: string): number;
 }
 
-type Yaml = typeof import("./re-export-yaml-library.ts");
+type Yaml = typeof import("./yaml-library.ts");
 
 /** Limits how often YAML aliases (`*name`) are expanded. Nested aliases can turn one line into gigabytes. */
 export const maxAliases = 1000;
@@ -28,7 +28,7 @@ export const maxAliases = 1000;
 export async function readYaml(text: string): Promise<ParsedYaml> {
   const deep = findTooDeepOffset(text);
   if (deep !== undefined) return failed({ offset: deep, fault: ["deepYaml", maxDepth] });
-  const yaml = await import("./re-export-yaml-library.ts");
+  const yaml = await import("./yaml-library.ts");
   const document = yaml.parseDocument(text, {
     intAsBigInt: true,
     merge: true,

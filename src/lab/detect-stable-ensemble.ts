@@ -1,7 +1,7 @@
 /** Detects when the servers have settled, that is, finished reacting to a scenario step. */
-import { isQuorum, supportOf } from "../trace/cluster/count-votes-toward-quorum.ts";
+import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
 import type { PeerState } from "../trace/format/events.ts";
-import type { Member } from "./generate-server-config.ts";
+import type { Member } from "./server-config.ts";
 
 /** The state of one running server. */
 export interface PeerStatus {

@@ -1,5 +1,5 @@
-import type { Verdict } from "./compare-real-run-with-simulation.ts";
 import type { LabMessages } from "./messages.en.ts";
+import type { Verdict } from "./verdict.ts";
 
 /**
  * Formats the comparison of real servers with the simulation.

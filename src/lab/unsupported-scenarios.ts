@@ -3,7 +3,7 @@ import type { Action, Cluster, Server } from "../scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../scenario/model/defaults.ts";
 import { epochOf } from "../zxid.ts";
 import type { LabProblem } from "./error-types.ts";
-import { maxWrites } from "./set-up-initial-leader.ts";
+import { maxWrites } from "./initial-leader.ts";
 
 /**
  * The maximum number of real ZooKeeper servers to start on this machine. Each is a JVM that needs about 100 MB of

@@ -1,5 +1,5 @@
 /** Builds and parses the few ZooKeeper network packets that are needed to run a scenario on real servers. */
-import { concat, int32, int64, viewOf, withLength } from "./jute-binary-encoding.ts";
+import { concat, int32, int64, viewOf, withLength } from "./jute.ts";
 
 /** The type code of a setData request (ZooDefs.OpCode.setData). */
 export const setDataType = 5;

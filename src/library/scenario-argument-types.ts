@@ -1,17 +1,13 @@
 /** The ways in which a library caller can specify a scenario. */
-import {
-  applyProtocolOptions,
-  normalize,
-  unknownScenarioErrorCode,
-} from "../app/protocols/parse-scenario-for-any-protocol.ts";
+import { applyProtocolOptions, normalize, unknownScenarioErrorCode } from "../app/protocols/parse-scenario.ts";
+import { pathToLocation } from "../errors/field-path.ts";
 import { InputError } from "../errors/input-error.ts";
-import { pathToLocation } from "../errors/path-to-invalid-field.ts";
 import { isMapping } from "../formats/object-type-guards.ts";
 import { canonicalize } from "../scenario/importers/aliases/expand-shorthand-fields.ts";
 import { builtinDescription } from "../scenario/importers/builtin-scenarios.ts";
 import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/cluster.ts";
 import type { Description } from "../scenario/model/unvalidated-scenario.ts";
-import { serializeCluster } from "../scenario/normalize/cluster-to-scenario-json.ts";
+import { serializeCluster } from "../scenario/normalize/to-json.ts";
 import { isValueTooDeep, maxDepth } from "../text/limit-json-nesting.ts";
 import { normalizeSettings, type Settings } from "./validate-options.ts";
 

@@ -1,16 +1,10 @@
+import type { RunEvent } from "../app/protocols/events.ts";
 import { loadProtocol } from "../app/protocols/load-protocol.ts";
-import type { RunEvent } from "../app/protocols/trace-event-union-type.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { switchProtocol } from "../scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
 import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
-import type {
-  AnyEvent,
-  AnyResult,
-  OwnEvent,
-  ProtocolEvent,
-  ProtocolResult,
-} from "../trace/format/non-zookeeper-event-types.ts";
+import type { AnyEvent, AnyResult, OwnEvent, ProtocolEvent, ProtocolResult } from "../trace/format/protocol-events.ts";
 import { simulate as simulateZooKeeper } from "../zookeeper/simulation/simulate.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario-argument-types.ts";
 

@@ -1,8 +1,8 @@
 import { plainStyle } from "../app/run/default-output-style.ts";
 import { InputError } from "../errors/input-error.ts";
-import { quote } from "../errors/quote-value-in-error.ts";
+import { quote } from "../errors/quote-value.ts";
 import { languages, parseLanguageName } from "../messages/languages.ts";
-import type { Style } from "../render/colour-width-and-language.ts";
+import type { Style } from "../render/style.ts";
 import type { TextOptions } from "./validate-options.ts";
 
 /**

@@ -1,9 +1,9 @@
 import type { Group, NarratedDifference } from "../compare/protocol-difference-types.ts";
 import type { Row, Runs } from "../compare/results-per-protocol.ts";
-import type { Support } from "../trace/cluster/count-votes-toward-quorum.ts";
-import { groupByWatchPattern } from "./data-for-herd-effect-message.ts";
-import { splitWriteOutcomes } from "./data-for-lost-writes-message.ts";
+import type { Support } from "../trace/cluster/quorum.ts";
 import { list, plural, pluralForm } from "./grammar.en.ts";
+import { groupByWatchPattern } from "./herd-effect.ts";
+import { splitWriteOutcomes } from "./lost-writes.ts";
 
 /** One message function per kind of difference. The type ensures that every language covers every kind. */
 type DifferenceMessages = {

@@ -1,9 +1,9 @@
 import type { Group } from "../compare/protocol-difference-types.ts";
-import type { Support } from "../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../trace/cluster/quorum.ts";
 import type { CompareMessages } from "./compare.en.ts";
-import { groupByWatchPattern } from "./data-for-herd-effect-message.ts";
-import { splitWriteOutcomes } from "./data-for-lost-writes-message.ts";
 import { list } from "./grammar.zh-CN.ts";
+import { groupByWatchPattern } from "./herd-effect.ts";
+import { splitWriteOutcomes } from "./lost-writes.ts";
 
 const fates = { kept: "保留", lost: "丢失", split: "部分保留", open: "尚无定论" };
 const units = { round: "轮", term: "个 term", attempt: "次", turn: "任" };

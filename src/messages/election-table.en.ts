@@ -1,4 +1,4 @@
-import type { Support } from "../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../trace/cluster/quorum.ts";
 import type { StateReason, StepAction } from "../trace/format/events.ts";
 import type { Outage } from "../trace/trackers/outages.ts";
 import { extractNumbers, formatCrashPoint, parseWriteStep } from "./describe-scenario-steps.ts";

@@ -1,5 +1,5 @@
 import type { ErrorCode } from "../errors/error-codes.ts";
-import type { MessagePart } from "../errors/expected-and-found-value-types.ts";
+import type { MessagePart } from "../errors/message-parts.ts";
 
 /** A language-independent message: a code followed by its arguments. */
 type CodedMessage = readonly [kind: string, ...data: unknown[]];

@@ -1,5 +1,5 @@
 import type { SidSummary } from "../errors/error-codes.ts";
-import type { MessagePart } from "../errors/expected-and-found-value-types.ts";
+import type { MessagePart } from "../errors/message-parts.ts";
 import { type ErrorMessages, formatByCode } from "./error-message-types.ts";
 import { phrases } from "./error-parts.en.ts";
 import { flagExample } from "./example-simulate-command.ts";

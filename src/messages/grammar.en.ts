@@ -1,5 +1,5 @@
 /** English grammar helpers for lists, plurals, server names and numbers. */
-import type { Support } from "../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../trace/cluster/quorum.ts";
 import { formatSpan, type Span } from "./format-numbers.ts";
 import { formatServerRanges, joinList } from "./format-server-lists.ts";
 

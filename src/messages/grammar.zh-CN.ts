@@ -1,5 +1,5 @@
 /** Chinese grammar helpers for lists, server names, and spacing between Chinese and Latin text. */
-import type { Support } from "../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../trace/cluster/quorum.ts";
 import { formatServerRanges } from "./format-server-lists.ts";
 
 /** Joins items with the Chinese enumeration comma: 「1、2、4」. */

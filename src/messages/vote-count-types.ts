@@ -1,4 +1,4 @@
-import type { Support } from "../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../trace/cluster/quorum.ts";
 import type { Vote } from "../trace/format/events.ts";
 
 /** One candidate in an election, and the servers that vote for it. */

@@ -1,4 +1,4 @@
-import type { Support } from "../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../trace/cluster/quorum.ts";
 import type { ServerState, StateReason, StepAction } from "../trace/format/events.ts";
 import { extractNumbers, formatCrashPoint, formatStepCommand, parseWriteStep } from "./describe-scenario-steps.ts";
 import { formatSpan } from "./format-numbers.ts";

@@ -3,11 +3,11 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Animation, Scene } from "../render/animation/animation-types.ts";
 import type { PageMessages } from "../render/animation/html-page-data.ts";
 import { ActionBar, canPick, type PendingSelection, sidOf, toInsertedStep } from "./action-bar.tsx";
-import { prefersReducedMotion, useKeys } from "./browser-history-and-keyboard-hooks.ts";
 import { ClusterView } from "./cluster/cluster-view.tsx";
 import { VoteMeter } from "./cluster/vote-progress-bars.tsx";
 import { ElectionTableView } from "./election-table-view.tsx";
-import { createSceneQuestion } from "./predict-next-step-quiz.ts";
+import { prefersReducedMotion, useKeys } from "./hooks.ts";
+import { createSceneQuestion } from "./prediction.ts";
 import type { Change } from "./scenario-edits/edit-types.ts";
 import { ServerDetails } from "./server-details.tsx";
 

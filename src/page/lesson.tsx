@@ -1,8 +1,8 @@
 /** The two screens of a lesson on the HTML page: an introduction before the animation, and a quiz after it. */
 import { useState } from "preact/hooks";
 import type { PageLesson, PageMessages, PageQuestion } from "../render/animation/html-page-data.ts";
-import { useKeys } from "./browser-history-and-keyboard-hooks.ts";
 import { HtmlElectionTable } from "./election-table-view.tsx";
+import { useKeys } from "./hooks.ts";
 
 interface Props {
   readonly lesson: PageLesson;

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { PageData } from "../render/animation/html-page-data.ts";
 import { Stage } from "./animation-scene-view.tsx";
-import { prefersReducedMotion, useAddress } from "./browser-history-and-keyboard-hooks.ts";
+import type { Engine, Run } from "./engine.ts";
 import { Header } from "./header.tsx";
-import type { Engine, Run } from "./in-browser-simulator.ts";
+import { prefersReducedMotion, useAddress } from "./hooks.ts";
 import { LessonText, Questions } from "./lesson.tsx";
 import {
   addChange,

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { PageMessages } from "../render/animation/html-page-data.ts";
 import { saveText, toSafeFileName } from "./download-file.ts";
-import type { Run } from "./in-browser-simulator.ts";
+import type { Run } from "./engine.ts";
 import { savePng } from "./save-png.ts";
 
 interface Props {

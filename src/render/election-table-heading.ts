@@ -1,6 +1,6 @@
 import type { ElectionTableMessages } from "../messages/election-table.en.ts";
 import type { Header } from "../trace/format/events.ts";
-import type { Block } from "./document-element-types.ts";
+import type { Block } from "./document.ts";
 
 interface Heading {
   /** The start of the headline above an election table: the scenario's title, or what caused the election. */

@@ -1,5 +1,4 @@
-import { maxOf } from "../trace/cluster/stack-safe-min-max.ts";
-import type { Style } from "./colour-width-and-language.ts";
+import { maxOf } from "../trace/cluster/min-max.ts";
 import {
   dropShortOnlyRows,
   type HeaderJoiner,
@@ -8,6 +7,7 @@ import {
   sliceColumns,
 } from "./election-table/merge-equal-columns.ts";
 import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "./election-table/table-types.ts";
+import type { Style } from "./style.ts";
 import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./text-width.ts";
 
 type TextStyle = Pick<Style, "chalk" | "width">;

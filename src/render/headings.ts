@@ -1,10 +1,10 @@
 /** Builds scenario titles and step headings for all protocols. */
 import type { TableMessages } from "../messages/translations.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
-import { supportOf } from "../trace/cluster/count-votes-toward-quorum.ts";
+import { supportOf } from "../trace/cluster/quorum.ts";
 import type { Header, StepAction, TraceCluster } from "../trace/format/events.ts";
-import type { Symbols } from "./colour-width-and-language.ts";
-import type { Block } from "./document-element-types.ts";
+import type { Block } from "./document.ts";
+import type { Symbols } from "./style.ts";
 
 /** Builds the title of a ZooKeeper scenario, with a note on the ensemble and its initial leader. */
 export function buildTitleBlock({ cluster }: Header, messages: TableMessages, signs: Symbols): Block {

@@ -1,4 +1,4 @@
-import type { Block, Cell, Table } from "./document-element-types.ts";
+import type { Block, Cell, Table } from "./document.ts";
 import { electionTableToMarkdown } from "./election-table-markdown.ts";
 
 /** Renders blocks as GitHub-flavoured Markdown. */

@@ -4,9 +4,9 @@
  */
 
 import type { ElectionTableMessages } from "../messages/election-table.en.ts";
-import type { Party } from "../trace/format/non-zookeeper-event-types.ts";
-import { groupBy } from "../trace/query/group-array-by-key.ts";
-import type { Block } from "./document-element-types.ts";
+import type { Party } from "../trace/format/protocol-events.ts";
+import { groupBy } from "../trace/query/group-by.ts";
+import type { Block } from "./document.ts";
 import { dropShortOnlyRows, findEqualColumns, mergeEqualColumns } from "./election-table/merge-equal-columns.ts";
 import {
   type ElectionTable,

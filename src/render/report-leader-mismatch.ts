@@ -1,6 +1,6 @@
-import { expectedLeader } from "../trace/cluster/leader-expected-by-scenario.ts";
-import type { WholeTrace } from "../trace/query/trace-indexed-by-step-and-type.ts";
-import type { Block } from "./document-element-types.ts";
+import { expectedLeader } from "../trace/cluster/expected-leader.ts";
+import type { WholeTrace } from "../trace/trace-view.ts";
+import type { Block } from "./document.ts";
 
 /** If the result differs from the scenario's `expect` field, returns a line that names the expected leader. */
 export function buildFailedExpectationBlocks(

@@ -1,7 +1,7 @@
 import CliTable from "cli-table3";
-import { borderCharactersFor, type Style } from "./colour-width-and-language.ts";
-import type { Block, Cell, CellLine, Table } from "./document-element-types.ts";
+import type { Block, Cell, CellLine, Table } from "./document.ts";
 import { electionTableToText } from "./election-table-text.ts";
+import { borderCharactersFor, type Style } from "./style.ts";
 import { minCellWidth, widthOf, wrap, wrapCell } from "./text-width.ts";
 
 /** Renders output blocks, such as headings and tables, as terminal text that is wrapped to `style.width`. */

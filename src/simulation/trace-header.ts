@@ -1,5 +1,5 @@
 import type { Cluster } from "../scenario/model/cluster.ts";
-import { omitServerDefaults, serializeCluster } from "../scenario/normalize/cluster-to-scenario-json.ts";
+import { omitServerDefaults, serializeCluster } from "../scenario/normalize/to-json.ts";
 import type { Header } from "../trace/format/events.ts";
 
 /** Builds the first line of a simulation's trace. Its `cluster` is a scenario that reproduces the run. */

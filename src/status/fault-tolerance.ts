@@ -1,5 +1,5 @@
 /** Computes how many more voters may fail before the ensemble loses its quorum. */
-import { majorityOf } from "../trace/cluster/count-votes-toward-quorum.ts";
+import { majorityOf } from "../trace/cluster/quorum.ts";
 import { type EnsembleView, hasUnsyncedFollowers, isHierarchical } from "./merge-server-reports.ts";
 import { isVoter, type Member } from "./parse-ensemble-members.ts";
 import type { QuorumStatus } from "./status-json-types.ts";

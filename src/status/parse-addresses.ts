@@ -1,6 +1,6 @@
 /** Parses the addresses that the user passes to `status`: lists such as `zk1:2181,zk2:2181`, and AdminServer URLs. */
 import { InputError } from "../errors/input-error.ts";
-import { quote } from "../errors/quote-value-in-error.ts";
+import { quote } from "../errors/quote-value.ts";
 
 /** A server that the user asked about. */
 export interface Target {

@@ -1,5 +1,5 @@
 /** The result of `status`. The comments here become the descriptions in `zk-elect schema status`. */
-import type { RequestFailure } from "./network-client-interface.ts";
+import type { RequestFailure } from "./network.ts";
 
 /**
  * A server's state. NOT_SERVING: it runs but serves no clients, as during an election. NO_ANSWER: it accepted the

@@ -27,7 +27,7 @@ test.each([
   ["src/cli/commands/diagnose.ts", ["commands"]],
   ["src/cli/commands/learn.ts", ["commands"]],
   ["src/status/query-servers.ts", ["status"]],
-  ["src/cli/node/tcp-and-http-requests.ts", ["status"]],
+  ["src/cli/node/network.ts", ["status"]],
   ["src/status/messages.zh-CN.ts", ["zh-CN", "zh-TW"]],
   ["src/diagnose/pipeline.ts", ["commands"]],
   ["src/diagnose/report/messages.en.ts", ["commands"]],

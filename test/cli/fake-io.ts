@@ -1,9 +1,9 @@
 import { resolve } from "node:path";
-import type { OutputFile, Platform as Surroundings } from "../../src/app/files/io-interface.ts";
+import type { OutputFile, Platform as Surroundings } from "../../src/app/files/io.ts";
+import { main } from "../../src/cli/main.ts";
 import { createNodeIo } from "../../src/cli/node/files-and-streams.ts";
-import { main } from "../../src/cli/parse-and-run-command.ts";
-import type { ByteSource } from "../../src/formats/archives/byte-stream-interface.ts";
-import type { Network } from "../../src/status/network-client-interface.ts";
+import type { ByteSource } from "../../src/formats/archives/byte-stream.ts";
+import type { Network } from "../../src/status/network.ts";
 
 /** The fake environment in which a test runs the program. By default it is empty, and output is not a terminal. */
 interface FakeEnvironment {

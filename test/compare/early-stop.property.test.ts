@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { builtin } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { builtin } from "../../src/app/protocols/parse-scenario.ts";
 import { comparableProtocolNames } from "../../src/app/protocols/protocol-names.ts";
 import { type ComparedProtocol, loadComparedProtocols } from "../../src/app/run/compare-protocols.ts";
 import { InputError } from "../../src/errors/input-error.ts";

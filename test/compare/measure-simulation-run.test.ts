@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { RunMeter, type RunResult } from "../../src/compare/measure-simulation-run.ts";
-import type { AnyEvent } from "../../src/trace/format/non-zookeeper-event-types.ts";
+import type { AnyEvent } from "../../src/trace/format/protocol-events.ts";
 
 const runResult: RunResult = { leader: 2, t: 9000, servers: [] };
 const summary = { eligible: [2], watches: null, attempts: null, write: "none" } as const;

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { LeadershipTimes, type MeasuredTimes } from "../../src/compare/time-with-and-without-leader.ts";
+import { LeadershipTimes, type MeasuredTimes } from "../../src/compare/leader-time.ts";
 import type { ServerState, SettledEvent, StepEvent } from "../../src/trace/format/events.ts";
-import type { OwnEvent, RoleEvent } from "../../src/trace/format/non-zookeeper-event-types.ts";
+import type { OwnEvent, RoleEvent } from "../../src/trace/format/protocol-events.ts";
 import { runs } from "../property-runs.ts";
 
 type AnyEvent = OwnEvent | StepEvent | SettledEvent | RoleEvent;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { builtin, normalize } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { builtin, normalize } from "../../src/app/protocols/parse-scenario.ts";
 import { RunMeter } from "../../src/compare/measure-simulation-run.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";

@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { loadCluster } from "../../src/app/input/load-scenario.ts";
+import { type Plan, planLab } from "../../src/lab/actions.ts";
 import { LabError, type LabProblem } from "../../src/lab/error-types.ts";
-import { buildMemberLines } from "../../src/lab/generate-server-config.ts";
-import { type Plan, planLab } from "../../src/lab/scenario-to-server-actions.ts";
+import { buildMemberLines } from "../../src/lab/server-config.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { fakeIo } from "../cli/fake-io.ts";
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { ErrorCode, UnknownNameKind } from "../../src/errors/error-codes.ts";
-import type { MessagePart } from "../../src/errors/expected-and-found-value-types.ts";
+import type { MessagePart } from "../../src/errors/message-parts.ts";
 import { formatByCode, type MessagePartCatalog } from "../../src/messages/error-message-types.ts";
 import { phrases } from "../../src/messages/error-parts.en.ts";
 import { phrasesZhCN as phrasesZhTW } from "../../src/messages/error-parts.zh-CN.ts" with { script: "traditional" };

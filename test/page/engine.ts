@@ -1,7 +1,7 @@
 /** Runs the page's simulator in Node.js. */
 import { parseChanges } from "../../src/page/scenario-edits/edit-types.ts";
-import "../../src/page/in-browser-simulator.ts";
-import type { Engine, Run } from "../../src/page/in-browser-simulator.ts";
+import "../../src/page/engine.ts";
+import type { Engine, Run } from "../../src/page/engine.ts";
 import { builtinDescription, builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 
 export const zooKeeperScenarios = builtinScenarios().flatMap(({ name, protocol }) =>

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { comparableProtocolNames } from "../../src/app/protocols/protocol-names.ts";
-import { serializeStep } from "../../src/scenario/normalize/cluster-to-scenario-json.ts";
+import { serializeStep } from "../../src/scenario/normalize/to-json.ts";
 import { run } from "../cli/fake-io.ts";
 import { property, runs } from "../property-runs.ts";
 import { type Condition, possibleSteps } from "../scenario/arbitrary.ts";

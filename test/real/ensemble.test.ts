@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { Ensemble } from "../../src/lab/node/local-zookeeper-ensemble.ts";
+import { Ensemble } from "../../src/lab/node/ensemble.ts";
 
 test("a standalone server keeps its data when it is reconfigured as a member of an ensemble", async () => {
   const ensemble = await Ensemble.create({ members: 2, settings: ({ sid }) => [`maxClientCnxns=${sid}0`] });

@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { Ensemble } from "../../src/lab/node/local-zookeeper-ensemble.ts";
+import { Ensemble } from "../../src/lab/node/ensemble.ts";
 import type { StatusDocument } from "../../src/status/status-json-types.ts";
 import { runProgram } from "../cli/run-program.ts";
 

@@ -1,7 +1,7 @@
 /** A minimal ZooKeeper client. It saves starting a JVM for zkCli.sh. */
 import { connect, type Socket } from "node:net";
-import { loopback } from "../../src/lab/generate-server-config.ts";
-import { concat, int32, int64, withLength } from "../../src/lab/jute-binary-encoding.ts";
+import { concat, int32, int64, withLength } from "../../src/lab/jute.ts";
+import { loopback } from "../../src/lab/server-config.ts";
 import { buildConnectRequest } from "../../src/lab/zookeeper-packets.ts";
 
 /** ZooDefs.OpCode. */

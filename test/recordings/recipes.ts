@@ -2,7 +2,7 @@
 import * as fs from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { loopback } from "../../src/lab/generate-server-config.ts";
+import { loopback } from "../../src/lab/server-config.ts";
 import { layouts, type Recipe, type Recorder } from "./recorder.ts";
 
 const five = [1, 2, 3, 4, 5];

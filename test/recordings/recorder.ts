@@ -2,8 +2,8 @@
 import * as fs from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
-import { loopback } from "../../src/lab/generate-server-config.ts";
-import { Ensemble } from "../../src/lab/node/local-zookeeper-ensemble.ts";
+import { Ensemble } from "../../src/lab/node/ensemble.ts";
+import { loopback } from "../../src/lab/server-config.ts";
 import { Client } from "../real/zookeeper-client.ts";
 
 export const layouts = {

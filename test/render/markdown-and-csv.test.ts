@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { readScenario } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { readScenario } from "../../src/app/protocols/parse-scenario.ts";
 import { tableMessagesOf } from "../../src/messages/translations.ts";
-import { symbolsFor } from "../../src/render/colour-width-and-language.ts";
 import { blocksToMarkdown } from "../../src/render/markdown.ts";
+import { symbolsFor } from "../../src/render/style.ts";
 import type { TraceEvent } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { renderMessageTables } from "../../src/zookeeper/views/message-tables/render-message-tables.ts";

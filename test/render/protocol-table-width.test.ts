@@ -4,21 +4,17 @@
 
 import { Chalk } from "chalk";
 import { describe, expect, test } from "vitest";
-import {
-  builtin,
-  readScenario,
-  resolveProtocolOptions,
-} from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { builtin, readScenario, resolveProtocolOptions } from "../../src/app/protocols/parse-scenario.ts";
 import { protocols } from "../../src/app/protocols/registry.ts";
 import { InputError } from "../../src/errors/input-error.ts";
 import type { Language } from "../../src/messages/languages.ts";
 import type { TableMessages } from "../../src/messages/translations.ts";
 import { compareMessagesOf, protocolMessagesOf, tableMessagesOf } from "../../src/messages/translations.ts";
 import type { ProtocolModule } from "../../src/protocols/api/define-protocol.ts";
-import { symbolsFor } from "../../src/render/colour-width-and-language.ts";
 import { buildComparisonBlocks } from "../../src/render/compare/comparison-report.ts";
-import type { Block } from "../../src/render/document-element-types.ts";
+import type { Block } from "../../src/render/document.ts";
 import { buildProtocolTableBlocks } from "../../src/render/non-zookeeper-protocols/network-message-tables.ts";
+import { symbolsFor } from "../../src/render/style.ts";
 import { blocksToText } from "../../src/render/terminal-text.ts";
 import { widthOf } from "../../src/render/text-width.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
@@ -26,8 +22,8 @@ import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";
 import { runProtocol } from "../../src/simulation/protocol-runner/run-protocol.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
-import type { ProtocolEvent, ProtocolTrace } from "../../src/trace/format/non-zookeeper-event-types.ts";
-import type { Segment } from "../../src/trace/query/trace-indexed-by-step-and-type.ts";
+import type { ProtocolEvent, ProtocolTrace } from "../../src/trace/format/protocol-events.ts";
+import type { Segment } from "../../src/trace/trace-view.ts";
 import { row } from "../compare/rows.ts";
 import { property } from "../property-runs.ts";
 

@@ -1,12 +1,12 @@
 import { Chalk } from "chalk";
-import { builtin, readScenario } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { builtin, readScenario } from "../../src/app/protocols/parse-scenario.ts";
 import type { Language } from "../../src/messages/languages.ts";
 import { tableMessagesOf } from "../../src/messages/translations.ts";
-import { type Style, symbolsFor } from "../../src/render/colour-width-and-language.ts";
+import { type Style, symbolsFor } from "../../src/render/style.ts";
 import { blocksToText } from "../../src/render/terminal-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
-import { RoundLogBuilder } from "../../src/zookeeper/rounds/build-voting-round-history.ts";
+import { RoundLogBuilder } from "../../src/zookeeper/rounds/history.ts";
 import type { RoundLog } from "../../src/zookeeper/rounds/voting-round-types.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import {

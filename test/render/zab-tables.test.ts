@@ -1,11 +1,11 @@
 /** Tests the tables of discovery, synchronization and broadcast with hand-written traces. */
 import { describe, expect, test } from "vitest";
 import { tableMessagesOf } from "../../src/messages/translations.ts";
-import { symbolsFor } from "../../src/render/colour-width-and-language.ts";
 import { blocksToMarkdown } from "../../src/render/markdown.ts";
+import { symbolsFor } from "../../src/render/style.ts";
 import { widthOf } from "../../src/render/text-width.ts";
 import type { Header, ServerState, TraceEvent } from "../../src/trace/format/events.ts";
-import { RoundLogBuilder } from "../../src/zookeeper/rounds/build-voting-round-history.ts";
+import { RoundLogBuilder } from "../../src/zookeeper/rounds/history.ts";
 import type { RoundLog } from "../../src/zookeeper/rounds/voting-round-types.ts";
 import { renderMessageTables } from "../../src/zookeeper/views/message-tables/render-message-tables.ts";
 import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/votes-as-csv.ts";

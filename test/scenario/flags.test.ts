@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { builtin, normalize } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { builtin, normalize } from "../../src/app/protocols/parse-scenario.ts";
 import { applyFlags, type ScenarioFlags, type StepFlag } from "../../src/scenario/flags/apply-flags.ts";
-import { flagsFromCluster } from "../../src/scenario/flags/scenario-to-cli-flags.ts";
+import { flagsFromCluster } from "../../src/scenario/flags/from-scenario.ts";
 import { builtinDescription } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";

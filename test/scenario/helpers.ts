@@ -1,4 +1,4 @@
-import { readScenario } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { readScenario } from "../../src/app/protocols/parse-scenario.ts";
 import { InputError } from "../../src/errors/input-error.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { protocolExtensions } from "../../src/app/protocols/registry.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
-import { serializeCluster } from "../../src/scenario/normalize/cluster-to-scenario-json.ts";
+import { serializeCluster } from "../../src/scenario/normalize/to-json.ts";
 import { clusterJsonSchema } from "../../src/scenario/schema/json-schema.ts";
 import { cluster } from "./arbitrary.ts";
 import { problemsOf } from "./helpers.ts";

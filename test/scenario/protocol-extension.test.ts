@@ -1,12 +1,12 @@
 /** Tests that scenarios support any protocol whose extension is passed in, using a fake protocol. */
 import { describe, expect, test } from "vitest";
-import * as program from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import * as program from "../../src/app/protocols/parse-scenario.ts";
 import { applySettings, findProtocolSettings } from "../../src/scenario/flags/apply-protocol-flags.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
 import type { ProtocolExtensions } from "../../src/scenario/model/protocol-specific-fields.ts";
-import { serializeCluster } from "../../src/scenario/normalize/cluster-to-scenario-json.ts";
 import { normalize } from "../../src/scenario/normalize/normalize.ts";
 import { resolveProtocolOptions } from "../../src/scenario/normalize/protocol-options.ts";
+import { serializeCluster } from "../../src/scenario/normalize/to-json.ts";
 import { clusterJsonSchema } from "../../src/scenario/schema/json-schema.ts";
 import { listSchema, sid } from "../../src/scenario/schema/valibot-helpers.ts";
 import { findIgnoredFields } from "../../src/scenario/warnings/ignored-fields.ts";

@@ -4,9 +4,9 @@
  */
 import { describe, expect, test } from "vitest";
 import { loadProtocol } from "../../src/app/protocols/load-protocol.ts";
-import { normalize } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { normalize } from "../../src/app/protocols/parse-scenario.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
-import { WaitForecast } from "../../src/simulation/estimate-number-of-events.ts";
+import { WaitForecast } from "../../src/simulation/estimate-events.ts";
 import { run, runAndGetErrors } from "../cli/fake-io.ts";
 
 const day = 86_400_000;

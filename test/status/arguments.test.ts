@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { readZooCfgTargets } from "../../src/status/addresses-from-zoo-cfg.ts";
 import { parseTargets } from "../../src/status/parse-addresses.ts";
+import { readZooCfgTargets } from "../../src/status/zoo-cfg.ts";
 import { run, runAndGetErrors } from "../cli/fake-io.ts";
 import { fakeNetwork, healthy, srvrOnly, status } from "./recorded-servers.ts";
 

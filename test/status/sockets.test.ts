@@ -3,7 +3,7 @@ import { createServer as createHttpServer, type RequestListener } from "node:htt
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { Readable } from "node:stream";
 import { afterEach, expect, test } from "vitest";
-import { nodeNetwork } from "../../src/cli/node/tcp-and-http-requests.ts";
+import { nodeNetwork } from "../../src/cli/node/network.ts";
 import { run, runAndGetErrors } from "../cli/fake-io.ts";
 import { runProgram } from "../cli/run-program.ts";
 import { parseStatus, readRecording } from "./recorded-servers.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { ClosedPipeError } from "../../src/app/files/io-interface.ts";
-import { main } from "../../src/cli/parse-and-run-command.ts";
+import { ClosedPipeError } from "../../src/app/files/io.ts";
+import { main } from "../../src/cli/main.ts";
 import { fakeIo } from "../cli/fake-io.ts";
 import {
   asSid,

@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { builtin, normalize } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { builtin, normalize } from "../../src/app/protocols/parse-scenario.ts";
 import { generateRandomElection } from "../../src/app/teaching/random-quiz-scenario.ts";
-import { readTrace } from "../../src/library/read-and-write-traces.ts";
+import { readTrace } from "../../src/library/traces.ts";
 import { applyFlags } from "../../src/scenario/flags/apply-flags.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
@@ -16,7 +16,7 @@ import {
   refutingScenarios,
 } from "../../src/teaching/quiz/questions/question-types.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../src/trace/format/events.ts";
-import { TraceView } from "../../src/trace/query/trace-indexed-by-step-and-type.ts";
+import { TraceView } from "../../src/trace/trace-view.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { runIn } from "../cli/fake-io.ts";
 import { property, runs } from "../property-runs.ts";

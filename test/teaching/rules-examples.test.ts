@@ -1,7 +1,7 @@
 /** Tests that each scenario named on the rules page shows what the page says. */
 
 import { describe, expect, test } from "vitest";
-import { builtin } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { builtin } from "../../src/app/protocols/parse-scenario.ts";
 import { languages } from "../../src/messages/languages.ts";
 import { defaultTiming } from "../../src/scenario/model/defaults.ts";
 import { buildRulesData } from "../../src/teaching/rules/election-rules-overview.ts";

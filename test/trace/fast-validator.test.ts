@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import * as v from "valibot";
 import { expect, test } from "vitest";
-import { eventSchemas } from "../../src/app/protocols/load-trace-event-schemas.ts";
+import { eventSchemas } from "../../src/app/protocols/event-schemas.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { encodeLine } from "../../src/trace/format/encode-as-ndjson.ts";
 import { type LineSchema, lineSchemas } from "../../src/trace/format/schema.ts";

@@ -1,7 +1,7 @@
 /** Helpers that create traces and read them back. */
-import { readScenario } from "../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { readScenario } from "../../src/app/protocols/parse-scenario.ts";
 import { TraceError } from "../../src/errors/invalid-trace-error.ts";
-import { readTrace } from "../../src/library/read-and-write-traces.ts";
+import { readTrace } from "../../src/library/traces.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
 import { encodeLine } from "../../src/trace/format/encode-as-ndjson.ts";
 import type { TraceLine } from "../../src/trace/format/events.ts";

@@ -1,7 +1,7 @@
 /** Tests how a candidate's supporters are counted towards a quorum, as the tables show it. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { supportOf } from "../../src/trace/cluster/count-votes-toward-quorum.ts";
+import { supportOf } from "../../src/trace/cluster/quorum.ts";
 import { property, runs } from "../property-runs.ts";
 import { servers, verifierOf } from "../zookeeper/simulation/arbitrary.ts";
 

@@ -1,5 +1,5 @@
 import { isServerLog, keepClientLines, readClientLog } from "../../diagnose/evidence/clients/client-log.ts";
-import { addInput } from "../../diagnose/input/add-parsed-file-to-evidence.ts";
+import { addInput } from "../../diagnose/input/add-file.ts";
 import { classifyFiles, unrelatedFileErrorCode } from "../../diagnose/input/classify-files.ts";
 import { Collector } from "../../diagnose/input/evidence-collector.ts";
 import {
@@ -9,22 +9,22 @@ import {
 } from "../../diagnose/input/separate-ensembles.ts";
 import type { Assumed, Diagnosis } from "../../diagnose/model/diagnosis.ts";
 import type { Finding } from "../../diagnose/model/finding.ts";
-import { findClosestGroup } from "../../diagnose/parse/assign-files-to-ensembles-by-name.ts";
-import { combineEnsembles } from "../../diagnose/report/combine-reports-of-ensembles.ts";
+import { findClosestGroup } from "../../diagnose/parse/ensemble-names.ts";
+import { combineEnsembles } from "../../diagnose/report/combine-reports.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { maskFault } from "../../errors/mask-secrets-in-errors.ts";
+import { maskFault } from "../../errors/mask-errors.ts";
 import type { LogRecord, LogWarning } from "../../logs/model/log-record-types.ts";
 import { withThreadDetails } from "../../logs/patterns/define-log-pattern.ts";
 import { electionPatterns } from "../../logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../logs/patterns/index.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
-import { isBefore, type TimeArgument } from "../../logs/time/parse-since-and-until.ts";
+import { isBefore, type TimeArgument } from "../../logs/time/since-and-until.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
 import { ReplayCounters } from "../../zookeeper/replay/count-replayed-votes.ts";
-import { readElections } from "../logs/extract-elections-from-logs.ts";
-import { openEnsembles } from "../logs/open-and-identify-logs.ts";
+import { readElections } from "../logs/elections.ts";
+import { openEnsembles } from "../logs/identify-logs.ts";
 
 export { formatDiagnosis } from "../../diagnose/report/format-findings.ts";
 
@@ -270,7 +270,7 @@ function addConfiguredEnsembles(
 
 /** Parses a scenario file. The parser is loaded on demand, because few diagnoses need it. */
 async function readScenario(text: string, file: string): Promise<unknown> {
-  return (await import("../protocols/parse-scenario-for-any-protocol.ts")).readScenario(text, file);
+  return (await import("../protocols/parse-scenario.ts")).readScenario(text, file);
 }
 
 /**

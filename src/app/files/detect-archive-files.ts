@@ -2,13 +2,13 @@
 
 import { isArchiveName, parseSplitArchiveName } from "../../formats/archives/archive-file-extensions.ts";
 import { gunzipBounded } from "../../formats/archives/archive-size-limit.ts";
-import type { ByteSource } from "../../formats/archives/byte-stream-interface.ts";
+import type { ByteSource } from "../../formats/archives/byte-stream.ts";
 import { archiveKindOf } from "../../formats/archives/detect-archive-type.ts";
 import { type ArchiveKind, isCompressed } from "../../formats/archives/detect-binary-format.ts";
-import { detectTtyChanges, undoTtyChanges } from "../../formats/archives/repair-archive-damaged-by-tty.ts";
+import { detectTtyChanges, undoTtyChanges } from "../../formats/archives/tty-damage.ts";
 import { decodeStream, withMinFirstChunk } from "../../text/detect-encoding.ts";
 import { findFilesRecursively, findMatchingFiles } from "./find-log-files.ts";
-import type { Io } from "./io-interface.ts";
+import type { Io } from "./io.ts";
 import { guardAgainstBinary } from "./reject-binary-streams.ts";
 
 /**

@@ -4,7 +4,7 @@
  */
 
 import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
-import { looksLikeStatusOutput } from "../../diagnose/evidence/status/parse-srvr-stat-mntr-output.ts";
+import { looksLikeStatusOutput } from "../../diagnose/evidence/status/four-letter-words.ts";
 
 /**
  * Matches common file extensions: source code, text, documents, images, archives and so on. `.log` is not one of them.

@@ -1,6 +1,6 @@
-import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { BrokenArchiveError } from "../../formats/archives/byte-stream-interface.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { BrokenArchiveError } from "../../formats/archives/byte-stream.ts";
 import { phrases } from "../../messages/error-parts.en.ts";
 
 /** Converts a node:fs error or a BrokenArchiveError to an InputError that names the file. Rethrows any other error. */

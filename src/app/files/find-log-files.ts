@@ -2,17 +2,17 @@
 
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { unpackCommandForName } from "../../formats/archives/archive-file-extensions.ts";
-import { BrokenArchiveError } from "../../formats/archives/byte-stream-interface.ts";
+import { BrokenArchiveError } from "../../formats/archives/byte-stream.ts";
 import { rejectUnreadableFormats } from "../../formats/archives/detect-binary-format.ts";
 import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { isLogByContent } from "./detect-file-kind.ts";
 import { fileError } from "./file-errors.ts";
-import { type Io, NotTextError } from "./io-interface.ts";
+import { type Io, NotTextError } from "./io.ts";
 import { isLogName } from "./recognize-log-files.ts";
-import { urlErrorCode } from "./reject-url-as-file-name.ts";
+import { urlErrorCode } from "./reject-url.ts";
 
 /**
  * Decides whether a directory search also returns a file that is not a log, such as zoo.cfg. `beginning` returns the

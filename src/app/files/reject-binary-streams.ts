@@ -1,5 +1,5 @@
 import { looksLikeText } from "../../text/detect-encoding.ts";
-import { NotTextError } from "./io-interface.ts";
+import { NotTextError } from "./io.ts";
 
 /**
  * A stream is rejected if it has no text in this many bytes. The limit is high because a truncated log can start with

@@ -1,5 +1,5 @@
 import { languages } from "../../messages/languages.ts";
-import { isOtherSystem } from "../../teaching/rules/faq/questions-about-non-zookeeper-systems.ts";
+import { isOtherSystem } from "../../teaching/rules/faq/other-systems.ts";
 import { terms } from "../../teaching/rules/glossary.ts";
 import { findTermsByName } from "../../teaching/rules/render-glossary-term.ts";
 import { glossaryMessagesOf } from "../../teaching/translations.ts";

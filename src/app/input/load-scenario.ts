@@ -1,6 +1,6 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { rejectUnreadableFormats } from "../../formats/archives/detect-binary-format.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
@@ -14,16 +14,16 @@ import { findScenarioNotices } from "../../scenario/warnings/index.ts";
 import { decodeStream } from "../../text/detect-encoding.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { fileError } from "../files/file-errors.ts";
-import type { Io } from "../files/io-interface.ts";
-import { urlErrorCode } from "../files/reject-url-as-file-name.ts";
-import type { ProtocolOptions } from "../protocols/parse-scenario-for-any-protocol.ts";
+import type { Io } from "../files/io.ts";
+import { urlErrorCode } from "../files/reject-url.ts";
+import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
 import {
   applyProtocolOptions,
   findScenarioName,
   normalize,
   unknownScenarioErrorCode,
-} from "../protocols/parse-scenario-for-any-protocol.ts";
-import type { Context, Notify } from "./caller-context-type.ts";
+} from "../protocols/parse-scenario.ts";
+import type { Context, Notify } from "./caller.ts";
 import { findIgnoredFieldNotices } from "./ignored-field-warnings.ts";
 
 export const defaultScenario = "five-server-restart";

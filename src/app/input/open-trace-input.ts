@@ -1,7 +1,7 @@
 import { addFileToError } from "../../errors/invalid-trace-error.ts";
 import type { Source } from "../../protocols/api/protocol-interface.ts";
 import { extractJsonLines, stripPasteArtifacts } from "../../text/clean-copied-text.ts";
-import { isHeader } from "../../trace/format/non-zookeeper-event-types.ts";
+import { isHeader } from "../../trace/format/protocol-events.ts";
 import type { Gap } from "../../trace/read/detect-missing-lines.ts";
 
 /** How many characters at the start of the input are inspected to distinguish a trace from a scenario. */
@@ -54,7 +54,7 @@ export async function openTrace(
   const [{ readTraceInBatches }, { watchForGaps }, { eventSchemas }] = await Promise.all([
     import("../../trace/read/read-trace.ts"),
     import("../../trace/read/detect-missing-lines.ts"),
-    import("../protocols/load-trace-event-schemas.ts"),
+    import("../protocols/event-schemas.ts"),
   ]);
   const unwanted = brief ? new Set(["send", "receive"]) : undefined;
   const batches = watchForGaps(readTraceInBatches(text, unwanted, eventSchemas), onGap);

@@ -5,14 +5,14 @@ import {
   selectActiveConfigs,
 } from "../../diagnose/evidence/config/zoo-cfg.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { ConfiguredMember } from "../../logs/membership/ensemble-from-configs-and-logs.ts";
+import type { ConfiguredMember } from "../../logs/membership/ensemble.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { findFilesRecursively, isSampleName } from "../files/find-log-files.ts";
-import type { Io } from "../files/io-interface.ts";
-import type { Context } from "../input/caller-context-type.ts";
+import type { Io } from "../files/io.ts";
+import type { Context } from "../input/caller.ts";
 import { loadCluster, readInputChunks } from "../input/load-scenario.ts";
-import type { KnownEnsemble } from "./open-and-identify-logs.ts";
-import type { LogNotice } from "./warnings-about-log-files.ts";
+import type { KnownEnsemble } from "./identify-logs.ts";
+import type { LogNotice } from "./warnings.ts";
 
 /** The ensemble as its configuration files describe it. */
 interface Ensemble extends KnownEnsemble {

@@ -6,13 +6,13 @@ import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { mountArchives } from "../files/archives.ts";
 import { findLogsCollectingErrors, openLog, toForwardSlashes } from "../files/find-log-files.ts";
-import type { Io } from "../files/io-interface.ts";
-import { mountArchives } from "../files/read-archives-as-folders.ts";
-import type { Context } from "../input/caller-context-type.ts";
+import type { Io } from "../files/io.ts";
+import type { Context } from "../input/caller.ts";
 import { findEnsembleConfig } from "./find-zoo-cfg.ts";
-import { type OpenLogs, openLogs } from "./open-and-identify-logs.ts";
-import type { LogContext, LogListener } from "./warnings-about-log-files.ts";
+import { type OpenLogs, openLogs } from "./identify-logs.ts";
+import type { LogContext, LogListener } from "./warnings.ts";
 
 /** Returns an `Io` that can read inside the archives that the user passed as logs or as `--config`. */
 export async function mountLogArchives(

@@ -8,18 +8,18 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { compareMessagesOf } from "../../messages/translations.ts";
 import type { MeasuredRuns, ProtocolService } from "../../protocols/api/protocol-interface.ts";
-import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
-import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";
 import { buildComparisonBlocks } from "../../render/compare/comparison-report.ts";
 import { comparisonToCsv } from "../../render/compare/csv.ts";
 import { comparisonToJson } from "../../render/compare/json.ts";
+import { type Style, symbolsFor } from "../../render/style.ts";
+import { renderBlocks } from "../../render/text-or-markdown.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { maxSeed } from "../../scenario/model/limits.ts";
 import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
 import { switchProtocol } from "../../scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
-import { checkProtocolSupport } from "../protocols/parse-scenario-for-any-protocol.ts";
+import { checkProtocolSupport } from "../protocols/parse-scenario.ts";
 
 /** Upper limit of `--runs`. More runs would take minutes without improving the statistics. */
 export const maxRuns = 100_000;

@@ -10,9 +10,9 @@ import type {
   TableOptions,
   TracePrinter,
 } from "../../protocols/api/protocol-interface.ts";
-import type { Style } from "../../render/colour-width-and-language.ts";
+import type { Style } from "../../render/style.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
-import { applyChanges, normalize } from "../protocols/parse-scenario-for-any-protocol.ts";
+import { applyChanges, normalize } from "../protocols/parse-scenario.ts";
 import { checkSupportedOptions, findRequestedFeatures } from "../protocols/protocol-specific-options.ts";
 
 export type { ExplainOptions, ExplainResult, ProtocolService, Source };

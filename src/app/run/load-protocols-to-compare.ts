@@ -1,7 +1,7 @@
 import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { findScenarioNotices } from "../../scenario/warnings/index.ts";
-import type { Context } from "../input/caller-context-type.ts";
+import type { Context } from "../input/caller.ts";
 import { findIgnoredFieldNotices } from "../input/ignored-field-warnings.ts";
 import {
   defaultScenario,
@@ -9,11 +9,7 @@ import {
   loadDescriptionWithFlags,
   resolveInputName,
 } from "../input/load-scenario.ts";
-import {
-  applySettings,
-  findProtocolSettings,
-  normalizeForAnyProtocol,
-} from "../protocols/parse-scenario-for-any-protocol.ts";
+import { applySettings, findProtocolSettings, normalizeForAnyProtocol } from "../protocols/parse-scenario.ts";
 import { comparableProtocolNames } from "../protocols/protocol-names.ts";
 import type { ComparedProtocol } from "./compare-protocols.ts";
 import { loadComparedProtocols } from "./compare-protocols.ts";

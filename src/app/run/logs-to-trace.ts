@@ -1,16 +1,16 @@
 /** Converts server logs to a trace, so that `explain` and `quiz` can read them. */
 
-import { readFileHead } from "../../diagnose/input/peek-at-start-of-file.ts";
+import { readFileHead } from "../../diagnose/input/peek.ts";
 import type { LogRecord } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { isSentence } from "../../scenario/importers/prose/is-sentence.ts";
-import type { AnyLine } from "../../trace/format/non-zookeeper-event-types.ts";
-import type { Io } from "../files/io-interface.ts";
+import type { AnyLine } from "../../trace/format/protocol-events.ts";
+import type { Io } from "../files/io.ts";
 import { headLength, isLogName } from "../files/recognize-log-files.ts";
 import { startsLikeTrace } from "../input/open-trace-input.ts";
-import { traceElections } from "../logs/extract-elections-from-logs.ts";
+import { traceElections } from "../logs/elections.ts";
 import { openLogFiles } from "../logs/open-log-files.ts";
-import type { LogContext } from "../logs/warnings-about-log-files.ts";
+import type { LogContext } from "../logs/warnings.ts";
 import type { Source } from "./explain-trace.ts";
 
 /**

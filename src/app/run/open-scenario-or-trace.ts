@@ -8,9 +8,9 @@ import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
 import { looksLikeLog } from "../files/recognize-log-files.ts";
 import { buildCluster, readInputChunks, resolveBuiltin } from "../input/load-scenario.ts";
 import { detectTrace, openTrace } from "../input/open-trace-input.ts";
-import { buildRerunArguments, isPipe, toInputArgument } from "../input/scenario-to-command-line.ts";
-import type { LogContext } from "../logs/warnings-about-log-files.ts";
-import type { ProtocolOptions } from "../protocols/parse-scenario-for-any-protocol.ts";
+import { buildRerunArguments, isPipe, toInputArgument } from "../input/to-command-line.ts";
+import type { LogContext } from "../logs/warnings.ts";
+import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
 import type { Source } from "./explain-trace.ts";
 import type { NoElection } from "./logs-to-trace.ts";
 

@@ -1,13 +1,7 @@
 import type { Header } from "../../trace/format/events.ts";
-import {
-  type AnyEvent,
-  type AnyLine,
-  type AnyResult,
-  isHeader,
-  isResult,
-} from "../../trace/format/non-zookeeper-event-types.ts";
-import type { WholeTrace } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import { type AnyEvent, type AnyLine, type AnyResult, isHeader, isResult } from "../../trace/format/protocol-events.ts";
 import type { NumberedTraceLine } from "../../trace/read/read-trace.ts";
+import type { WholeTrace } from "../../trace/trace-view.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import type { Source } from "./explain-trace.ts";
 import { simulateTrace } from "./simulate.ts";

@@ -1,18 +1,18 @@
 import { InputError } from "../../errors/input-error.ts";
 import { addFileToError } from "../../errors/invalid-trace-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
 import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import type { AnyLine, AnyResult } from "../../trace/format/non-zookeeper-event-types.ts";
-import { isHeader, isResult } from "../../trace/format/non-zookeeper-event-types.ts";
-import type { Io } from "../files/io-interface.ts";
+import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
+import { isHeader, isResult } from "../../trace/format/protocol-events.ts";
+import type { Io } from "../files/io.ts";
 import { looksLikeLog } from "../files/recognize-log-files.ts";
-import type { Context } from "../input/caller-context-type.ts";
+import type { Context } from "../input/caller.ts";
 import { readInputChunks, readInputText } from "../input/load-scenario.ts";
+import { eventSchemas } from "../protocols/event-schemas.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
-import { eventSchemas } from "../protocols/load-trace-event-schemas.ts";
 import type { ProtocolService } from "./explain-trace.ts";
 
 interface TraceConsumer {

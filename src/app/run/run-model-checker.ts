@@ -1,12 +1,12 @@
 /** Implements `zk-elect check`: validates the options, explores every order of messages and formats the result. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
-import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
-import type { Style } from "../../render/colour-width-and-language.ts";
+import type { Style } from "../../render/style.ts";
+import { renderBlocks } from "../../render/text-or-markdown.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { defaultNetwork } from "../../scenario/model/defaults.ts";
 import { type CheckResult, type CheckSettings, checkElection } from "../../zookeeper/check/check-election.ts";

@@ -1,6 +1,6 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
-import type { AnyLine, AnyResult } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
 import type { ProtocolService } from "./explain-trace.ts";
 /**
  * Simulates a cluster and passes each trace line to `emit`: the header, the events and the result.

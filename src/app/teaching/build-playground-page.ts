@@ -4,7 +4,7 @@
  */
 import { type Language, languages } from "../../messages/languages.ts";
 import type { PageLesson, PageQuestion } from "../../render/animation/html-page-data.ts";
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
 import { dropShortOnlyRows } from "../../render/election-table/merge-equal-columns.ts";
 import { builtinDescription, builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { plainStyle } from "../run/default-output-style.ts";

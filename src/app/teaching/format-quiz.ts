@@ -2,13 +2,8 @@
 
 import type { Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
-import type { Block } from "../../render/document-element-types.ts";
-import {
-  renderFeedback,
-  renderMarkedAnswers,
-  renderQuestion,
-  renderQuizSheet,
-} from "../../teaching/quiz/render-quiz-and-answers.ts";
+import type { Block } from "../../render/document.ts";
+import { renderFeedback, renderMarkedAnswers, renderQuestion, renderQuizSheet } from "../../teaching/quiz/render.ts";
 import { quizMessagesOf } from "../../teaching/translations.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { QuizQuestion } from "./generate-quiz.ts";

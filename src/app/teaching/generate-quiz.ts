@@ -3,7 +3,7 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
-import { symbolsFor } from "../../render/colour-width-and-language.ts";
+import { symbolsFor } from "../../render/style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { type RenderedQuestion, renderQuestionTexts } from "../../teaching/quiz/question-text.ts";
@@ -11,8 +11,8 @@ import { buildQuestions, type QuestionCounts, selectQuestions } from "../../teac
 import type { Mistake, Question } from "../../teaching/quiz/questions/question-types.ts";
 import { quizMessagesOf } from "../../teaching/translations.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
-import { TraceView, type WholeTrace } from "../../trace/query/trace-indexed-by-step-and-type.ts";
-import { normalize } from "../protocols/parse-scenario-for-any-protocol.ts";
+import { TraceView, type WholeTrace } from "../../trace/trace-view.ts";
+import { normalize } from "../protocols/parse-scenario.ts";
 import type { Source } from "../run/explain-trace.ts";
 import { collectTrace, toWholeTrace } from "../run/read-or-simulate-trace.ts";
 import { generateRandomElection } from "./random-quiz-scenario.ts";

@@ -1,8 +1,8 @@
 /** Builds the lessons of `zk-elect learn`. Each lesson's election table and questions come from a simulation. */
 
 import type { Language } from "../../messages/languages.ts";
-import type { Style } from "../../render/colour-width-and-language.ts";
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
+import type { Style } from "../../render/style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
@@ -10,7 +10,7 @@ import { getLesson, type LessonId, type LessonQuiz, lessonIds } from "../../teac
 import { buildMythQuestion } from "../../teaching/quiz/misconception-question.ts";
 import { lessonMessagesOf } from "../../teaching/translations.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
-import { builtin, normalize } from "../protocols/parse-scenario-for-any-protocol.ts";
+import { builtin, normalize } from "../protocols/parse-scenario.ts";
 import type { QuestionDocument } from "./format-quiz.ts";
 import { createQuiz, type QuizQuestion } from "./generate-quiz.ts";
 

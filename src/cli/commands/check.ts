@@ -1,7 +1,7 @@
 import { Command, Option } from "commander";
 import { defaultScenario, loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
-import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any-protocol.ts";
+import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import {
   type CheckResult,
   type CheckSettings,
@@ -16,10 +16,10 @@ import {
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { CommandDefinition } from "../command.ts";
+import type { CommandContext } from "../context.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { setOption } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { ProgressLine } from "../terminal/progress-indicator.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";

@@ -1,5 +1,5 @@
 import { Command, Option } from "commander";
-import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any-protocol.ts";
+import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import {
   comparableProtocolNames,
   parseProtocolNames,
@@ -9,13 +9,13 @@ import { compareProtocols, formatComparison, maxRuns } from "../../app/run/compa
 import { loadComparison } from "../../app/run/load-protocols-to-compare.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { compareMessagesOf } from "../../messages/translations.ts";
 import type { CommandDefinition } from "../command.ts";
+import type { CommandContext } from "../context.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { setOption } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { ProgressLine } from "../terminal/progress-indicator.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";

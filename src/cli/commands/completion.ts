@@ -1,6 +1,6 @@
 /** Shell completion. Each shell gets a short script that calls the program to list the candidates. */
 import { Argument, Command } from "commander";
-import type { Io } from "../../app/files/io-interface.ts";
+import type { Io } from "../../app/files/io.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { langOption } from "../options/language-option.ts";

@@ -1,15 +1,15 @@
 import { Command, Option } from "commander";
 import { formatDiagnosis } from "../../app/diagnose/diagnose.ts";
-import { diagnoseInputs, findDiagnosisInputs } from "../../app/diagnose/diagnose-files-and-folders.ts";
+import { diagnoseInputs, findDiagnosisInputs } from "../../app/diagnose/diagnose-paths.ts";
 import { findingKinds } from "../../app/diagnose/re-export-finding-kinds.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { summarizeErrors } from "../../errors/summarize-errors.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import type { CommandDefinition } from "../command.ts";
+import type { CommandContext } from "../context.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
-import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { LogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";

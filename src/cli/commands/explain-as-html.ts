@@ -4,7 +4,7 @@ import type { ExplainOptions } from "../../app/run/explain-trace.ts";
 import { type ExplainResult, explain, type Source } from "../../app/run/explain-trace.ts";
 import { collectTrace } from "../../app/run/read-or-simulate-trace.ts";
 import { languages } from "../../messages/languages.ts";
-import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
+import type { CommandContext } from "../context.ts";
 import { createPagePrinter } from "../terminal/trace-printer.ts";
 
 type Tools = Parameters<typeof explain>[2];

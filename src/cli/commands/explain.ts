@@ -1,12 +1,13 @@
 import { Command, Option } from "commander";
 import { resolveInputName } from "../../app/input/load-scenario.ts";
-import { clusterToArguments } from "../../app/input/scenario-to-command-line.ts";
-import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any-protocol.ts";
+import { clusterToArguments } from "../../app/input/to-command-line.ts";
+import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import { explain } from "../../app/run/explain-trace.ts";
 import { resolveSource } from "../../app/run/open-scenario-or-trace.ts";
 import { normalizeSidList } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { CommandDefinition } from "../command.ts";
+import type { CommandContext } from "../context.ts";
 import {
   addTextOptions,
   optionValueError,
@@ -18,7 +19,6 @@ import {
 } from "../options/output-options.ts";
 import { addProtocolOptions } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { printExplainHints, summarizeEnding } from "../terminal/suggest-next-commands.ts";

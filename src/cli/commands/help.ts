@@ -1,5 +1,5 @@
 import { Command } from "commander";
-import type { Io } from "../../app/files/io-interface.ts";
+import type { Io } from "../../app/files/io.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Language } from "../../messages/languages.ts";

@@ -1,21 +1,22 @@
 import { Command, Option } from "commander";
 import { fileError } from "../../app/files/file-errors.ts";
 import { loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
-import { formatDivergences } from "../../app/logs/extract-elections-from-logs.ts";
-import { readLabLogs } from "../../app/logs/read-logs-of-lab-servers.ts";
+import { formatDivergences } from "../../app/logs/elections.ts";
+import { readLabLogs } from "../../app/logs/lab-logs.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
-import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any-protocol.ts";
+import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import { formatProblem } from "../../errors/input-error.ts";
-import { judgeRun } from "../../lab/compare-real-run-with-simulation.ts";
+import { type Plan, planLab } from "../../lab/actions.ts";
 import { LabError } from "../../lab/error-types.ts";
 import { formatVerdict } from "../../lab/format-verdict.ts";
-import type { LabRun } from "../../lab/real-server-run-result.ts";
-import { type Plan, planLab } from "../../lab/scenario-to-server-actions.ts";
+import type { LabRun } from "../../lab/result.ts";
 import { labMessagesOf } from "../../lab/translations.ts";
+import { judgeRun } from "../../lab/verdict.ts";
 import { tableMessagesOf } from "../../messages/translations.ts";
-import { serializeStep } from "../../scenario/normalize/cluster-to-scenario-json.ts";
+import { serializeStep } from "../../scenario/normalize/to-json.ts";
 import { pairZxid } from "../../zxid.ts";
 import type { CommandDefinition } from "../command.ts";
+import type { CommandContext } from "../context.ts";
 import {
   addTraceOutputOptions,
   isStdout,
@@ -24,7 +25,6 @@ import {
 } from "../options/output-options.ts";
 import { setOption } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { LogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";
@@ -83,7 +83,7 @@ async function runOnServers(plan: Plan, options: LabOptions, context: CommandCon
   const { keep, zookeeper, stay } = options;
   const messages = labMessagesOf(language);
   // Import this module late, because `--help` loads every command and must stay fast.
-  const { createEnsembleFor, runPlan } = await import("../../lab/node/run-scenario-on-real-servers.ts");
+  const { createEnsembleFor, runPlan } = await import("../../lab/node/run-scenario.ts");
   const onWait = () => notices.progress.update(() => messages.waiting(Math.floor(io.elapsedMs() / 1000)));
   const ensemble = await createEnsembleFor(plan, { keep, zookeeper, env: io.env, onWait }).catch((error) => {
     throw keep === undefined ? error : fileError(keep, error);

@@ -9,13 +9,13 @@ import {
   loadLessonMessages,
 } from "../../app/teaching/lessons.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
-import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
+import { renderBlocks } from "../../render/text-or-markdown.ts";
 import type { CommandDefinition } from "../command.ts";
+import type { CommandContext } from "../context.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
 import { Screen } from "../terminal/pager.ts";
 import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";

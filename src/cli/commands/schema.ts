@@ -6,9 +6,9 @@ import { InputError } from "../../errors/input-error.ts";
 import type { Language } from "../../messages/languages.ts";
 import { helpMessagesOf } from "../../messages/translations.ts";
 import type { CommandDefinition } from "../command.ts";
+import type { CommandContext } from "../context.ts";
 import { langOption } from "../options/language-option.ts";
 import { outputOption } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 

@@ -1,16 +1,16 @@
 import { Command } from "commander";
 import { defaultScenario, loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
-import { buildRerunArguments } from "../../app/input/scenario-to-command-line.ts";
+import { buildRerunArguments } from "../../app/input/to-command-line.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
-import type { ProtocolOptions } from "../../app/protocols/parse-scenario-for-any-protocol.ts";
+import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import { simulateTrace } from "../../app/run/simulate.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { CommandDefinition } from "../command.ts";
+import type { CommandContext } from "../context.ts";
 import { addTraceOutputOptions, isStdout, type TraceOutputOptions } from "../options/output-options.ts";
 import { addProtocolOptions } from "../options/protocol-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { printSimulateHints, summarizeEnding } from "../terminal/suggest-next-commands.ts";
 import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";
@@ -58,11 +58,7 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
     const keepsEvents = options.format !== "ndjson" && options.format !== "json";
     const last = simulateTrace(protocolService, cluster, (line) => printer.line(line), keepsEvents);
     if (isPlayed)
-      await (await import("../terminal/print-table-row-by-row.ts")).stepThroughTable(
-        electionTable.join(""),
-        language,
-        io,
-      );
+      await (await import("../terminal/row-by-row.ts")).stepThroughTable(electionTable.join(""), language, io);
     return last;
   });
   const hasNoScenarioArguments = scenario === undefined && flagsToArgv(flags, options).length === 0;

@@ -1,19 +1,11 @@
 import { Command, Option } from "commander";
-import {
-  formatStatusScenario,
-  queryStatus,
-  type StatusResult,
-  watchStatus,
-} from "../../app/status/query-ensemble-status.ts";
-import {
-  type ConnectionOptions,
-  openStatusInput,
-  type StatusInput,
-} from "../../app/status/resolve-server-addresses.ts";
+import { type ConnectionOptions, openStatusInput, type StatusInput } from "../../app/status/addresses.ts";
+import { formatStatusScenario, queryStatus, type StatusResult, watchStatus } from "../../app/status/query.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { renderChanges, renderStatus } from "../../status/status-as-text.ts";
+import { renderChanges, renderStatus } from "../../status/report.ts";
 import { statusMessagesOf } from "../../status/translations.ts";
 import type { CommandDefinition } from "../command.ts";
+import type { CommandContext } from "../context.ts";
 import {
   addTextOptions,
   isStdout,
@@ -21,7 +13,6 @@ import {
   resolveStyle,
   type TextOptions,
 } from "../options/output-options.ts";
-import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 

@@ -1,5 +1,5 @@
 import { Command, Option } from "commander";
-import type { ElectionFilter, ElectionSelection } from "../../app/logs/extract-elections-from-logs.ts";
+import type { ElectionFilter, ElectionSelection } from "../../app/logs/elections.ts";
 import {
   checkElectionsFound,
   createElectionFilter,
@@ -9,18 +9,18 @@ import {
   type ReplayCounters,
   tallyElections,
   traceElections,
-} from "../../app/logs/extract-elections-from-logs.ts";
-import type { OpenLogs } from "../../app/logs/open-and-identify-logs.ts";
+} from "../../app/logs/elections.ts";
+import type { OpenLogs } from "../../app/logs/identify-logs.ts";
 import { mountLogArchives, openLogFiles } from "../../app/logs/open-log-files.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { noticeMessagesOf } from "../../messages/translations.ts";
 import type { CommandDefinition } from "../command.ts";
+import type { CommandContext } from "../context.ts";
 import type { Format, TraceOutputOptions } from "../options/output-options.ts";
 import { addTraceOutputOptions, isStdout, optionValueError, traceOutputFormats } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
-import type { CommandContext } from "../terminal/context-passed-to-commands.ts";
 import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";

@@ -1,13 +1,13 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import type { Platform, Sink, Terminal } from "../../app/files/io-interface.ts";
+import type { Platform, Sink, Terminal } from "../../app/files/io.ts";
 import { guardAgainstBinary } from "../../app/files/reject-binary-streams.ts";
 import { gunzipBounded } from "../../formats/archives/archive-size-limit.ts";
-import type { ByteSource } from "../../formats/archives/byte-stream-interface.ts";
+import type { ByteSource } from "../../formats/archives/byte-stream.ts";
 import { decodeBytes, decodeStream } from "../../text/detect-encoding.ts";
 import { markIdlePeriods } from "./detect-idle-stdin.ts";
-import { hasPipeWriter } from "./detect-process-writing-to-stdin.ts";
 import { readFileBytes, readFileRange } from "./read-file.ts";
+import { hasPipeWriter } from "./stdin-writer.ts";
 import { limitHeapGrowth, prepareHeapFor } from "./tune-garbage-collector.ts";
 import { createOutputFile, writeAll } from "./write-file.ts";
 
@@ -41,7 +41,7 @@ export function createNodeIo(): Platform {
     realPath,
     find,
     create: createOutputFile,
-    openNetwork: async () => (await import("./tcp-and-http-requests.ts")).nodeNetwork,
+    openNetwork: async () => (await import("./network.ts")).nodeNetwork,
   };
 }
 

@@ -1,7 +1,7 @@
 /** Synchronous writes to file descriptors, and atomic writes to output files. */
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { ClosedPipeError, type OutputFile } from "../../app/files/io-interface.ts";
+import { ClosedPipeError, type OutputFile } from "../../app/files/io.ts";
 
 /** Writes a whole string synchronously, so that the caller can catch errors such as a closed pipe or a full disk. */
 export function writeAll(fd: number, text: string): void {

@@ -1,9 +1,9 @@
 import { Option } from "commander";
-import type { Io } from "../../app/files/io-interface.ts";
+import type { Io } from "../../app/files/io.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { type Language, languageOfLocale, languages, parseLanguageName } from "../../messages/languages.ts";
 
 /** Informal language names that `--lang` accepts, in addition to locale names. */

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { Notify } from "../../app/input/caller-context-type.ts";
+import type { Notify } from "../../app/input/caller.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 
 /** Says which options do not go with some modes. A mode is an option such as `--list`, a format, or the command. */

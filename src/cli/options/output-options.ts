@@ -1,14 +1,14 @@
 import { Chalk } from "chalk";
 import { type Command, Option } from "commander";
-import type { Io } from "../../app/files/io-interface.ts";
+import type { Io } from "../../app/files/io.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
 import { tableMessagesOf } from "../../messages/translations.ts";
-import type { Style } from "../../render/colour-width-and-language.ts";
 import { pictureFormats } from "../../render/picture/picture-formats.ts";
+import type { Style } from "../../render/style.ts";
 import { normalizeSidList, toAsciiPunctuation } from "../../scenario/flags/parse-flags.ts";
 import { langOption } from "./language-option.ts";
 import { resolveFormatName } from "./output-format.ts";

@@ -1,6 +1,6 @@
 import { type Command, Option } from "commander";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { type ScenarioFlags, type StepFlag, stepFlags } from "../../scenario/flags/apply-flags.ts";
 
 /** Flags that may be given only once, each with its value placeholder for the help. */

@@ -1,5 +1,5 @@
 import { Option } from "commander";
-import { parseTimeArgument, type TimeArgument } from "../../logs/time/parse-since-and-until.ts";
+import { parseTimeArgument, type TimeArgument } from "../../logs/time/since-and-until.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { offsetOf } from "../../logs/time/time-zone.ts";
 import { optionValueError } from "./output-options.ts";

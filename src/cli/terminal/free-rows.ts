@@ -1,4 +1,4 @@
-import type { Io } from "../../app/files/io-interface.ts";
+import type { Io } from "../../app/files/io.ts";
 import { heightOf } from "../../render/text-width.ts";
 
 /** The shell's next prompt. That of cmd.exe, like many others, takes two rows. */

@@ -1,4 +1,4 @@
-import type { Io } from "../../app/files/io-interface.ts";
+import type { Io } from "../../app/files/io.ts";
 import { lessonIds } from "../../app/teaching/lessons.ts";
 
 export interface LessonProgress {

@@ -1,4 +1,4 @@
-import type { Io } from "../../app/files/io-interface.ts";
+import type { Io } from "../../app/files/io.ts";
 import type { Language } from "../../messages/languages.ts";
 import { noticeMessagesOf } from "../../messages/translations.ts";
 import { heightOf } from "../../render/text-width.ts";

@@ -1,4 +1,4 @@
-import type { Io } from "../../app/files/io-interface.ts";
+import type { Io } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
 
 /** Wraps an `Io` so that it refuses to overwrite any file that the program has read. */

@@ -1,5 +1,5 @@
-import type { Io } from "../../app/files/io-interface.ts";
-import type { LogContext, LogListener, LogNotice } from "../../app/logs/warnings-about-log-files.ts";
+import type { Io } from "../../app/files/io.ts";
+import type { LogContext, LogListener, LogNotice } from "../../app/logs/warnings.ts";
 import type { NoElection } from "../../app/run/logs-to-trace.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";
@@ -10,7 +10,7 @@ import type { LogMessages } from "../../messages/logs.en.ts";
 import { logMessagesOf } from "../../messages/translations.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import type { CommandContext } from "./context-passed-to-commands.ts";
+import type { CommandContext } from "../context.ts";
 import { formatLocatedError } from "./print-warnings.ts";
 import { ProgressLine } from "./progress-indicator.ts";
 

@@ -1,7 +1,7 @@
-import type { Notice } from "../../app/input/caller-context-type.ts";
+import type { Notice } from "../../app/input/caller.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { formatErrorCode } from "../../messages/format-error.ts";
 import type { Language } from "../../messages/languages.ts";
 import { compareMessagesOf, errorMessagesOf, noticeMessagesOf } from "../../messages/translations.ts";

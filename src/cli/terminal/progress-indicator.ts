@@ -1,4 +1,4 @@
-import type { Io } from "../../app/files/io-interface.ts";
+import type { Io } from "../../app/files/io.ts";
 
 const initialDelayMs = 1000;
 const redrawIntervalMs = 200;

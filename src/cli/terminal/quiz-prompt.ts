@@ -1,7 +1,7 @@
 import type { QuizFormatter } from "../../app/teaching/format-quiz.ts";
 import type { QuizQuestion } from "../../app/teaching/generate-quiz.ts";
-import type { Style } from "../../render/colour-width-and-language.ts";
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
+import type { Style } from "../../render/style.ts";
 import { blocksToText } from "../../render/terminal-text.ts";
 import type { Screen } from "./pager.ts";
 

@@ -1,8 +1,8 @@
 import { systemErrorReason } from "../../app/files/file-errors.ts";
-import { ClosedPipeError, type Io } from "../../app/files/io-interface.ts";
+import { ClosedPipeError, type Io } from "../../app/files/io.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { maskFault } from "../../errors/mask-secrets-in-errors.ts";
+import { maskFault } from "../../errors/mask-errors.ts";
 import { summarizeErrors } from "../../errors/summarize-errors.ts";
 import type { Language } from "../../messages/languages.ts";
 import { translateCommanderError } from "../usage/commander-errors.ts";

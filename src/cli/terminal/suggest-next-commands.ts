@@ -9,13 +9,13 @@ import type { NoticeMessages } from "../../messages/notes.en.ts";
 import { noticeMessagesOf } from "../../messages/translations.ts";
 import { heightOf } from "../../render/text-width.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
-import { flagsFromCluster } from "../../scenario/flags/scenario-to-cli-flags.ts";
+import { flagsFromCluster } from "../../scenario/flags/from-scenario.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import type { AnyResult } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { AnyResult } from "../../trace/format/protocol-events.ts";
+import type { CommandContext } from "../context.ts";
 import { isStdout } from "../options/output-options.ts";
 import { formatExamples } from "../usage/help-format.ts";
-import type { CommandContext } from "./context-passed-to-commands.ts";
 
 /** The facts about an election's result that are needed to suggest a command such as `explain --why-not 4`. */
 export interface ElectionEnding {

@@ -5,9 +5,9 @@ import { InputError } from "../../errors/input-error.ts";
 import type { PageData } from "../../render/animation/html-page-data.ts";
 import { encodeLine, toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header } from "../../trace/format/events.ts";
-import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/non-zookeeper-event-types.ts";
+import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/protocol-events.ts";
+import type { CommandContext } from "../context.ts";
 import { resolveStyle, type TraceOutputOptions } from "../options/output-options.ts";
-import type { CommandContext } from "./context-passed-to-commands.ts";
 import { exitCode } from "./report-error.ts";
 
 interface Target {

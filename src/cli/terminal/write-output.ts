@@ -1,5 +1,5 @@
 import { fileError, outputError } from "../../app/files/file-errors.ts";
-import { ClosedPipeError, type Io, type OutputFile, type Terminal } from "../../app/files/io-interface.ts";
+import { ClosedPipeError, type Io, type OutputFile, type Terminal } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { isStdout } from "../options/output-options.ts";
 

@@ -2,9 +2,9 @@
  * Handles a term or question typed in place of a command: `zk-elect quorum`, `zk-elect "why an odd number of servers"`.
  */
 import { CommanderError } from "commander";
-import type { Io } from "../../app/files/io-interface.ts";
+import type { Io } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { resolveStyle } from "../options/output-options.ts";
 import { addSuggestion } from "./suggest-option.ts";

@@ -1,11 +1,11 @@
 /** Suggests corrections for unknown commands, options and arguments. */
 import { CommanderError } from "commander";
-import type { Io } from "../../app/files/io-interface.ts";
+import type { Io } from "../../app/files/io.ts";
 import { isLogName } from "../../app/files/recognize-log-files.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 

@@ -1,8 +1,8 @@
 /** Configuration checks that are used by several rules. */
 
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../facts/build-facts-about-ensemble.ts";
-import { cached } from "../facts/cache-results-shared-by-rules.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
+import { cached } from "../facts/shared-results.ts";
 import type { Finding } from "../model/finding.ts";
 import { isLoopbackHost } from "../parse/localhost-addresses.ts";
 

@@ -2,24 +2,24 @@
 
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../trace/query/group-by.ts";
 import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
 import { isFragment } from "../evidence/server-log/detect-partial-log.ts";
 import type { FailedConnections, ServerLog } from "../evidence/server-log/server-log-summary.ts";
-import { type Facts, findingFromLogs, graceMs } from "../facts/build-facts-about-ensemble.ts";
-import { findingsOf } from "../facts/cache-results-shared-by-rules.ts";
 import { findChangedAddress, lastListenLine } from "../facts/changed-server-addresses.ts";
-import { determineLeadership } from "../facts/final-leader-and-followers.ts";
-import { lastLogs } from "../facts/last-log-of-each-server.ts";
-import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/map-hosts-to-servers.ts";
-import { currentResponses } from "../facts/up-to-date-status-responses.ts";
+import { currentResponses } from "../facts/current-responses.ts";
+import { type Facts, findingFromLogs, graceMs } from "../facts/facts.ts";
+import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts";
+import { lastLogs } from "../facts/last-logs.ts";
+import { determineLeadership } from "../facts/leadership.ts";
+import { findingsOf } from "../facts/shared-results.ts";
 import type { Finding } from "../model/finding.ts";
 import { type FindingOf, includesAll } from "../model/read-finding-fields.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import { hostNameOf, resolvedAddress } from "../parse/socket-address.ts";
 import { classifyTlsError, isKeyStoreError } from "../parse/tls-errors.ts";
-import { isServing } from "./peers-whose-votes-never-arrive.ts";
 import { describeKeyStoreError, findCertificateRefusals } from "./rejected-tls-certificates.ts";
+import { isServing } from "./silent-peers.ts";
 import { findStalledElections } from "./stalled-election.ts";
 
 /** Reports failed election connections, as findings of kind `unreachable`, `unresolved`, `tls` or `key-store`. */

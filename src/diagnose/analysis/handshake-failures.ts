@@ -1,10 +1,10 @@
 /** Recognizes failed authentication, and packets that are too long or belong to another protocol. */
 
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../trace/query/group-array-by-key.ts";
-import { type Facts, findingFromLogs } from "../facts/build-facts-about-ensemble.ts";
+import { groupBy } from "../../trace/query/group-by.ts";
+import { type Facts, findingFromLogs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
-import { detectProtocol } from "../parse/detect-non-zookeeper-traffic.ts";
+import { detectProtocol } from "../parse/foreign-traffic.ts";
 
 /** Returns whether a connection failed because of SASL authentication, judging by the text of the exception. */
 export function isSaslError({ cause }: { readonly cause: string }): boolean {

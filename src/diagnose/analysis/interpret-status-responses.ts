@@ -2,7 +2,7 @@
 
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { StatusMode, StatusResponse } from "../evidence/status/status-response-type.ts";
-import { type Facts, findingFromFiles } from "../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Common, Detail, Severity } from "../model/finding.ts";
 
 export function responsesInMode(mode: StatusMode, { answers }: Facts): StatusResponse[] {

@@ -3,10 +3,10 @@
  * (QuorumPeerConfig.parseProperties).
  */
 
-import { parseServerAddress } from "../../formats/containers/parse-zoo-cfg-server-line.ts";
-import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import { parseServerAddress } from "../../formats/containers/server-line.ts";
+import { groupBy } from "../../trace/query/group-by.ts";
 import type { ConfigFile, ConfigLine } from "../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromFiles } from "../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/read-finding-fields.ts";
 import { decodeAsLatin1, hasTrailingComment, invisibleCharacters } from "../parse/java-properties-quirks.ts";

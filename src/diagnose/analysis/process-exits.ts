@@ -3,15 +3,11 @@
  * server with the same error share one finding.
  */
 
-import type {
-  ProcessEnd,
-  ProcessStart,
-  ProcessTracker,
-} from "../evidence/server-log/process-start-and-exit-tracker.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../facts/build-facts-about-ensemble.ts";
+import type { ProcessEnd, ProcessStart, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { ExitCause } from "../model/finding-types/process-problems.ts";
-import { unknownSid } from "../model/placeholder-for-unknown-server-id.ts";
+import { unknownSid } from "../model/unknown-sid.ts";
 import { classifyBindError } from "../parse/bind-errors.ts";
 import {
   classifyDiskError,

@@ -1,7 +1,7 @@
 /** Finds TLS certificates that one server rejects when another server presents them. */
 
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
-import { type Facts, singleOccurrence } from "../facts/build-facts-about-ensemble.ts";
+import { type Facts, singleOccurrence } from "../facts/facts.ts";
 import type { TlsProblem } from "../model/finding-types/connection-problems.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 import { exceptionMessageOf } from "../parse/java-errors.ts";

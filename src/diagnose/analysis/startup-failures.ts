@@ -3,12 +3,12 @@
  * twice.
  */
 
-import type { Setup } from "../../formats/containers/look-up-docker-image.ts";
+import type { Setup } from "../../formats/containers/find-image.ts";
 import { findCommonSetup } from "../evidence/config/container-definitions.ts";
 import { showsMissingMyid } from "../evidence/pasted-text/myid-file-contents.ts";
 import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
-import type { ProcessTracker } from "../evidence/server-log/process-start-and-exit-tracker.ts";
-import { type Facts, findingFromFiles, findingFromLogs, graceMs } from "../facts/build-facts-about-ensemble.ts";
+import type { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
+import { type Facts, findingFromFiles, findingFromLogs, graceMs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import { evidenceAt } from "../model/repeated-log-message.ts";
 import { classifyBindError } from "../parse/bind-errors.ts";

@@ -1,6 +1,6 @@
 /** Builds the findings for data that cannot be loaded and disks that cannot be written. */
 
-import { type Facts, findingFromLogs } from "../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromLogs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import type { DiskProblem } from "../model/finding-types/replication-problems.ts";
 import type { FindingOf } from "../model/read-finding-fields.ts";

@@ -1,10 +1,10 @@
 /** Turns errors and warnings into notes if the input shows that the fault is over, for example after a restart. */
 
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import type { Facts } from "../facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../facts/final-leader-and-followers.ts";
-import { lastLogs } from "../facts/last-log-of-each-server.ts";
-import { closingResponses } from "../facts/up-to-date-status-responses.ts";
+import { closingResponses } from "../facts/current-responses.ts";
+import type { Facts } from "../facts/facts.ts";
+import { lastLogs } from "../facts/last-logs.ts";
+import { determineLeadership } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 

@@ -2,7 +2,7 @@
 
 import type { Basis, Finding } from "../model/finding.ts";
 import type { Kind } from "../model/read-finding-fields.ts";
-import type { Rank, Recovery, Rule, Tag } from "./rule-interface.ts";
+import type { Rank, Recovery, Rule, Tag } from "./rule.ts";
 
 /** A `diagnose` rule whose type accepts any kind of finding. */
 export type AnyRule = Rule<Kind, Finding>;

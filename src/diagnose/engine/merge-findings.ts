@@ -1,8 +1,8 @@
 /** Combines findings that describe one fault. */
 
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../trace/query/group-array-by-key.ts";
-import type { Facts } from "../facts/build-facts-about-ensemble.ts";
+import { groupBy } from "../../trace/query/group-by.ts";
+import type { Facts } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { ofKind } from "../model/read-finding-fields.ts";
 import type { RuleSet } from "./look-up-rules.ts";

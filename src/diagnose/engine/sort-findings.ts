@@ -1,10 +1,10 @@
 /** The order of findings in the report. */
 
-import type { Facts } from "../facts/build-facts-about-ensemble.ts";
+import type { Facts } from "../facts/facts.ts";
 import type { Finding, Severity } from "../model/finding.ts";
 import { includesAny } from "../model/read-finding-fields.ts";
 import type { RuleSet } from "./look-up-rules.ts";
-import type { Rank } from "./rule-interface.ts";
+import type { Rank } from "./rule.ts";
 
 const severityOrder: readonly Severity[] = ["error", "warning", "note"];
 

@@ -4,7 +4,7 @@ import { isWildcard } from "../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
 import { isIpv4Loopback } from "../parse/localhost-addresses.ts";
 import { resolvedAddress } from "../parse/socket-address.ts";
-import type { Facts } from "./build-facts-about-ensemble.ts";
+import type { Facts } from "./facts.ts";
 
 /** Returns the last line in which a server logs its election address. */
 export function lastListenLine(sid: number, { tallies }: Pick<Facts, "tallies">): FailureCount | undefined {

@@ -1,9 +1,9 @@
 /** Finds servers that are down, from the logs of their peers. */
-import { minSurvivalMs } from "../../logs/membership/servers-removed-by-reconfiguration.ts";
+import { minSurvivalMs } from "../../logs/membership/removed-servers.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
-import type { Facts } from "./build-facts-about-ensemble.ts";
+import type { Facts } from "./facts.ts";
 
 /** A margin for comparing times in different logs, in ms. Threads log slightly out of order, and clocks differ. */
 const slackMs = 1000;

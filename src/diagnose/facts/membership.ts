@@ -1,13 +1,13 @@
 /** Determines the members of the ensemble, and whether a quorum remains when some of them are missing. */
 
 import type { MemberTracker } from "../../logs/membership/membership-change-tracker.ts";
-import { type Support, supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { type Support, supportOf } from "../../trace/cluster/quorum.ts";
 import type { TraceServer } from "../../trace/format/events.ts";
 import { type ConfigFile, membersOf, selectActiveConfigs, versionOf } from "../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { Member } from "../model/ensemble-member.ts";
 import type { QuorumState } from "../model/finding-types/quorum-state.ts";
-import { isKnownSid } from "../model/placeholder-for-unknown-server-id.ts";
+import { isKnownSid } from "../model/unknown-sid.ts";
 
 /** The members of the ensemble as far as the input shows them, with methods to count quorums. */
 export class Members {

@@ -3,11 +3,11 @@
  * wrong.
  */
 
-import { serverLabelFromName, sidFromName } from "../../logs/identity/server-id-from-file-or-host-name.ts";
-import { groupBy } from "../../trace/query/group-array-by-key.ts";
-import { stripDeploymentSuffix } from "../evidence/pasted-text/container-and-pod-names.ts";
+import { serverLabelFromName, sidFromName } from "../../logs/identity/sid-from-name.ts";
+import { groupBy } from "../../trace/query/group-by.ts";
+import { stripDeploymentSuffix } from "../evidence/pasted-text/container-names.ts";
 import type { ServerName } from "../model/diagnosis.ts";
-import type { Facts } from "./build-facts-about-ensemble.ts";
+import type { Facts } from "./facts.ts";
 
 /** Returns display names for servers whose id is not confirmed by any log line, myid file or configuration. */
 export function collectServerNames(facts: Facts): ServerName[] {

@@ -4,13 +4,13 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
-import { detectKeeperConfig } from "../../scenario/importers/config/detect-kafka-kraft-config.ts";
+import { detectKeeperConfig } from "../../scenario/importers/config/kraft.ts";
 import { hasServerLines, isServerLog } from "../evidence/clients/client-log.ts";
-import { detectDataDump, parseDataFileName } from "../evidence/data-dir/snapshot-and-txn-log-files.ts";
-import { readPodNames } from "../evidence/pasted-text/container-and-pod-names.ts";
+import { detectDataDump, parseDataFileName } from "../evidence/data-dir/data-files.ts";
+import { readPodNames } from "../evidence/pasted-text/container-names.ts";
 import { looksPasted } from "../evidence/pasted-text/embedded-config-files.ts";
-import { TailBuffer } from "../evidence/server-log/summarize-end-of-log.ts";
-import { decodeAllText, type FileHead, readFileHead } from "./peek-at-start-of-file.ts";
+import { TailBuffer } from "../evidence/server-log/log-end.ts";
+import { decodeAllText, type FileHead, readFileHead } from "./peek.ts";
 import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } from "./read-input.ts";
 
 type Warn = (warning: LogWarning) => void;

@@ -1,26 +1,22 @@
 /** Reads the inputs of a diagnosis other than server logs: whole files, and parts of a pasted text. */
 
+import { type ComposeServer, looksLikeCompose, readCompose } from "../../formats/containers/compose-servers.ts";
 import { parseDockerRunCommands } from "../../formats/containers/docker-run-commands.ts";
 import { findEnvFileNames } from "../../formats/containers/env-files.ts";
+import { parseEnvDumps } from "../../formats/containers/env-output.ts";
 import { readManifest } from "../../formats/containers/kubernetes-servers.ts";
 import { type KubernetesWorkloads, readWorkloads } from "../../formats/containers/kubernetes-workloads.ts";
-import {
-  type ComposeServer,
-  looksLikeCompose,
-  readCompose,
-} from "../../formats/containers/servers-from-compose-file.ts";
-import { parseEnvDumps } from "../../formats/containers/servers-from-env-output.ts";
 import { stripMarkupFromText } from "../../logs/repair/strip-markup.ts";
 import { isServerLog } from "../evidence/clients/client-log.ts";
 import type { NamedText } from "../evidence/config/config-line-numbers.ts";
 import { isMyidFile } from "../evidence/config/myid-file.ts";
 import { findUnrenderedPlaceholder, type UnrenderedPlaceholder } from "../evidence/config/unrendered-templates.ts";
 import { isConfigName, looksLikeConfig } from "../evidence/config/zoo-cfg.ts";
+import { type DataFile, parseDataFileName } from "../evidence/data-dir/data-files.ts";
 import { findEmptyTransactionLogs } from "../evidence/data-dir/empty-transaction-logs.ts";
 import { isEpochFile } from "../evidence/data-dir/epoch-files.ts";
-import { type DataFile, parseDataFileName } from "../evidence/data-dir/snapshot-and-txn-log-files.ts";
 import { isPlainManifest } from "../evidence/kubernetes/manifests.ts";
-import { type Observations, readObservations } from "../evidence/list-of-evidence-parsers.ts";
+import { type Observations, readObservations } from "../evidence/parsers.ts";
 import {
   type EmbeddedFile,
   findEmbeddedFiles,
@@ -29,7 +25,7 @@ import {
   looksPasted,
 } from "../evidence/pasted-text/embedded-config-files.ts";
 import { Document } from "../evidence/pasted-text/split-into-lines.ts";
-import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/parse-srvr-stat-mntr-output.ts";
+import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/four-letter-words.ts";
 
 /** An input other than a log. It is either a whole file or a part of a pasted text. */
 export type Input =

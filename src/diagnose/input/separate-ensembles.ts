@@ -1,10 +1,10 @@
 /** Separates the configurations of several ensembles, so that no rule compares one ensemble with another. */
 
 import { type ConfigFile, myidBelongsToConfig } from "../evidence/config/zoo-cfg.ts";
-import type { TailBuffer } from "../evidence/server-log/summarize-end-of-log.ts";
-import { findClosestGroup } from "../parse/assign-files-to-ensembles-by-name.ts";
-import { groupConfigsByEnsemble, listedHosts } from "./group-configs-by-server-list.ts";
-import { ConfigStore } from "./store-config-files-of-ensemble.ts";
+import type { TailBuffer } from "../evidence/server-log/log-end.ts";
+import { findClosestGroup } from "../parse/ensemble-names.ts";
+import { ConfigStore } from "./config-store.ts";
+import { groupConfigsByEnsemble, listedHosts } from "./group-configs.ts";
 
 /** The configurations and related files of one ensemble. */
 export interface ConfiguredEnsemble {

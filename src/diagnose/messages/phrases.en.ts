@@ -2,7 +2,7 @@
 
 import { formatServerRanges } from "../../messages/format-server-lists.ts";
 import { list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
-import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../trace/cluster/quorum.ts";
 import type { ForeignProtocol } from "../model/finding-types/connection-problems.ts";
 import type { FirewallTool } from "../model/finding-types/host-problems.ts";
 import type { Supervisor } from "../model/finding-types/process-problems.ts";

@@ -1,7 +1,7 @@
 /** English phrases for replicas: several containers that start from one definition. */
 
-import type { Setup } from "../../formats/containers/look-up-docker-image.ts";
-import type { Scaled } from "../../formats/containers/servers-from-compose-file.ts";
+import type { Scaled } from "../../formats/containers/compose-servers.ts";
+import type { Setup } from "../../formats/containers/find-image.ts";
 import { formatImageServerList } from "./format-container-settings.ts";
 
 export function copiesOf({ as, name }: Scaled): string {

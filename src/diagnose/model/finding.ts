@@ -12,10 +12,10 @@ import type {
 } from "./finding-types/client-problems.ts";
 import type { ConfigFinding } from "./finding-types/config-problems.ts";
 import type { ConnectionFinding } from "./finding-types/connection-problems.ts";
-import type { DataFinding } from "./finding-types/data-and-log-file-problems.ts";
+import type { DataFinding } from "./finding-types/data-problems.ts";
 import type { MachineFinding } from "./finding-types/host-problems.ts";
 import type { LeaderFinding } from "./finding-types/leader-problems.ts";
-import type { ListenerOrAuthFinding } from "./finding-types/listen-addresses-and-authentication.ts";
+import type { ListenerOrAuthFinding } from "./finding-types/listening-problems.ts";
 import type { ProcessFinding, SupervisedFinding } from "./finding-types/process-problems.ts";
 import type { ReplicationFinding } from "./finding-types/replication-problems.ts";
 import type { StartupFinding } from "./finding-types/startup-problems.ts";

@@ -2,7 +2,7 @@ import type { Entry, LogRecord } from "../../logs/model/log-record-types.ts";
 import { memoize } from "../../logs/model/memoize.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { Evidence } from "./finding.ts";
-import { isKnownSid } from "./placeholder-for-unknown-server-id.ts";
+import { isKnownSid } from "./unknown-sid.ts";
 
 /** The first and last line of a repeated message, and its count. The lines in between are not kept. */
 export interface Occurrence {

@@ -1,9 +1,9 @@
 import { replaceIdsWithNames } from "../facts/server-display-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
+import { replaceSettingsWithVariables } from "./env-variables.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 import { describeFinding, sanitizeDeep } from "./render-report.ts";
-import { replaceSettingsWithVariables } from "./zoo-cfg-keys-to-env-variables.ts";
 
 const levels: Record<Finding["severity"], string> = { error: "error", warning: "warning", note: "notice" };
 

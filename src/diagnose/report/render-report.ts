@@ -1,12 +1,12 @@
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { replaceIdsWithNames } from "../facts/server-display-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { unknownSid } from "../model/placeholder-for-unknown-server-id.ts";
+import { unknownSid } from "../model/unknown-sid.ts";
 import { rules } from "../rules/index.ts";
+import { replaceSettingsWithVariables } from "./env-variables.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
-import { replaceSettingsWithVariables } from "./zoo-cfg-keys-to-env-variables.ts";
 
 /** Builds the headings and paragraphs of a report. If there are several ensembles, each gets a title. */
 export function buildDiagnosisBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {

@@ -2,10 +2,10 @@
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { escapeControlCharacters } from "../../errors/quote-value-in-error.ts";
+import { escapeControlCharacters } from "../../errors/quote-value.ts";
 import { decodeBytes, detectChineseEncoding, withMinFirstChunk } from "../../text/detect-encoding.ts";
 import { decompressWithLimit } from "./archive-size-limit.ts";
-import { BrokenArchiveError } from "./byte-stream-interface.ts";
+import { BrokenArchiveError } from "./byte-stream.ts";
 import { detectCompression } from "./detect-binary-format.ts";
 
 export interface ArchiveEntry {

@@ -6,7 +6,7 @@
  */
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { BrokenArchiveError } from "./byte-stream-interface.ts";
+import { BrokenArchiveError } from "./byte-stream.ts";
 import { decompress } from "./decompress.ts";
 import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./decompressed-size-limit.ts";
 import { formatUnpackCommand, looksLikeGzip } from "./detect-binary-format.ts";

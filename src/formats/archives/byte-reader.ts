@@ -1,5 +1,5 @@
 /** Readers for byte sources that are too large to hold in memory. */
-import { BrokenArchiveError, type ByteSource } from "./byte-stream-interface.ts";
+import { BrokenArchiveError, type ByteSource } from "./byte-stream.ts";
 
 /** Returns a copy of the bytes from offset `from` up to, but not including, `to`. */
 export async function readByteRange(raw: ByteSource, from: number, to: number): Promise<Buffer> {

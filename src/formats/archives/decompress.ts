@@ -1,6 +1,6 @@
 import type { createGunzip } from "node:zlib";
 import { withMinFirstChunk } from "../../text/detect-encoding.ts";
-import { BrokenArchiveError } from "./byte-stream-interface.ts";
+import { BrokenArchiveError } from "./byte-stream.ts";
 import { looksLikeGzip } from "./detect-binary-format.ts";
 
 /** Decompresses a stream if it starts with gzip's magic bytes, and otherwise passes it through. */

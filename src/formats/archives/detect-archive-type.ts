@@ -3,7 +3,7 @@
  * detect-binary-format.ts, which must also run in a browser.
  */
 
-import { BrokenArchiveError } from "./byte-stream-interface.ts";
+import { BrokenArchiveError } from "./byte-stream.ts";
 import { decompress } from "./decompress.ts";
 import {
   type ArchiveKind,

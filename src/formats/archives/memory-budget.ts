@@ -1,6 +1,6 @@
 /** Limits how much archive data is kept in memory. */
 import { InputError } from "../../errors/input-error.ts";
-import type { ByteSource } from "./byte-stream-interface.ts";
+import type { ByteSource } from "./byte-stream.ts";
 
 /**
  * How many MB of compressed archive data may be kept in memory. Logs compress well, so 256 MB can hold several GB of

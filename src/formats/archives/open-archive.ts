@@ -1,6 +1,6 @@
 import { InputError } from "../../errors/input-error.ts";
 import { Archive } from "./archive-as-directory.ts";
-import type { ByteSource } from "./byte-stream-interface.ts";
+import type { ByteSource } from "./byte-stream.ts";
 import { type ArchiveKind, formatUnpackCommand } from "./detect-binary-format.ts";
 import { bufferInMemory, type MemoryBudget } from "./memory-budget.ts";
 import { readTarEntries } from "./tar-entries.ts";

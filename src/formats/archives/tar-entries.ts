@@ -4,7 +4,7 @@ import { looksLikeText } from "../../text/detect-encoding.ts";
 import { type ArchiveEntry, type ArchiveListing, headLengthFor } from "./archive-as-directory.ts";
 import { decompressWithLimit } from "./archive-size-limit.ts";
 import { RestartableReader, SequentialReader } from "./byte-reader.ts";
-import type { ByteSource } from "./byte-stream-interface.ts";
+import type { ByteSource } from "./byte-stream.ts";
 import { exceedsSizeLimit } from "./decompressed-size-limit.ts";
 import { looksLikeGzip } from "./detect-binary-format.ts";
 import { type MemoryBudget, maxMegabytes } from "./memory-budget.ts";

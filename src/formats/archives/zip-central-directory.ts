@@ -3,7 +3,7 @@
  * file's own header is read instead.
  */
 import { type BufferedReader, readByteRange } from "./byte-reader.ts";
-import type { ByteSource } from "./byte-stream-interface.ts";
+import type { ByteSource } from "./byte-stream.ts";
 
 /** A regular file in a zip archive. */
 export interface ZipMember {

@@ -5,7 +5,7 @@ import { InputError } from "../../errors/input-error.ts";
 import { type ArchiveEntry, type ArchiveListing, headBytes, headLengthFor } from "./archive-as-directory.ts";
 import { decompressWithLimit } from "./archive-size-limit.ts";
 import { BufferedReader } from "./byte-reader.ts";
-import { BrokenArchiveError, type ByteSource } from "./byte-stream-interface.ts";
+import { BrokenArchiveError, type ByteSource } from "./byte-stream.ts";
 import { inflateRawStream } from "./decompress.ts";
 import { exceedsSizeLimit } from "./decompressed-size-limit.ts";
 import type { MemoryBudget } from "./memory-budget.ts";

@@ -1,11 +1,11 @@
 /** Predicts the zoo.cfg and myid files that a Docker image writes at startup from its environment variables. */
 
 import type { Property } from "../java-properties.ts";
-import { bitnamiImage, confluentImage, type ImageProfile, officialImage } from "./docker-image-env-conventions.ts";
 import { findPlaceholders, hasPlaceholder, type Variable, Variables } from "./env-variables.ts";
-import { describeSetup, findImageProfile, type Setup } from "./look-up-docker-image.ts";
-import { type ListProblem, parseServerList } from "./parse-server-list-env-variable.ts";
-import { parseServerAddress } from "./parse-zoo-cfg-server-line.ts";
+import { describeSetup, findImageProfile, type Setup } from "./find-image.ts";
+import { bitnamiImage, confluentImage, type ImageProfile, officialImage } from "./images.ts";
+import { parseServerAddress } from "./server-line.ts";
+import { type ListProblem, parseServerList } from "./server-list-variable.ts";
 
 const configurableImages = [officialImage, bitnamiImage, confluentImage];
 

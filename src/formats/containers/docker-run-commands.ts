@@ -3,6 +3,7 @@
 import { splitLines } from "../../text/line-and-column.ts";
 import { splitShellWords, unrollLoop } from "../shell-commands.ts";
 import { looksLikeEnsemble } from "./compose-network.ts";
+import type { ComposeServer } from "./compose-servers.ts";
 import {
   buildContainerServer,
   serverIdVariables,
@@ -10,9 +11,8 @@ import {
   type Unevaluated,
 } from "./docker-entrypoint-config.ts";
 import { type Variable, Variables } from "./env-variables.ts";
-import { parseImageVersion, variablesOfImage } from "./look-up-docker-image.ts";
+import { parseImageVersion, variablesOfImage } from "./find-image.ts";
 import { parsePortMappings, parsePublishedPorts } from "./port-mappings.ts";
-import type { ComposeServer } from "./servers-from-compose-file.ts";
 import { suppliesConfig } from "./volume-mounts.ts";
 
 /** Matches a `docker run` option that does not use the next word as its value, such as `-d` or `--name=zk1`. */

@@ -1,7 +1,9 @@
 /** Finds ZooKeeper servers in Kubernetes manifests. */
 
 import { fieldsOf } from "../object-type-guards.ts";
+import type { ComposeServer } from "./compose-servers.ts";
 import { buildContainerServer, serverIdVariables, serverListVariables } from "./docker-entrypoint-config.ts";
+import { parseImageVersion, variablesOfImage } from "./find-image.ts";
 import {
   type Container,
   extractContainers,
@@ -9,8 +11,6 @@ import {
   type KubernetesObject,
   parseKubernetesObjects,
 } from "./kubernetes-objects.ts";
-import { parseImageVersion, variablesOfImage } from "./look-up-docker-image.ts";
-import type { ComposeServer } from "./servers-from-compose-file.ts";
 
 /**
  * Returns the ZooKeeper servers defined in Kubernetes manifests. It includes only two kinds: servers whose id is known,

@@ -11,8 +11,8 @@ import {
   type Unevaluated,
 } from "./docker-entrypoint-config.ts";
 import { hasPlaceholder } from "./env-variables.ts";
+import { variablesOfImage } from "./find-image.ts";
 import { extractContainers, type KubernetesObject, parseKubernetesObjects } from "./kubernetes-objects.ts";
-import { variablesOfImage } from "./look-up-docker-image.ts";
 
 /** The labels or the selector of a Kubernetes object. `line` is the line number of the first label. */
 interface Labels {

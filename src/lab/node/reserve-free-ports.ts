@@ -2,7 +2,7 @@
 import { randomInt } from "node:crypto";
 import { createServer, type Server } from "node:net";
 import { LabError } from "../error-types.ts";
-import { loopback, type Ports } from "../generate-server-config.ts";
+import { loopback, type Ports } from "../server-config.ts";
 
 /**
  * The port range for the real ZooKeeper servers that zk-elect starts. The operating system uses higher ports for

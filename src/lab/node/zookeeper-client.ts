@@ -1,6 +1,6 @@
 /** A minimal ZooKeeper client. It sends writes and four-letter commands such as `srvr` to a server on this machine. */
 import { connect, type Socket } from "node:net";
-import { loopback } from "../generate-server-config.ts";
+import { loopback } from "../server-config.ts";
 import { buildConnectRequest, buildWriteRequests } from "../zookeeper-packets.ts";
 
 const answerTimeoutMs = 2000;

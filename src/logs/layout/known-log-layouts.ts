@@ -1,7 +1,7 @@
 /** Splits a log line into prefix, timestamp, thread and message, for every known layout. */
 
 import type { Line } from "../model/parsed-line.ts";
-import { translateOsMessages } from "../os-messages/translate-chinese-os-errors.ts";
+import { translateOsMessages } from "../os-messages/chinese.ts";
 import { completeTimestamp, msOfDay, parseZoneOffset, type Timestamp } from "../time/parse-timestamp.ts";
 import { daysFromCivil } from "../time/time-zone.ts";
 import { parseDefaultLayout } from "./default-log-layout.ts";

@@ -5,7 +5,7 @@
 
 import type { Entry, Pattern } from "../model/log-record-types.ts";
 import type { Line } from "../model/parsed-line.ts";
-import { translateGlibcMessages } from "../os-messages/translate-glibc-errors.ts";
+import { translateGlibcMessages } from "../os-messages/glibc.ts";
 import { completeTimestamp, findTimestamps } from "../time/parse-timestamp.ts";
 import { parseSid } from "./known-log-layouts.ts";
 

@@ -4,9 +4,9 @@ import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
 import type { LogRecord } from "../model/log-record-types.ts";
 import type { OrderedRecord } from "../timeline/sort-by-time.ts";
+import { ContactedPeerTracker } from "./contacted-peers.ts";
 import { Members } from "./member-types.ts";
 import { MemberTracker } from "./membership-change-tracker.ts";
-import { ContactedPeerTracker } from "./peers-each-server-contacted.ts";
 
 /** The members of an ensemble at one time. A server on neither list is not a member. */
 export interface Membership {

@@ -1,6 +1,6 @@
 import type { Pattern } from "../model/log-record-types.ts";
 import { connectionErrorPatterns } from "./connection-errors.ts";
-import { persistentErrorPattern } from "./errors-that-need-a-restart.ts";
+import { persistentErrorPattern } from "./lasting-errors.ts";
 import { exitErrorPatterns } from "./process-exit-errors.ts";
 import { recoverableErrorPatterns } from "./recoverable-errors.ts";
 import { replicationErrorPatterns } from "./replication-errors.ts";

@@ -1,5 +1,5 @@
 import type { Pattern } from "../model/log-record-types.ts";
-import { shellErrorKeywords } from "../os-messages/translate-chinese-os-errors.ts";
+import { shellErrorKeywords } from "../os-messages/chinese.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
 /** Messages that are logged when a process dies or cannot be launched, and the exceptions below them. */

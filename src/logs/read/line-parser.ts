@@ -3,8 +3,8 @@ import { composePrefixOf, parseLine, parseSid, sanitizeLine, sidOfThread } from 
 import { findException, MessageFinder } from "../layout/unknown-log-layout.ts";
 import type { Entry, Pattern } from "../model/log-record-types.ts";
 import type { Line } from "../model/parsed-line.ts";
-import { translateGlibcMessages } from "../os-messages/translate-glibc-errors.ts";
-import { maxLookaheadLines } from "../scan/find-lines-with-keywords.ts";
+import { translateGlibcMessages } from "../os-messages/glibc.ts";
+import { maxLookaheadLines } from "../scan/find-lines.ts";
 import { completeTimestamp } from "../time/parse-timestamp.ts";
 
 export interface ParsedLine {

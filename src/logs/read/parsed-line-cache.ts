@@ -3,8 +3,8 @@
  * timestamps.
  */
 
-import type { FoundLine } from "../scan/find-lines-with-keywords.ts";
-import { ByteTimestampParser, timestampLength } from "../scan/parse-timestamp-from-bytes.ts";
+import type { FoundLine } from "../scan/find-lines.ts";
+import { ByteTimestampParser, timestampLength } from "../scan/timestamp-bytes.ts";
 import type { ParsedLine } from "./line-parser.ts";
 
 /** Lines longer than this many bytes are not cached. */

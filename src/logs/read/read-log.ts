@@ -1,27 +1,22 @@
 import { isShellErrorReply } from "../../text/detect-shell-prompt.ts";
-import {
-  type LineTime,
-  type LoggingServer,
-  maxClockJitterMs,
-  ServerAttribution,
-} from "../identity/which-server-wrote-line.ts";
+import { type LineTime, type LoggingServer, maxClockJitterMs, ServerAttribution } from "../identity/line-author.ts";
 import { sanitizeLine } from "../layout/known-log-layouts.ts";
 import type { Entry, LogRecord, LogWarning, Pattern } from "../model/log-record-types.ts";
 import type { Line } from "../model/parsed-line.ts";
 import { isMessagePrefix, isTruncatedEntry } from "../patterns/truncated-messages.ts";
 import { toSearchableUtf8 } from "../repair/convert-to-utf8.ts";
 import { repairLog } from "../repair/repair-log.ts";
-import { isGeneratedHeadingName } from "../repair/server-headings-in-pasted-logs.ts";
+import { isGeneratedHeadingName } from "../repair/server-headings.ts";
 import { stripMarkup } from "../repair/strip-markup.ts";
-import { chunkBytes, type FoundLine, LineScanner, maxLookaheadLines } from "../scan/find-lines-with-keywords.ts";
-import type { KeywordIndex } from "../scan/map-keywords-to-log-patterns.ts";
+import { chunkBytes, type FoundLine, LineScanner, maxLookaheadLines } from "../scan/find-lines.ts";
+import type { KeywordIndex } from "../scan/keywords.ts";
 import type { Timestamp } from "../time/parse-timestamp.ts";
 import { daysFromCivil, type Zone } from "../time/time-zone.ts";
 import { WarningCollector } from "./collect-parse-warnings.ts";
-import { addJoinProgress } from "./how-far-follower-got-in-connecting.ts";
-import { type LineParser, lineParserFor } from "./index-of-log-patterns.ts";
+import { addJoinProgress } from "./connection-stage.ts";
 import { isStackTraceLine, type LineReader, type ParsedLine } from "./line-parser.ts";
 import type { LineCache } from "./parsed-line-cache.ts";
+import { type LineParser, lineParserFor } from "./pattern-index.ts";
 
 /**
  * One log file as chunks of bytes. The reader finishes each chunk before it asks for the next, so the chunks may share

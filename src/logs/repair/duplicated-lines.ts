@@ -1,5 +1,5 @@
 /** Repairs logs in which everything appears twice, for example because two log collectors wrote to the same file. */
-import { mapLines } from "./apply-repair-to-each-line.ts";
+import { mapLines } from "./line-by-line.ts";
 
 /**
  * A log counts as duplicated only if at least this many lines appear twice. A few repeated lines are normal, because a

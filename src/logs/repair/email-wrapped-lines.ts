@@ -1,6 +1,6 @@
 /** Repairs log lines that an email program wrapped inside the header (time, level, thread), before the message. */
 
-import { mapLines } from "./apply-repair-to-each-line.ts";
+import { mapLines } from "./line-by-line.ts";
 
 const quote = "(?:> ?)*";
 const stamp = "\\[?\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d[.,\\d]*\\]?";

@@ -2,7 +2,7 @@
  * Repairs log messages that were wrapped onto several lines, without knowing the wrap width. A short excerpt has too
  * few lines to show that width. So this module tries joining lines, and keeps the result if it is a known message.
  */
-import { mapLines } from "./apply-repair-to-each-line.ts";
+import { mapLines } from "./line-by-line.ts";
 
 /** A log line with fewer characters than this is assumed not to be wrapped. */
 const minLength = 40;

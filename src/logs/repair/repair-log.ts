@@ -5,24 +5,19 @@
 
 import { InputError } from "../../errors/input-error.ts";
 import { parsePromptCommand } from "../../text/detect-shell-prompt.ts";
-import { csvToJsonLines, detectSeparator } from "../exports/read-logs-exported-as-csv.ts";
-import {
-  type ExportedRecords,
-  isJsonDocument,
-  parseJsonDocument,
-  readWholeText,
-} from "../exports/read-logs-exported-as-json.ts";
-import { isYamlExport, parseYamlExport } from "../exports/read-logs-exported-as-yaml.ts";
-import { shortenLongRuns } from "../model/truncate-very-long-words.ts";
+import { csvToJsonLines, detectSeparator } from "../exports/csv.ts";
+import { type ExportedRecords, isJsonDocument, parseJsonDocument, readWholeText } from "../exports/json.ts";
+import { isYamlExport, parseYamlExport } from "../exports/yaml.ts";
+import { shortenLongRuns } from "../model/long-words.ts";
 import { findTimestamps } from "../time/parse-timestamp.ts";
 import { detectDuplication, removeDuplicatedLines } from "./duplicated-lines.ts";
 import { hasFoldedHeaders, unfoldHeaders } from "./email-wrapped-lines.ts";
-import { isGrepExcerpt, normalizeGrepPrefixes } from "./grep-output-with-context.ts";
-import { isJavaUtilLogging, joinTwoLineEntries } from "./join-java-util-logging-lines.ts";
-import { hasSplitHeaders, joinSplitHeaders } from "./join-two-line-log-entries.ts";
+import { isGrepExcerpt, normalizeGrepPrefixes } from "./grep-context.ts";
+import { isJavaUtilLogging, joinTwoLineEntries } from "./java-util-logging.ts";
 import { hasBrokenLines, type LineInterpreter, rejoinBrokenLines } from "./rejoin-wrapped-messages.ts";
-import { hasServerHeadings, normalizeServerHeadings } from "./server-headings-in-pasted-logs.ts";
+import { hasServerHeadings, normalizeServerHeadings } from "./server-headings.ts";
 import { findTruncatedDates, restoreTruncatedDates } from "./truncated-dates.ts";
+import { hasSplitHeaders, joinSplitHeaders } from "./two-line-entries.ts";
 import { detectWrapWidth, unwrapLines } from "./word-wrapped-lines.ts";
 
 /** How many lines at the start of a log are examined to decide which repairs it needs. */

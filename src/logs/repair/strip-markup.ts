@@ -3,7 +3,7 @@
  * messages from being recognized.
  */
 import { withMinFirstChunk } from "../../text/detect-encoding.ts";
-import { mapLines } from "./apply-repair-to-each-line.ts";
+import { mapLines } from "./line-by-line.ts";
 
 /** Matches the ESC character of a colour code, also in printable forms such as `^[` (`cat -v`) or `#033` (rsyslog). */
 const escapeForms = "(?:\\^\\[|#033|\\\\u001[bB]|\\\\x1[bB]|\\\\033|\\\\e|\\xe2\\x90\\x9b|\\x1b)";

@@ -1,5 +1,5 @@
 /** Repairs log lines that lost the start of their date when they were copied: "26-11-22" becomes "2026-11-22". */
-import { mapLines } from "./apply-repair-to-each-line.ts";
+import { mapLines } from "./line-by-line.ts";
 
 /** Matches a line that starts with a complete date, year first or year last, followed by a time. */
 const completeDate = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;

@@ -1,5 +1,5 @@
 /** Rejoins lines that an email program or a web page has word-wrapped to a fixed width. */
-import { mapLines } from "./apply-repair-to-each-line.ts";
+import { mapLines } from "./line-by-line.ts";
 
 /** The smallest wrap width that is detected, in columns. */
 const minWidth = 50;

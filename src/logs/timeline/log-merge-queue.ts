@@ -2,7 +2,7 @@ import type { LogRecord, LogWarning } from "../model/log-record-types.ts";
 import { isBeforeStart } from "../patterns/startup-errors.ts";
 import { MonotonicClock, outOfOrderMs } from "../time/keep-timestamps-increasing.ts";
 import { CausalOrder } from "./causal-order.ts";
-import { StreamQueue } from "./choose-next-log-to-merge.ts";
+import { StreamQueue } from "./next-log.ts";
 import type { TimedRecord } from "./timestamped-log-record.ts";
 
 /** After a connection breaks, the peer counts as dead if it refuses a new connection within this many ms. */

@@ -1,12 +1,12 @@
 /** Applies a user's change to a scenario. The simulation up to the time of the change stays the same. */
 
+import { pathToLocation } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { pathToLocation } from "../../errors/path-to-invalid-field.ts";
 import type { Action, Cluster, Step } from "../../scenario/model/cluster.ts";
-import { serializeCluster } from "../../scenario/normalize/cluster-to-scenario-json.ts";
 import { initialConditions } from "../../scenario/normalize/initial-leader.ts";
 import { normalize } from "../../scenario/normalize/normalize.ts";
 import { checkStepPreconditions } from "../../scenario/normalize/step-preconditions.ts";
+import { serializeCluster } from "../../scenario/normalize/to-json.ts";
 import { epochOf, makeZxid, parseZxid } from "../../zxid.ts";
 import type { Change, ChangedZxid, InsertedStep } from "./edit-types.ts";
 

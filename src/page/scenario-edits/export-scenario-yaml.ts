@@ -4,7 +4,7 @@
  */
 
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { serializeCluster } from "../../scenario/normalize/cluster-to-scenario-json.ts";
+import { serializeCluster } from "../../scenario/normalize/to-json.ts";
 import { toFlowStyle } from "../../text/yaml-flow-style.ts";
 import { readZxid, shortZxid } from "../../zxid.ts";
 import { toCluster } from "./apply-edit.ts";

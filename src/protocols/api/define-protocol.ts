@@ -1,7 +1,7 @@
 /** Bundles a protocol's algorithm with its presenter, the code that renders its tables and explanation. */
 
-import type { Message, Protocol, UntimedEvent } from "../../simulation/protocol-runner/protocol-interface.ts";
-import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { Message, Protocol, UntimedEvent } from "../../simulation/protocol-runner/protocol.ts";
+import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import type { Fact, Presenter } from "./protocol-output-interface.ts";
 
 /** A protocol's algorithm, together with the presenter that renders its output. */

@@ -1,12 +1,12 @@
 /** The interface that the application uses for every protocol, including ZooKeeper's own. */
 import type { Run } from "../../compare/results-per-protocol.ts";
 import type { Language } from "../../messages/languages.ts";
-import type { Style } from "../../render/colour-width-and-language.ts";
 import type { PictureFormat } from "../../render/picture/picture-formats.ts";
+import type { Style } from "../../render/style.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
 import type { Change } from "../../scenario/model/what-if-change.ts";
-import type { AnyEvent, AnyLine, AnyResult } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { AnyEvent, AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
 import type { NumberedTraceLine } from "../../trace/read/read-trace.ts";
 
 /** Command-line options (without the dashes) that only some protocols support. */

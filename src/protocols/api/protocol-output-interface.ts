@@ -2,17 +2,12 @@
 import type { Summary } from "../../compare/simulation-metrics-types.ts";
 import type { Language } from "../../messages/languages.ts";
 import { protocolMessagesOf } from "../../messages/translations.ts";
-import type { Symbols } from "../../render/colour-width-and-language.ts";
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
 import type { ArrowLabel } from "../../render/mermaid.ts";
-import type {
-  MessageEvent,
-  OwnEvent,
-  ProtocolEvent,
-  ProtocolTrace,
-} from "../../trace/format/non-zookeeper-event-types.ts";
+import type { Symbols } from "../../render/style.ts";
+import type { MessageEvent, OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
 import type { LineSchema } from "../../trace/format/schema.ts";
-import type { Segment } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Segment } from "../../trace/trace-view.ts";
 
 /**
  * One sentence of an explanation, as data that can be printed in any language. `kind` selects the message, and the

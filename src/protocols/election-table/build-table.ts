@@ -7,7 +7,7 @@
  */
 
 import { electionTableMessagesOf, protocolElectionTableMessagesOf } from "../../messages/translations.ts";
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
 import { maxSlideRows } from "../../render/election-table/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
 import type { ElectionTableRow } from "../../render/election-table/table-types.ts";
@@ -16,8 +16,8 @@ import { titleOf } from "../../render/headings.ts";
 import { buildFailedExpectationBlocks } from "../../render/report-leader-mismatch.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/non-zookeeper-event-types.ts";
-import { viewOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
+import { viewOf } from "../../trace/trace-view.ts";
 import type { ElectionTableOptions } from "../api/protocol-output-interface.ts";
 import { collapseStepRows, maxScreenRows } from "./collapse-rows.ts";
 import {

@@ -1,8 +1,8 @@
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
 import { collapseSteps } from "../../render/election-table/collapse-rows.ts";
 import type { ElectionTableRow } from "../../render/election-table/table-types.ts";
-import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";
-import { lineOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { OwnEvent } from "../../trace/format/protocol-events.ts";
+import { lineOf } from "../../trace/trace-view.ts";
 import type { StepRows } from "./scenario-step-rows.ts";
 
 /** Maximum number of election table rows that fit on one screen, leaving room for the text around the table. */

@@ -1,6 +1,6 @@
 /** Builds the sentences above and below the election table that describe how the run ends. */
 
-import type { OwnEvent } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import type { Span } from "../../trace/query/leadership-periods.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { ElectionTableContext, StepRows } from "./scenario-step-rows.ts";

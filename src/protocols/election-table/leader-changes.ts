@@ -1,5 +1,5 @@
-import type { AnyEvent } from "../../trace/format/non-zookeeper-event-types.ts";
-import type { Segment, TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { AnyEvent } from "../../trace/format/protocol-events.ts";
+import type { Segment, TraceView } from "../../trace/trace-view.ts";
 
 /** A moment at which a server becomes leader or stops leading. */
 export interface LeaderChange {

@@ -1,8 +1,8 @@
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
 import type { ElectionTableCell } from "../../render/election-table/table-types.ts";
 import type { StepAction } from "../../trace/format/events.ts";
-import type { OwnEvent, ProtocolEvent } from "../../trace/format/non-zookeeper-event-types.ts";
-import type { Segment } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { OwnEvent, ProtocolEvent } from "../../trace/format/protocol-events.ts";
+import type { Segment } from "../../trace/trace-view.ts";
 import type { ServerStatus } from "../../trace/trackers/server-status.ts";
 
 /** The content that one protocol adds to the election table. All strings are already in the user's language. */

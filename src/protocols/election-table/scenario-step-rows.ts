@@ -2,8 +2,8 @@ import type { ElectionTableMessages } from "../../messages/election-table.en.ts"
 import type { ProtocolElectionTableMessages } from "../../messages/protocol-table.en.ts";
 import type { CellShape, ElectionTableCell, ElectionTableRow } from "../../render/election-table/table-types.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import type { OwnEvent, ProtocolEvent } from "../../trace/format/non-zookeeper-event-types.ts";
-import type { Segment, TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { OwnEvent, ProtocolEvent } from "../../trace/format/protocol-events.ts";
+import type { Segment, TraceView } from "../../trace/trace-view.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { ServerStatus } from "../../trace/trackers/server-status.ts";
 import { findLeaderChanges } from "./leader-changes.ts";

@@ -1,9 +1,7 @@
 import { addFileToError, TraceError } from "../../errors/invalid-trace-error.ts";
 import type { Language } from "../../messages/languages.ts";
 import { explanationMessagesOf, protocolMessagesOf } from "../../messages/translations.ts";
-import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
-import type { Style } from "../../render/colour-width-and-language.ts";
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
 import {
   buildFullExplanationBlocks,
   type FullExplanationText,
@@ -12,10 +10,12 @@ import {
   buildShortExplanationBlocks,
   type ShortExplanationText,
 } from "../../render/non-zookeeper-protocols/short-explanation.ts";
+import type { Style } from "../../render/style.ts";
+import { renderBlocks } from "../../render/text-or-markdown.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
-import { expectedLeader } from "../../trace/cluster/leader-expected-by-scenario.ts";
+import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import {
   isHeader,
@@ -23,8 +23,8 @@ import {
   type ProtocolEvent,
   type ProtocolResult,
   type ProtocolTrace,
-} from "../../trace/format/non-zookeeper-event-types.ts";
-import { viewOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+} from "../../trace/format/protocol-events.ts";
+import { viewOf } from "../../trace/trace-view.ts";
 import type { ProtocolModule } from "../api/define-protocol.ts";
 import type { ExplainOptions, ExplainResult, ProtocolService, Source } from "../api/protocol-interface.ts";
 import type {

@@ -1,7 +1,7 @@
-import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
-import { expectedLeader } from "../../trace/cluster/leader-expected-by-scenario.ts";
+import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
+import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
 import type { StepAction } from "../../trace/format/events.ts";
-import type { ProtocolResult, ProtocolTrace } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { ProtocolResult, ProtocolTrace } from "../../trace/format/protocol-events.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { Fact, ProtocolExplanation, Statement } from "../api/protocol-output-interface.ts";
 

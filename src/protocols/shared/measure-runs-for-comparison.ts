@@ -2,10 +2,10 @@ import { RunMeter } from "../../compare/measure-simulation-run.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { withSeed } from "../../scenario/normalize/validate-network-settings.ts";
 import { createInitialState } from "../../simulation/protocol-runner/initial-state.ts";
+import type { RunListener } from "../../simulation/protocol-runner/listener.ts";
 import { runProtocol } from "../../simulation/protocol-runner/run-protocol.ts";
-import type { RunListener } from "../../simulation/protocol-runner/simulation-listener-interface.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
-import type { ProtocolEvent } from "../../trace/format/non-zookeeper-event-types.ts";
+import type { ProtocolEvent } from "../../trace/format/protocol-events.ts";
 import type { ProtocolModule } from "../api/define-protocol.ts";
 import type { MeasuredRuns } from "../api/protocol-interface.ts";
 

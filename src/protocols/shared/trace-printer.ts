@@ -1,14 +1,14 @@
 import { languages } from "../../messages/languages.ts";
 import { electionTableMessagesOf, protocolMessagesOf } from "../../messages/translations.ts";
 import type { Animation } from "../../render/animation/animation-types.ts";
-import { animateElectionTable } from "../../render/animation/election-table-to-animation.ts";
-import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
-import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";
+import { animateElectionTable } from "../../render/animation/from-table.ts";
 import { titleOf } from "../../render/headings.ts";
 import { blocksToMermaid, type DiagramMessage } from "../../render/mermaid.ts";
 import { eventsToCsv } from "../../render/non-zookeeper-protocols/csv.ts";
 import { buildProtocolTableBlocks } from "../../render/non-zookeeper-protocols/network-message-tables.ts";
 import { isPicture, printElectionTable } from "../../render/picture/picture-formats.ts";
+import { type Style, symbolsFor } from "../../render/style.ts";
+import { renderBlocks } from "../../render/text-or-markdown.ts";
 import { toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header } from "../../trace/format/events.ts";
 import {
@@ -18,8 +18,8 @@ import {
   type ProtocolEvent,
   type ProtocolResult,
   type ProtocolTrace,
-} from "../../trace/format/non-zookeeper-event-types.ts";
-import { lineOf, type Segment, viewOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+} from "../../trace/format/protocol-events.ts";
+import { lineOf, type Segment, viewOf } from "../../trace/trace-view.ts";
 import type { ProtocolModule } from "../api/define-protocol.ts";
 import type { TableOptions, TracePrinter } from "../api/protocol-interface.ts";
 import { checkStep } from "../api/validate-step-number.ts";

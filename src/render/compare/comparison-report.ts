@@ -7,7 +7,7 @@ import type { TableMessages } from "../../messages/translations.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { Header, StepAction } from "../../trace/format/events.ts";
-import type { Block } from "../document-element-types.ts";
+import type { Block } from "../document.ts";
 import { buildTitleBlock } from "../headings.ts";
 import { buildStatisticsBlocks } from "./statistics.ts";
 import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime, textCell } from "./table-cells.ts";

@@ -1,6 +1,6 @@
 import type { Comparison } from "../../compare/comparison-types.ts";
 import type { Row } from "../../compare/results-per-protocol.ts";
-import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
+import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
 import { hexZxid } from "../../zxid.ts";
 
 /** The output of `compare --json`. */

@@ -1,8 +1,8 @@
 import type { Comparison } from "../../compare/comparison-types.ts";
 import type { Numbers, Row, Runs } from "../../compare/results-per-protocol.ts";
 import type { CompareMessages } from "../../messages/compare.en.ts";
-import type { Symbols } from "../colour-width-and-language.ts";
-import type { Block, Cell } from "../document-element-types.ts";
+import type { Block, Cell } from "../document.ts";
+import type { Symbols } from "../style.ts";
 import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime, textCell } from "./table-cells.ts";
 
 type WithRuns = Row & { readonly runs: Runs };

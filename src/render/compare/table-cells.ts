@@ -1,8 +1,8 @@
 import type { Row } from "../../compare/results-per-protocol.ts";
 import type { CompareMessages } from "../../messages/compare.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
-import type { Symbols } from "../colour-width-and-language.ts";
-import type { Cell } from "../document-element-types.ts";
+import type { Cell } from "../document.ts";
+import type { Symbols } from "../style.ts";
 
 export interface ComparisonContext {
   readonly tables: TableMessages;

@@ -1,8 +1,8 @@
 /** Extracts the network partitions and cut links from a trace, for drawing them on the election table. */
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import type { AnyEvent } from "../../trace/format/non-zookeeper-event-types.ts";
-import type { TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
-import { NetworkSplit } from "../../trace/trackers/side-of-network-partition.ts";
+import type { AnyEvent } from "../../trace/format/protocol-events.ts";
+import type { TraceView } from "../../trace/trace-view.ts";
+import { NetworkSplit } from "../../trace/trackers/partition-side.ts";
 import type { CutLink, ElectionTable, ElectionTableCell, NetworkState } from "./table-types.ts";
 
 /** Returns the partitions and cut links at the time of a table row, or undefined if there are none. */

@@ -1,11 +1,11 @@
-import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
+import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { LogMessages } from "../../messages/logs.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
-import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../trace/query/group-by.ts";
 import { formatCsvLine } from "../csv.ts";
-import type { Cell } from "../document-element-types.ts";
+import type { Cell } from "../document.ts";
 import { blocksToMarkdown } from "../markdown.ts";
 import { widthOf, wrapCell } from "../text-width.ts";
 

@@ -4,7 +4,7 @@ import type { ExplanationMessages } from "../../messages/headings.en.ts";
 import type { ProtocolMessages } from "../../messages/protocols.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import type { Block } from "../document-element-types.ts";
+import type { Block } from "../document.ts";
 
 /** One or more sentences, with the trace lines that prove them. */
 export interface TextWithEvidence {

@@ -2,13 +2,13 @@
 import type { ProtocolMessages } from "../../messages/protocols.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import { sanitize, stripControlCharacters } from "../../text/strip-control-characters.ts";
-import { expectedLeader } from "../../trace/cluster/leader-expected-by-scenario.ts";
-import type { ProtocolEvent, ProtocolTrace } from "../../trace/format/non-zookeeper-event-types.ts";
-import { type Segment, viewOf } from "../../trace/query/trace-indexed-by-step-and-type.ts";
-import type { Symbols } from "../colour-width-and-language.ts";
-import type { Block } from "../document-element-types.ts";
-import { groupByState } from "../group-servers-by-state.ts";
+import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import type { ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
+import { type Segment, viewOf } from "../../trace/trace-view.ts";
+import type { Block } from "../document.ts";
 import { buildClusterTitleBlock, buildHeadingBlock } from "../headings.ts";
+import { groupByState } from "../servers-by-state.ts";
+import type { Symbols } from "../style.ts";
 
 interface RenderContext {
   readonly messages: TableMessages;

@@ -4,7 +4,7 @@
  */
 import type { ExplanationMessages } from "../../messages/headings.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
-import type { Block } from "../document-element-types.ts";
+import type { Block } from "../document.ts";
 
 /** The texts of the default, short output of `explain`, already translated and ready to be laid out. */
 export interface ShortExplanationText {

@@ -5,7 +5,7 @@
 
 import type { Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
-import type { Block } from "../document-element-types.ts";
+import type { Block } from "../document.ts";
 import { dropShortOnlyRows, mergeEqualColumns } from "../election-table/merge-equal-columns.ts";
 import type { CutLink, ElectionTable, ElectionTableRow } from "../election-table/table-types.ts";
 import { labelWithCount } from "../election-table/table-types.ts";

@@ -1,8 +1,8 @@
 /** The output formats that render an election table as a picture. */
 
-import type { Style } from "../colour-width-and-language.ts";
-import type { Block } from "../document-element-types.ts";
+import type { Block } from "../document.ts";
 import { blocksToMarkdown } from "../markdown.ts";
+import type { Style } from "../style.ts";
 import { blocksToText } from "../terminal-text.ts";
 import { buildSlide, slideToSvg } from "./draw-presentation-slide.ts";
 

@@ -1,16 +1,16 @@
 /** Builds a scenario from command-line flags, or applies the flags to an existing scenario. */
 
+import type { Path } from "../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
-import type { Path } from "../../errors/path-to-invalid-field.ts";
-import { summarizeSids } from "../../errors/quote-value-in-error.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { epochOf, parseZxid } from "../../zxid.ts";
 import { mergeNotices, renamedServerNotices } from "../model/import-warning-types.ts";
 import { maxServers } from "../model/limits.ts";
 import { findLetteredServers } from "../model/server-names.ts";
 import type { Description, PodOrder } from "../model/unvalidated-scenario.ts";
-import { startStepsFor } from "../parse-values/kubernetes-pod-start-order.ts";
-import { convertZxidPairs } from "../parse-values/parse-zxid-written-as-pair.ts";
+import { startStepsFor } from "../parse-values/pod-order.ts";
+import { convertZxidPairs } from "../parse-values/zxid-pair.ts";
 import {
   type FlagValues,
   parseFlags,

@@ -1,9 +1,9 @@
 /** Applies `--protocol` and `--set` to a scenario. */
 
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
+import { formatPath, type Path, parsePath } from "../../errors/field-path.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
-import { formatPath, type Path, parsePath } from "../../errors/path-to-invalid-field.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { parseShallowJson } from "../../text/limit-json-nesting.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";

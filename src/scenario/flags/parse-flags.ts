@@ -1,11 +1,11 @@
 /** Checks the syntax of the scenario flags and parses their values. */
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { maxServers } from "../model/limits.ts";
 import { replaceNamesWithSids } from "../model/server-names.ts";
-import { parseNumberWithUnit } from "../parse-values/parse-durations-and-percentages.ts";
+import { parseNumberWithUnit } from "../parse-values/quantities.ts";
 
 /**
  * The names of the flags that add steps to a scenario. Their values are:

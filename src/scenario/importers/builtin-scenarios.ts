@@ -1,6 +1,6 @@
 /** The built-in scenarios, bundled from fixtures/scenarios by src/build/embed-builtin-scenarios.mjs. */
 import scenarios from "virtual:builtin-scenarios";
-import { pathToLocation } from "../../errors/path-to-invalid-field.ts";
+import { pathToLocation } from "../../errors/field-path.ts";
 import type { LocalizedText } from "../model/cluster.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 

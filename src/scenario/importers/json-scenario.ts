@@ -1,8 +1,8 @@
 /** Reads a scenario that is written in JSON. */
 
+import { type Path, pathToLocation } from "../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { type Path, pathToLocation } from "../../errors/path-to-invalid-field.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { JsonSyntaxError, type ParsedJson, readJson } from "../../formats/json.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { maxZxid } from "../../zxid.ts";

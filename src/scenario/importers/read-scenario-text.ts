@@ -1,5 +1,5 @@
 import { InputError } from "../../errors/input-error.ts";
-import { maskFaultsBySource } from "../../errors/mask-secrets-in-errors.ts";
+import { maskFaultsBySource } from "../../errors/mask-errors.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
 
 /**

@@ -1,16 +1,16 @@
 /** Reads a scenario that is written in YAML. */
 
 import { findClosestWord } from "../../errors/did-you-mean.ts";
+import { pathToLocation } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { pathToLocation } from "../../errors/path-to-invalid-field.ts";
-import { blankLongList } from "../../formats/detect-oversized-yaml-list.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
+import { blankLongList } from "../../formats/oversized-yaml.ts";
 import { readYaml } from "../../formats/yaml.ts";
 import { findPunctuationTypo } from "../../formats/yaml-errors.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { maxSteps } from "../model/limits.ts";
 import type { Description } from "../model/unvalidated-scenario.ts";
-import { chineseFieldNames } from "./aliases/translate-chinese-field-names.ts";
+import { chineseFieldNames } from "./aliases/chinese-fields.ts";
 import { isSentence } from "./prose/is-sentence.ts";
 import { readProseOnly } from "./prose/scenario-from-sentences.ts";
 

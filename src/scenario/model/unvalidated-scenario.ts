@@ -1,8 +1,8 @@
 /** A scenario before validation: the parsed data, and the source location of each value. */
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
+import type { Path } from "../../errors/field-path.ts";
 import type { InputLocation, LocatedError } from "../../errors/input-error.ts";
-import type { Path } from "../../errors/path-to-invalid-field.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
 import type { ImportNotice } from "./import-warning-types.ts";
 
 /** A validation error, located by its path in the scenario data. */

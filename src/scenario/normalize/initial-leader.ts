@@ -1,9 +1,9 @@
 /** Works out which servers run when a scenario begins. Also validates the `leader` and `expect.leader` fields. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
-import type { Path } from "../../errors/path-to-invalid-field.ts";
-import { summarizeSids } from "../../errors/quote-value-in-error.ts";
+import type { Path } from "../../errors/field-path.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Server, Step } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import { checkSidList, type ServerCondition } from "./step-preconditions.ts";

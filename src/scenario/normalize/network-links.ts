@@ -1,7 +1,7 @@
 /** Validates the network links in a scenario and expands two-way links. */
 
-import type { Path } from "../../errors/path-to-invalid-field.ts";
-import { summarizeSids } from "../../errors/quote-value-in-error.ts";
+import type { Path } from "../../errors/field-path.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
 import type { LinkEnds } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 

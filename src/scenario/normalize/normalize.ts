@@ -1,7 +1,7 @@
 /** Validates a scenario and converts it to a `Cluster`. */
 
+import type { Path } from "../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import type { Path } from "../../errors/path-to-invalid-field.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { maskSecrets } from "../../text/mask-secrets.ts";
 import { stripColours } from "../../text/strip-control-characters.ts";
@@ -11,6 +11,7 @@ import { defaultCommitLogCount, defaultRelease } from "../model/defaults.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import { type Description, describeLocation, type ValidationIssue } from "../model/unvalidated-scenario.ts";
 import { checkShape } from "../schema/validate-against-schema.ts";
+import { rewriteFlagErrors } from "./flag-errors.ts";
 import {
   checkDownServers,
   checkExpectedLeader,
@@ -20,9 +21,8 @@ import {
   startAfterFailure,
 } from "./initial-leader.ts";
 import { checkProtocolOptions, extractProtocolFields } from "./protocol-options.ts";
-import { rewriteFlagErrors } from "./reword-errors-for-cli-flags.ts";
 import { checkStepPreconditions } from "./step-preconditions.ts";
-import { checkCommitted } from "./validate-epochs-and-logs.ts";
+import { checkCommitted } from "./validate-history.ts";
 import { normalizeNetwork, normalizeTiming } from "./validate-network-settings.ts";
 import {
   checkCrashPoints,

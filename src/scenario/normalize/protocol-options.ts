@@ -1,7 +1,7 @@
 /** Extracts and validates the protocol-specific options of a scenario. */
 
+import { type Path, parsePath } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { type Path, parsePath } from "../../errors/path-to-invalid-field.ts";
 import type { Cluster } from "../model/cluster.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";

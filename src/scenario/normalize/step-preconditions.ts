@@ -1,8 +1,8 @@
 /** Finds impossible scenario steps before the simulation runs, by tracking which servers are up, paused or down. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import type { Path } from "../../errors/path-to-invalid-field.ts";
-import { summarizeSids } from "../../errors/quote-value-in-error.ts";
+import type { Path } from "../../errors/field-path.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Action, Step } from "../model/cluster.ts";
 import { collectStepCommands, type ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";

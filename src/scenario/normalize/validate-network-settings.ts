@@ -1,6 +1,6 @@
 /** Validates the network and timing settings and applies their defaults. */
 
-import type { Path } from "../../errors/path-to-invalid-field.ts";
+import type { Path } from "../../errors/field-path.ts";
 import type { Cluster, Network, SlowLink, Timing } from "../model/cluster.ts";
 import { defaultNetwork, defaultTiming } from "../model/defaults.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";

@@ -1,8 +1,8 @@
 /** Validates a scenario's steps and converts them to actions. */
 
+import { formatPath, type Path } from "../../errors/field-path.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
-import { formatPath, type Path } from "../../errors/path-to-invalid-field.ts";
-import { summarizeSids } from "../../errors/quote-value-in-error.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Action, Server, Step } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import type { StepData } from "../schema/step-schema.ts";

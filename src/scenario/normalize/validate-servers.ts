@@ -1,13 +1,13 @@
 /** Validates a scenario's servers and applies their defaults. */
 
-import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
-import type { Path } from "../../errors/path-to-invalid-field.ts";
+import type { Path } from "../../errors/field-path.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
 import { epochOf, readZxid } from "../../zxid.ts";
 import type { Server } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import type { ClusterData, ServerData } from "../schema/cluster-schema.ts";
 import { fillUnknownZxids } from "./default-zxids.ts";
-import { checkHistory } from "./validate-epochs-and-logs.ts";
+import { checkHistory } from "./validate-history.ts";
 
 /** Expands a server count to a list: `5` means sids 1 to 5. */
 function listServers(servers: ClusterData["servers"]): ServerData[] {

@@ -1,7 +1,7 @@
 /** This file parses votes that are written as tuples, such as `(1, 8)`, and their legends, such as `(sid, zxid)`. */
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import { quote } from "../../errors/quote-value-in-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import type { Cell, Row } from "../../formats/text-table-rows.ts";
 import { mergeNotices } from "../model/import-warning-types.ts";
 import { sidFromName } from "../model/server-names.ts";

@@ -1,5 +1,5 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import { describeValue, formatScalar } from "../../errors/quote-value-in-error.ts";
+import { describeValue, formatScalar } from "../../errors/quote-value.ts";
 import { hexZxid, maxEpoch, maxZxid, parseZxid } from "../../zxid.ts";
 
 /** Returns the error code that explains why a value is not a valid zxid. */

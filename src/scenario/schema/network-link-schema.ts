@@ -1,6 +1,6 @@
 /** The schema of a network link in a scenario. */
 import * as v from "valibot";
-import { describeValue } from "../../errors/quote-value-in-error.ts";
+import { describeValue } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { maxLinks } from "../model/limits.ts";
 import { dualSchema, listSchema, objectSchema, optional, reject, required, sid } from "./valibot-helpers.ts";

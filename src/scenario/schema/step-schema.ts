@@ -1,8 +1,8 @@
 /** The schema of a scenario step: an object with one action and an optional `for`. */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
-import { describeValue, escapeControlCharacters } from "../../errors/quote-value-in-error.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { describeValue, escapeControlCharacters } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { crashPoints } from "../model/cluster.ts";
 import { maxCount, maxServers } from "../model/limits.ts";

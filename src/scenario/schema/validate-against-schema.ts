@@ -1,8 +1,8 @@
 /** Checks scenario data against the schema and reports every mismatch. */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import { formatPath } from "../../errors/path-to-invalid-field.ts";
-import { describeValue, quote } from "../../errors/quote-value-in-error.ts";
+import { formatPath } from "../../errors/field-path.ts";
+import { describeValue, quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { hasTooManySteps, maxSteps } from "../model/limits.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";

@@ -1,14 +1,14 @@
 /** Applies `--what-if` changes to a cluster. */
 
+import type { Path } from "../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
-import type { Path } from "../../errors/path-to-invalid-field.ts";
-import { summarizeSids } from "../../errors/quote-value-in-error.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Cluster, Server } from "../model/cluster.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import { type Change, formatChange } from "../model/what-if-change.ts";
-import { serializeCluster } from "../normalize/cluster-to-scenario-json.ts";
 import { normalize } from "../normalize/normalize.ts";
-import { applyChangesToSteps } from "./apply-changes-to-steps.ts";
+import { serializeCluster } from "../normalize/to-json.ts";
+import { applyChangesToSteps } from "./change-steps.ts";
 import { whatIfFlag } from "./parse-changes.ts";
 
 /**

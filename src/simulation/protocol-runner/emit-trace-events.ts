@@ -1,9 +1,9 @@
 import type { Step } from "../../scenario/model/cluster.ts";
-import { serializeStep } from "../../scenario/normalize/cluster-to-scenario-json.ts";
+import { serializeStep } from "../../scenario/normalize/to-json.ts";
 import { zxidsToHex } from "../../trace/format/encode-as-ndjson.ts";
 import type { SettledEvent, StepEvent } from "../../trace/format/events.ts";
-import type { MessageEvent, OwnEvent, RoleEvent } from "../../trace/format/non-zookeeper-event-types.ts";
-import type { ActorState, Address, Effect, Message, UntimedEvent } from "./protocol-interface.ts";
+import type { MessageEvent, OwnEvent, RoleEvent } from "../../trace/format/protocol-events.ts";
+import type { ActorState, Address, Effect, Message, UntimedEvent } from "./protocol.ts";
 
 export type Emit = (event: StepEvent | SettledEvent | RoleEvent | MessageEvent | OwnEvent) => void;
 

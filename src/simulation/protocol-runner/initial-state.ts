@@ -1,5 +1,5 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import type { Address, Effect, Ensemble, Message, Protocol, UntimedEvent } from "./protocol-interface.ts";
+import type { Address, Effect, Ensemble, Message, Protocol, UntimedEvent } from "./protocol.ts";
 
 /** The state at the start of a run. It involves no randomness, so runs with different seeds can share it. */
 export interface InitialState<S, M, E, O> {

@@ -4,7 +4,7 @@ import type { Links } from "../network-links.ts";
 import { createSeededRandom } from "../seeded-random.ts";
 import { Channels } from "../tcp-channel.ts";
 import { interleave } from "./interleave-message-queues.ts";
-import type { Address } from "./protocol-interface.ts";
+import type { Address } from "./protocol.ts";
 
 /** A message in flight. */
 export interface Envelope<M> {

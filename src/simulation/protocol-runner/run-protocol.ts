@@ -1,11 +1,11 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import type { ProtocolResult } from "../../trace/format/non-zookeeper-event-types.ts";
-import { countFirstElectionVoters } from "./count-voters-in-first-election.ts";
+import type { ProtocolResult } from "../../trace/format/protocol-events.ts";
 import type { Emit } from "./emit-trace-events.ts";
+import { countFirstElectionVoters } from "./first-election.ts";
 import { createInitialState, type InitialState } from "./initial-state.ts";
-import type { Message, Protocol, UntimedEvent } from "./protocol-interface.ts";
-import type { RunListener } from "./simulation-listener-interface.ts";
+import type { RunListener } from "./listener.ts";
+import type { Message, Protocol, UntimedEvent } from "./protocol.ts";
 import { ActorSimulation, maxInputs } from "./simulation-loop.ts";
 
 /**

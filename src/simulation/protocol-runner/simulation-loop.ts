@@ -1,28 +1,19 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Action, Cluster, Step } from "../../scenario/model/cluster.ts";
 import { zxidsToHex } from "../../trace/format/encode-as-ndjson.ts";
-import type { ProtocolResult } from "../../trace/format/non-zookeeper-event-types.ts";
-import { WaitForecast } from "../estimate-number-of-events.ts";
+import type { ProtocolResult } from "../../trace/format/protocol-events.ts";
+import { WaitForecast } from "../estimate-events.ts";
 import { Timeline } from "../event-queue.ts";
 import { Links } from "../network-links.ts";
 import { createSeededRandom } from "../seeded-random.ts";
 import { type Emit, Reporter } from "./emit-trace-events.ts";
 import type { InitialState, TimerEffect } from "./initial-state.ts";
+import type { RunListener } from "./listener.ts";
 import { type Envelope, isAwaited, Network } from "./network.ts";
-import type {
-  Address,
-  ClusterView,
-  Effect,
-  Ensemble,
-  Input,
-  Message,
-  Protocol,
-  UntimedEvent,
-} from "./protocol-interface.ts";
-import type { RunListener } from "./simulation-listener-interface.ts";
+import { ProcessAvailability } from "./processes.ts";
+import type { Address, ClusterView, Effect, Ensemble, Input, Message, Protocol, UntimedEvent } from "./protocol.ts";
 import { Timers } from "./timers.ts";
 import { Backlog } from "./undelivered-messages.ts";
-import { ProcessAvailability } from "./which-processes-are-up.ts";
 
 /** Timers and the network need independent random numbers. The timers' seed is the scenario's seed XOR this value. */
 const seedOfTimers = 0x7135;

@@ -1,4 +1,4 @@
-import type { Address } from "./protocol-interface.ts";
+import type { Address } from "./protocol.ts";
 
 interface Timer {
   readonly address: Address;

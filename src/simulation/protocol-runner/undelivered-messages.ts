@@ -1,5 +1,5 @@
 import type { Envelope } from "./network.ts";
-import type { Address } from "./protocol-interface.ts";
+import type { Address } from "./protocol.ts";
 
 /** Buffers messages whose receiver is paused or cannot be reached from the sender. */
 export class Backlog<M> {

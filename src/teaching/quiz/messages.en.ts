@@ -1,6 +1,6 @@
 import { capitalize, duration, list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
-import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
-import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import type { Support } from "../../trace/cluster/quorum.ts";
+import { groupBy } from "../../trace/query/group-by.ts";
 import {
   formatCandidate,
   formatLabelledPairs,

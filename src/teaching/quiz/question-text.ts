@@ -1,21 +1,21 @@
 /** Renders quiz questions in the user's language. */
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
-import type { Symbols } from "../../render/colour-width-and-language.ts";
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
+import type { Symbols } from "../../render/style.ts";
 import { firstDifference, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
-import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { supportOf } from "../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../trace/format/events.ts";
-import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../trace/query/group-by.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 import {
   type ElectionTableNotation,
   formatElectionTableVote,
   formatElectionTableZxid,
   toElectionTableVoteText,
-} from "../../zookeeper/views/common/vote-and-zxid-notation.ts";
-import { chooseQuizNotation, renderElectionTableBefore } from "./election-table-for-question.ts";
+} from "../../zookeeper/views/common/notation.ts";
 import type { QuizMessages } from "./messages.en.ts";
+import { chooseQuizNotation, renderElectionTableBefore } from "./question-table.ts";
 import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "./questions/question-types.ts";
 
 export interface RenderedChoice {

@@ -1,4 +1,4 @@
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
 import { normalizeTermName } from "./glossary.ts";
 import type { RulesMessages } from "./rules.en.ts";
 

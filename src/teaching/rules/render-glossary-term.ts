@@ -1,4 +1,4 @@
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
 import type { GlossaryMessages } from "./glossary.en.ts";
 import { normalizeTermName, type TermId, termOf, terms } from "./glossary.ts";
 

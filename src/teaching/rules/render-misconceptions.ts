@@ -1,4 +1,4 @@
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
 import type { TermId } from "./glossary.ts";
 import type { MythMessages } from "./myths.en.ts";
 import { allMyths, type MythGroup, type MythId } from "./myths.ts";

@@ -1,7 +1,7 @@
-import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
+import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { PhaseEvent, TraceEvent, TraceLine, Vote } from "./events.ts";
-import type { AnyLine } from "./non-zookeeper-event-types.ts";
+import type { AnyLine } from "./protocol-events.ts";
 
 /** Encodes a trace line of any protocol as NDJSON, including the line break. */
 export function encodeLine(line: TraceLine | AnyLine): string {

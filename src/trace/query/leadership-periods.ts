@@ -1,8 +1,8 @@
 /** Finds who led when in a trace, including the periods with several leaders or none. */
 
-import type { AnyEvent, RoleEvent } from "../format/non-zookeeper-event-types.ts";
+import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 import { LeadershipTracker } from "../trackers/leadership-tracker.ts";
-import type { Occurrence } from "./event-with-line-number.ts";
+import type { Occurrence } from "./numbered-event.ts";
 
 /** A period of a trace, given by the events that begin and end it. */
 export interface Span {

@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../format/events.ts";
-import type { Segment, TraceView } from "./trace-indexed-by-step-and-type.ts";
+import type { Segment, TraceView } from "../trace-view.ts";
 
 /**
  * A ZooKeeper trace with methods for looking up its events. For example, `ofType("decide")` returns all `decide`

@@ -1,6 +1,6 @@
 import { initialServerStates } from "../cluster/initial-states.ts";
 import type { ServerState } from "../format/events.ts";
-import { type AnyLine, isHeader, isResult, type RoleEvent } from "../format/non-zookeeper-event-types.ts";
+import { type AnyLine, isHeader, isResult, type RoleEvent } from "../format/protocol-events.ts";
 
 /** A place where a trace file lacks events of server `sid`, for example because the user filtered it with grep. */
 interface ServerGap {

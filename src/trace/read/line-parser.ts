@@ -1,14 +1,14 @@
 import * as v from "valibot";
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/expected-and-found-value-types.ts";
 import { TraceError } from "../../errors/invalid-trace-error.ts";
-import { describeValue } from "../../errors/quote-value-in-error.ts";
+import type { MessagePart } from "../../errors/message-parts.ts";
+import { describeValue } from "../../errors/quote-value.ts";
 import { isJsonTooDeep, maxDepth } from "../../text/limit-json-nesting.ts";
 import { maskSecrets, maskSecretsIn } from "../../text/mask-secrets.ts";
 import type { TraceLine } from "../format/events.ts";
 import type { LineSchema } from "../format/schema.ts";
 import type { FastValidator } from "./fast-validator.ts";
-import type { JsonFragment } from "./split-stream-into-json-values.ts";
+import type { JsonFragment } from "./json-stream.ts";
 
 /** Parses trace lines and validates each against the schema for its type. */
 export class LineParser {

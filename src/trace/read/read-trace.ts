@@ -1,12 +1,11 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { TraceError } from "../../errors/invalid-trace-error.ts";
-import { describeValue, quote } from "../../errors/quote-value-in-error.ts";
+import { describeValue, quote } from "../../errors/quote-value.ts";
 import { mayHavePasteArtifacts } from "../../text/clean-copied-text.ts";
 import type { TraceLine } from "../format/events.ts";
-import type { AnyLine } from "../format/non-zookeeper-event-types.ts";
+import type { AnyLine } from "../format/protocol-events.ts";
 import { type LineSchema, lineSchemas } from "../format/schema.ts";
 import { zookeeperSchemas } from "../format/zookeeper-schemas.ts";
-import { LineParser } from "./line-parser.ts";
 import {
   arraySplitter,
   type JsonFragment,
@@ -14,7 +13,8 @@ import {
   objectSplitter,
   pastedTextSplitter,
   type Splitter,
-} from "./split-stream-into-json-values.ts";
+} from "./json-stream.ts";
+import { LineParser } from "./line-parser.ts";
 
 /** Below this many lines, building the fast validators costs more than it saves. */
 const fastValidationThreshold = 5000;

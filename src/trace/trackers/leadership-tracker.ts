@@ -1,5 +1,5 @@
 import type { StepEvent } from "../format/events.ts";
-import type { AnyEvent, RoleEvent } from "../format/non-zookeeper-event-types.ts";
+import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 
 /**
  * Tracks which servers are leaders, in a trace of any protocol.

@@ -1,7 +1,7 @@
 /** Finds the periods in a ZooKeeper trace in which no write could be committed. */
 
 import { applyMembershipToCluster } from "../cluster/apply-membership-change.ts";
-import { supportOf } from "../cluster/count-votes-toward-quorum.ts";
+import { supportOf } from "../cluster/quorum.ts";
 import type {
   DecideEvent,
   PhaseEvent,
@@ -12,7 +12,7 @@ import type {
   TraceCluster,
   TraceEvent,
 } from "../format/events.ts";
-import { ActiveTimeClock } from "./elapsed-time-without-idle-periods.ts";
+import { ActiveTimeClock } from "./active-time.ts";
 import { Reachability } from "./reachability.ts";
 
 /**

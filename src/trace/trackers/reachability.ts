@@ -1,7 +1,7 @@
 import type { ServerState, StepEvent, TraceCluster } from "../format/events.ts";
-import type { AnyEvent, RoleEvent } from "../format/non-zookeeper-event-types.ts";
+import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 import { parseSidList } from "./leadership-tracker.ts";
-import { NetworkSplit } from "./side-of-network-partition.ts";
+import { NetworkSplit } from "./partition-side.ts";
 
 /** Tracks which servers are running and can reach each other, in a trace of any protocol. */
 export class Reachability {

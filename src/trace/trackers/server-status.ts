@@ -1,13 +1,13 @@
 /** Tracks each server's status through a trace: whether it is running, its state, and which servers it can reach. */
 
-import { supportOf } from "../cluster/count-votes-toward-quorum.ts";
 import { initialServerStates } from "../cluster/initial-states.ts";
+import { supportOf } from "../cluster/quorum.ts";
 import type { Header, ServerState, StepEvent, TraceCluster } from "../format/events.ts";
-import type { AnyEvent, RoleEvent } from "../format/non-zookeeper-event-types.ts";
+import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 import { parseSidList } from "./leadership-tracker.ts";
-import { ServerTimeline } from "./per-server-value-history.ts";
-import { findSilentServers } from "./servers-that-stopped-logging.ts";
-import { NetworkSplit } from "./side-of-network-partition.ts";
+import { NetworkSplit } from "./partition-side.ts";
+import { findSilentServers } from "./silent-servers.ts";
+import { ServerTimeline } from "./value-history.ts";
 
 /**
  * The status of a server's process. `off`: not started yet. `stopped`: shut down, or exited by itself. `failed`:

@@ -1,17 +1,17 @@
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { summarizeSids } from "../../errors/quote-value-in-error.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
-import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
+import { renderBlocks } from "../../render/text-or-markdown.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
 import { formatWhatIfCommand } from "../../text/shell-quote.ts";
 import { explainMessagesOf, whatIfMessagesOf } from "../views/translations.ts";
-import { renderWhatIf } from "../views/what-if/render-before-and-after.ts";
-import { renderWhyNot, type WhyNotMessages } from "../views/what-if/why-server-did-not-win.ts";
-import { runWhatIf } from "../what-if/compare-original-and-changed-run.ts";
+import { renderWhatIf } from "../views/what-if/before-and-after.ts";
+import { renderWhyNot, type WhyNotMessages } from "../views/what-if/why-not.ts";
+import { runWhatIf } from "../what-if/compare-runs.ts";
 import { toWhatIfData, toWhyNotData } from "../what-if/json-output.ts";
 import type { Runner } from "../what-if/rerun-with-changes.ts";
-import { runWhyNot } from "../what-if/why-server-did-not-win.ts";
+import { runWhyNot } from "../what-if/why-not.ts";
 import { clusterOf, simulateAndExplain } from "./build-explanation.ts";
 import { renderExplanationJson } from "./explanation-as-json.ts";
 

@@ -1,15 +1,15 @@
 /** Builds explanations from a scenario, which is simulated first, or from an existing trace. */
 
+import { type Path, pathToLocation } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { addFileToError, TraceError } from "../../errors/invalid-trace-error.ts";
-import { type Path, pathToLocation } from "../../errors/path-to-invalid-field.ts";
 import type { ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import { toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../trace/format/events.ts";
-import { TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import { TraceView } from "../../trace/trace-view.ts";
 import { BriefExplainer, Explainer } from "../explain/build-full-explanation.ts";
 import { type Conclusion, ConclusionTracker } from "../explain/election-result-tracker.ts";
 import type { Explanation } from "../explain/explanation.ts";

@@ -1,7 +1,7 @@
 import type { TracePrinter } from "../../protocols/api/protocol-interface.ts";
 import type { Header, TraceEvent, TraceLine } from "../../trace/format/events.ts";
-import { TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import { TraceView } from "../../trace/trace-view.ts";
 
 interface CollectedEvents {
   readonly header: Header;

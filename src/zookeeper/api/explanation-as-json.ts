@@ -1,4 +1,4 @@
-import { escapeJsonForTerminal } from "../../errors/quote-value-in-error.ts";
+import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { Explanation, Fact, Part } from "../explain/explanation.ts";
 import { type FactFilter, filterExplanation } from "../explain/filter-explanation.ts";

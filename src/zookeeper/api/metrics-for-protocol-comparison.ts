@@ -4,7 +4,7 @@ import { initialServerStates } from "../../trace/cluster/initial-states.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import { OutageTracker } from "../../trace/trackers/outages.ts";
 import { type Batch, batchOutcomeOf } from "../rounds/transactions-proposed-together.ts";
-import { HistoryTracker } from "../rounds/zxid-and-epoch-tracker.ts";
+import { HistoryTracker } from "../rounds/zxid-tracker.ts";
 
 /**
  * Collects the ZooKeeper-specific measurements for `compare`: rounds, the outcome of writes, and the time without

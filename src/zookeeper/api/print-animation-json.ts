@@ -1,8 +1,8 @@
 import { languages } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { TracePrinter } from "../../protocols/api/protocol-interface.ts";
-import { symbolsFor } from "../../render/colour-width-and-language.ts";
 import { titleOf } from "../../render/headings.ts";
+import { symbolsFor } from "../../render/style.ts";
 import { buildElectionAnimation } from "../views/animation/election-animation.ts";
 import { animationMessagesOf } from "../views/translations.ts";
 import { collectView } from "./collect-trace-events.ts";

@@ -1,9 +1,9 @@
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
 import { checkStep } from "../../protocols/api/validate-step-number.ts";
-import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";
 import { titleOf } from "../../render/headings.ts";
 import { isPicture, type PrintOptions, printElectionTable } from "../../render/picture/picture-formats.ts";
+import { type Style, symbolsFor } from "../../render/style.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 import { type ElectionTableOptions, renderElectionTable } from "../views/election-table/index.ts";
 import { collectView } from "./collect-trace-events.ts";

@@ -1,9 +1,9 @@
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
 import { checkStep } from "../../protocols/api/validate-step-number.ts";
-import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
-import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";
+import { type Style, symbolsFor } from "../../render/style.ts";
+import { renderBlocks } from "../../render/text-or-markdown.ts";
 import type { ResultEvent, TraceLine } from "../../trace/format/events.ts";
-import { RoundLogBuilder } from "../rounds/build-voting-round-history.ts";
+import { RoundLogBuilder } from "../rounds/history.ts";
 import { type RoundSelection, renderMessageTables } from "../views/message-tables/render-message-tables.ts";
 import { roundLogToCsv } from "../views/message-tables/votes-as-csv.ts";
 import { checkRounds, checkServers } from "./validate-options.ts";

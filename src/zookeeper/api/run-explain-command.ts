@@ -1,8 +1,8 @@
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
 import { checkStep } from "../../protocols/api/validate-step-number.ts";
-import { renderBlocks } from "../../render/choose-text-or-markdown.ts";
-import { symbolsFor } from "../../render/colour-width-and-language.ts";
+import { symbolsFor } from "../../render/style.ts";
+import { renderBlocks } from "../../render/text-or-markdown.ts";
 import type { Explanation } from "../explain/explanation.ts";
 import { roundOf } from "../explain/filter-explanation.ts";
 import { sourceTourMessagesOf } from "../source-tour/translations.ts";

@@ -1,5 +1,5 @@
 import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
-import type { Style } from "../../render/colour-width-and-language.ts";
+import type { Style } from "../../render/style.ts";
 import { createDiagramPrinter, createElectionTablePrinter } from "./print-election-table.ts";
 
 /**

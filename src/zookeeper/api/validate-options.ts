@@ -1,6 +1,6 @@
 import { InputError } from "../../errors/input-error.ts";
-import { summarizeSids } from "../../errors/quote-value-in-error.ts";
-import { maxOf } from "../../trace/cluster/stack-safe-min-max.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
+import { maxOf } from "../../trace/cluster/min-max.ts";
 
 /**
  * Checks the servers given with `--server`.

@@ -3,7 +3,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { buildCounterexample, type Counterexample } from "./counterexample.ts";
 import { ElectionModel } from "./election-state-space.ts";
-import { findElectionStart } from "./find-election-to-check.ts";
+import { findElectionStart } from "./find-election.ts";
 import {
   type CheckBounds,
   type CheckDocument,

@@ -4,9 +4,9 @@ import { traceHeader } from "../../simulation/trace-header.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import { serverKey } from "./deduplicate-server-states.ts";
 import type { ElectionModel } from "./election-state-space.ts";
-import type { ElectionStart } from "./find-election-to-check.ts";
+import type { ElectionStart } from "./find-election.ts";
 import type { CheckViolation, PropertyName } from "./result-types.ts";
-import { runWithManualElection } from "./simulate-with-given-message-order.ts";
+import { runWithManualElection } from "./simulate-order.ts";
 
 /**
  * A run that violates a checked property, with its trace. The trace continues after the violation, until the cluster is

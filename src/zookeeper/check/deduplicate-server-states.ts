@@ -1,6 +1,6 @@
+import type { ElectionInput } from "../election/effects.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
 import { newServer, proposalNotification, type ServerState } from "../election/server-state.ts";
-import type { ElectionInput } from "../election/state-machine-input-and-output-types.ts";
 import type { Vote } from "../election/vote.ts";
 import type { Notification } from "../election/vote-notification.ts";
 import { IdTable } from "./search/model-interface.ts";

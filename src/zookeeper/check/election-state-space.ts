@@ -1,5 +1,5 @@
 import { down, noMessage, type ServerEntry, ServerTable, type Transition } from "./deduplicate-server-states.ts";
-import type { ElectionStart } from "./find-election-to-check.ts";
+import type { ElectionStart } from "./find-election.ts";
 import type { CheckAction, CheckBounds, FaultKind } from "./result-types.ts";
 import { createLabeller } from "./safety-properties.ts";
 import { IdTable, type Model } from "./search/model-interface.ts";

@@ -1,13 +1,13 @@
 /** The text output of `zk-elect check`. */
 
 import { electionTableMessagesOf } from "../../messages/translations.ts";
-import { type Style, symbolsFor } from "../../render/colour-width-and-language.ts";
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
 import type { ElectionTableRow } from "../../render/election-table/table-types.ts";
+import { type Style, symbolsFor } from "../../render/style.ts";
 import { widthOf } from "../../render/text-width.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
-import { TraceView } from "../../trace/query/trace-indexed-by-step-and-type.ts";
+import { TraceView } from "../../trace/trace-view.ts";
 import { renderElectionTable } from "../views/election-table/index.ts";
 import type { CheckResult } from "./check-election.ts";
 import type { Counterexample } from "./counterexample.ts";

@@ -1,5 +1,5 @@
 import type { ServerData, ServerEntry } from "./deduplicate-server-states.ts";
-import type { ElectionStart } from "./find-election-to-check.ts";
+import type { ElectionStart } from "./find-election.ts";
 import { type PropertyName, propertyNames } from "./result-types.ts";
 
 /** Returns the bit flag that means "this property is violated". */

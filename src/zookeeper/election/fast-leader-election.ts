@@ -1,3 +1,4 @@
+import type { ElectionEffect, ElectionInput, NotificationOutcome, OutcomeReason, StepResult } from "./effects.ts";
 import {
   decidedState,
   decisionNotification,
@@ -5,13 +6,6 @@ import {
   proposalNotification,
   type ServerState,
 } from "./server-state.ts";
-import type {
-  ElectionEffect,
-  ElectionInput,
-  NotificationOutcome,
-  OutcomeReason,
-  StepResult,
-} from "./state-machine-input-and-output-types.ts";
 import { reportRules } from "./version-differences.ts";
 import { type Comparison, compareVotes, noVote, type Rule, unknownZxid, type Vote } from "./vote.ts";
 import type { Notification } from "./vote-notification.ts";

@@ -1,8 +1,8 @@
-import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
 import { initialServerStates } from "../../trace/cluster/initial-states.ts";
+import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import { condenseThreshold } from "../../trace/query/max-cluster-size-for-detailed-output.ts";
-import { RoundLogBuilder } from "../rounds/build-voting-round-history.ts";
+import { RoundLogBuilder } from "../rounds/history.ts";
 import { ElectionTracker } from "../timeline/election-tracker.ts";
 import { ConclusionTracker } from "./election-result-tracker.ts";
 import type { Explanation } from "./explanation.ts";

@@ -1,8 +1,8 @@
 /** Types for the entries ("facts") in the explanation of an election, such as a vote change or a decision. */
 
-import type { GroupSupport, Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
 import type { PeerState, Reason, Rule, ServerState, StateReason, Vote } from "../../trace/format/events.ts";
-import type { OfServer, Proven } from "./references-to-trace-lines.ts";
+import type { OfServer, Proven } from "./line-references.ts";
 import type { ZabFact } from "./zab-phase-types.ts";
 
 /**

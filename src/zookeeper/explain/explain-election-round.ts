@@ -1,4 +1,4 @@
-import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { TallyEvent, TraceCluster, VoteEvent } from "../../trace/format/events.ts";
 import type { ReceivedVote, Row } from "../rounds/voting-round-types.ts";
 import type { Fact } from "./explanation.ts";

@@ -1,8 +1,8 @@
-import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { supportOf } from "../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { EpochEvent, Header, PhaseEvent } from "../../trace/format/events.ts";
-import { rangeOf } from "../rounds/set-of-transaction-ids.ts";
 import type { Section } from "../rounds/voting-round-types.ts";
+import { rangeOf } from "../rounds/zxid-set.ts";
 import type { EventIndex } from "./trackers/events-by-server.ts";
 import type { AcknowledgedFact, DiscoveredFact, LoggedFact, SynchronizedFact } from "./zab-phase-types.ts";
 

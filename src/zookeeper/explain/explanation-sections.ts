@@ -1,16 +1,16 @@
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
-import { groupSupportOf, supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { minOf } from "../../trace/cluster/min-max.ts";
+import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import { minOf } from "../../trace/cluster/stack-safe-min-max.ts";
 import type { DecideEvent, Header, ServerState } from "../../trace/format/events.ts";
-import { groupBy } from "../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../trace/query/group-by.ts";
 import type { Proposal, Section } from "../rounds/voting-round-types.ts";
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { buildRoundFacts } from "./explain-election-round.ts";
 import { buildLoggedFacts, buildPhaseFacts } from "./explain-zab-phases.ts";
 import type { Fact, JoinedFact, Part, ShortFact } from "./explanation.ts";
+import { countBeforeLine, lastBeforeLine } from "./trackers/event-by-line.ts";
 import type { EventIndex } from "./trackers/events-by-server.ts";
-import { countBeforeLine, lastBeforeLine } from "./trackers/find-event-by-trace-line.ts";
 import type { TransactionTracker } from "./trackers/transaction-tracker.ts";
 import { canWin } from "./why-leader-won.ts";
 

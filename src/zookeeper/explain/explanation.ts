@@ -5,14 +5,14 @@
  * lines that prove it. `zookeeper/locales/en/explain-full.ts` turns facts into sentences.
  */
 
-import type { GroupSupport, Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
 import type { LocalizedText, StepAction, TraceServer, Vote } from "../../trace/format/events.ts";
 import type { Comparison, Fact } from "./election-event-types.ts";
-import type { OfServer, Proven } from "./references-to-trace-lines.ts";
+import type { OfServer, Proven } from "./line-references.ts";
 import type { Fate } from "./zab-phase-types.ts";
 
 export type * from "./election-event-types.ts";
-export type * from "./references-to-trace-lines.ts";
+export type * from "./line-references.ts";
 export type * from "./zab-phase-types.ts";
 
 /** One section of an explanation: a scenario step and the election that it causes, or an election by itself. */

@@ -1,5 +1,5 @@
 import { isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
-import { groupSupportOf, supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { TraceServer, Vote } from "../../trace/format/events.ts";
 import type { ElectionTracker, WonElection } from "../timeline/election-tracker.ts";

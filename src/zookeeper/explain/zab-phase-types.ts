@@ -1,9 +1,9 @@
 /** Types for the explanation entries ("facts") about Zab's discovery, synchronization and broadcast phases. */
 
-import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../trace/cluster/quorum.ts";
 import type { SyncReason, ZxidRange } from "../../trace/format/events.ts";
-import type { PossibleConfirmation } from "../rounds/initial-zxids-and-epochs.ts";
-import type { OfServer } from "./references-to-trace-lines.ts";
+import type { PossibleConfirmation } from "../rounds/initial-zxids.ts";
+import type { OfServer } from "./line-references.ts";
 
 /**
  * Discovery: the leader collects the acceptedEpochs of a quorum, and proposes the highest plus one as the new epoch.

@@ -1,4 +1,4 @@
-import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { Fact } from "./explanation.ts";
 

@@ -1,7 +1,7 @@
 import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
-import type { ElectionListener } from "./find-elections-in-logs.ts";
-import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
+import type { ElectionListener } from "./find-elections.ts";
+import type { Divergence } from "./server/mismatch.ts";
 
 /**
  * Counts the notifications, votes and decisions in real logs, and collects those that contradict the election

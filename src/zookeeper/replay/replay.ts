@@ -1,4 +1,4 @@
-import type { Ensemble } from "../../logs/membership/ensemble-from-configs-and-logs.ts";
+import type { Ensemble } from "../../logs/membership/ensemble.ts";
 import type { Member } from "../../logs/membership/member-types.ts";
 import type { Membership } from "../../logs/membership/reconfiguration-history.ts";
 import type { Entry, LogRecord } from "../../logs/model/log-record-types.ts";
@@ -7,13 +7,13 @@ import { applyMembership } from "../../trace/cluster/apply-membership-change.ts"
 import type { ServerResult, ServerState, TraceEvent } from "../../trace/format/events.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
 import type { ServerConfig } from "../election/server-state.ts";
-import { InferredServers } from "./infer-state-of-servers-without-logs.ts";
 import { ballotOf, Lookahead } from "./server/log-record-iterator.ts";
-import type { Divergence } from "./server/mismatch-between-log-and-algorithm.ts";
-import { Replica } from "./server/replay-one-server-log.ts";
-import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/replay-settings-and-callbacks.ts";
-import type { Snapshot } from "./server-states-at-one-moment.ts";
-import type { AnnotatedRecord } from "./split-log-by-election.ts";
+import type { Divergence } from "./server/mismatch.ts";
+import { Replica } from "./server/replay-server.ts";
+import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/settings.ts";
+import type { AnnotatedRecord } from "./split-log.ts";
+import type { Snapshot } from "./states-at.ts";
+import { InferredServers } from "./unlogged-servers.ts";
 
 /**
  * If server clocks differ, a vote can seem to arrive before it was sent. To correct this, log lines are reordered by at

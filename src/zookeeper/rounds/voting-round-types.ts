@@ -18,7 +18,7 @@ import type {
   VoteEvent,
 } from "../../trace/format/events.ts";
 import type { Batch } from "./transactions-proposed-together.ts";
-import type { LogPosition } from "./zxid-and-epoch-tracker.ts";
+import type { LogPosition } from "./zxid-tracker.ts";
 
 /** A received notification, and the receiver's vote that it was compared with. */
 export interface ReceivedVote {

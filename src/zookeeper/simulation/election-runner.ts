@@ -1,12 +1,12 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { StateReason } from "../../trace/format/events.ts";
+import type { ElectionEffect, ElectionInput } from "../election/effects.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
 import { pollMs, proposalNotification, type ServerState } from "../election/server-state.ts";
-import type { ElectionEffect, ElectionInput } from "../election/state-machine-input-and-output-types.ts";
 import type { Notification } from "../election/vote-notification.ts";
+import type { Network } from "./election-network.ts";
 import type { TraceReporter } from "./emit-trace-events.ts";
 import { isSettled } from "./is-election-finished.ts";
-import type { Network } from "./network-for-election-messages.ts";
 import { killProcess, type Node } from "./simulated-server.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { decisionNotification, observerReply, proposalNotification } from "../election/server-state.ts";
 import { sameVote } from "../election/vote.ts";
 import type { Notification } from "../election/vote-notification.ts";
-import type { Network } from "./network-for-election-messages.ts";
+import type { Network } from "./election-network.ts";
 import type { Node } from "./simulated-server.ts";
 
 /**

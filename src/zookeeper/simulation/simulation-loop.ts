@@ -1,7 +1,7 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Action, Cluster, CrashPoint, Step } from "../../scenario/model/cluster.ts";
-import { serializeStep } from "../../scenario/normalize/cluster-to-scenario-json.ts";
-import { WaitForecast } from "../../simulation/estimate-number-of-events.ts";
+import { serializeStep } from "../../scenario/normalize/to-json.ts";
+import { WaitForecast } from "../../simulation/estimate-events.ts";
 import { isRandomNetwork, Links } from "../../simulation/network-links.ts";
 import type { ResultEvent, StateReason, TraceEvent } from "../../trace/format/events.ts";
 import { epochOf } from "../../zxid.ts";
@@ -10,12 +10,12 @@ import { initialServer } from "../election/server-state.ts";
 import type { Notification } from "../election/vote-notification.ts";
 import { type History, loadDatabase } from "../zab/transaction-history.ts";
 import { lastZxidOf } from "../zab/transaction-log.ts";
+import { Network } from "./election-network.ts";
 import { type Clock, ElectionRunner } from "./election-runner.ts";
 import { TraceReporter } from "./emit-trace-events.ts";
 import { buildInitialHistories, emptyHistory } from "./initial-transaction-logs.ts";
 import { LeaderConnections } from "./leader-connections.ts";
 import { LivelockDetector } from "./livelock-detector.ts";
-import { Network } from "./network-for-election-messages.ts";
 import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
 
 /**

@@ -1,4 +1,4 @@
-import type { JavaBranch } from "../explain/map-events-to-java-code-branches.ts";
+import type { JavaBranch } from "../explain/java-branches.ts";
 import type { TourStepId } from "./stops.ts";
 
 /** The messages of the tour through ZooKeeper's source code, in English. */

@@ -1,7 +1,7 @@
 import { formatServerRanges } from "../../messages/format-server-lists.ts";
-import type { Block } from "../../render/document-element-types.ts";
+import type { Block } from "../../render/document.ts";
 import type { Explanation } from "../explain/explanation.ts";
-import { findExecutedBranches, type JavaBranch, javaBranches } from "../explain/map-events-to-java-code-branches.ts";
+import { findExecutedBranches, type JavaBranch, javaBranches } from "../explain/java-branches.ts";
 import type { SourceTourMessages } from "./messages.en.ts";
 import { branchSteps, getTourStep, sourceTour, type TourStop } from "./stops.ts";
 

@@ -2,7 +2,7 @@
  * Defines the outline of `zk-elect rules --source`, which explains ZooKeeper's Java code from server startup to the end
  * of an election. The explanations themselves are in each language's `source-code-tour.ts`.
  */
-import type { JavaBranch } from "../explain/map-events-to-java-code-branches.ts";
+import type { JavaBranch } from "../explain/java-branches.ts";
 
 interface Step {
   readonly name: string;

@@ -9,8 +9,8 @@ import type {
   TraceEvent,
   VoteEvent,
 } from "../../trace/format/events.ts";
-import { NetworkSplit } from "../../trace/trackers/side-of-network-partition.ts";
-import { hasGuessedState, wasAlreadyRunning } from "./periods-with-unknown-server-state.ts";
+import { NetworkSplit } from "../../trace/trackers/partition-side.ts";
+import { hasGuessedState, wasAlreadyRunning } from "./unknown-periods.ts";
 import { type EventAtLine, VoteTracker } from "./vote-tracker.ts";
 
 /** An election that has a winner, with each server's state and votes at the time of the decision. */

@@ -1,6 +1,6 @@
 /** Determines which server leads at the end of a trace. */
 
-import { isQuorum, supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { ElectionTracker } from "./election-tracker.ts";
 import type { VoteTracker } from "./vote-tracker.ts";
 

@@ -1,5 +1,5 @@
 import type { DecideEvent, PhaseEvent, StateEvent } from "../../trace/format/events.ts";
-import type { Occurrence } from "../../trace/query/event-with-line-number.ts";
+import type { Occurrence } from "../../trace/query/numbered-event.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 
 /** A period in which one server is LEADING. Pausing the server does not end it. */

@@ -1,6 +1,6 @@
 /** Detects logs that end in the middle of an election, so that no server has won or lost yet. */
 
-import { supportOf } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Header, ServerState, TraceServer } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 

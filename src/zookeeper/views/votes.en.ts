@@ -1,6 +1,6 @@
 /** Formats votes and vote counts for English sentences. Tables use the shorter notation `(2, 8)` instead. */
 import { formatSupport, list, plural } from "../../messages/grammar.en.ts";
-import type { Support } from "../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../trace/cluster/quorum.ts";
 
 /** The values needed to describe a vote in a sentence, as in "S2 (zxid 8, epoch 1)". */
 export interface VoteText {

@@ -1,7 +1,7 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Change } from "../../scenario/model/what-if-change.ts";
 import { startOrder } from "./describe-change.ts";
-import { moveInStartOrder } from "./propose-changes-to-make-server-win.ts";
+import { moveInStartOrder } from "./propose-changes.ts";
 import type { Trials } from "./rerun-with-changes.ts";
 import type { ExplainedRun, StartOrder } from "./result-types.ts";
 

@@ -1,6 +1,6 @@
 import type { ResultEvent } from "../../trace/format/events.ts";
 import type { Explanation } from "../explain/explanation.ts";
-import { finalLeaderOf } from "../explain/first-difference-between-runs.ts";
+import { finalLeaderOf } from "../explain/first-difference.ts";
 import type { ExplainedRun, SmallestChange, WhatIf, WhyNot } from "./result-types.ts";
 
 /** The outcome of one run of the scenario. */

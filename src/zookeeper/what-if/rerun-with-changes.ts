@@ -1,7 +1,7 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChanges } from "../../scenario/model/what-if-change.ts";
-import { finalLeaderOf } from "../explain/first-difference-between-runs.ts";
+import { finalLeaderOf } from "../explain/first-difference.ts";
 import type { ExplainedRun } from "./result-types.ts";
 
 /**

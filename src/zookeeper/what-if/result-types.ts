@@ -2,7 +2,7 @@
 
 import type { ResultEvent } from "../../trace/format/events.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explain/explanation.ts";
-import type { FirstDivergence } from "../explain/first-difference-between-runs.ts";
+import type { FirstDivergence } from "../explain/first-difference.ts";
 
 /** The result of running a scenario, and its explanation. */
 export interface ExplainedRun {

@@ -1,10 +1,10 @@
 import { counterOf, makeZxid, maxZxid } from "../../zxid.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
-import { planSync } from "./bring-follower-up-to-date.ts";
 import { handleProposalAck, lastQuorumAckedZxid, propose } from "./broadcast.ts";
 import type { LeaderInput, LeaderState, LearnerView, LeaderResult as Result } from "./leader-state.ts";
 import { learnerViewOf, withLearnerView } from "./leader-state.ts";
 import type { Packet, ZabEffect } from "./packets.ts";
+import { planSync } from "./synchronize.ts";
 import type { History } from "./transaction-history.ts";
 import { emptyLog, logAfter, logUpTo } from "./transaction-log.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { main } from "../../../src/cli/parse-and-run-command.ts";
-import { check } from "../../../src/library/check-election-safety.ts";
+import { main } from "../../../src/cli/main.ts";
+import { check } from "../../../src/library/check.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { fakeIo, run, runAndGetErrors } from "../fake-io.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { protocols } from "../../../src/app/protocols/registry.ts";
-import { main } from "../../../src/cli/parse-and-run-command.ts";
+import { main } from "../../../src/cli/main.ts";
 import { fakeIo, run, runAndGetErrors } from "../fake-io.ts";
 import { runProgram } from "../run-program.ts";
 

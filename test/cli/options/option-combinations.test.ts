@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { Command } from "commander";
 import { expect, test, vi } from "vitest";
-import { ClosedPipeError } from "../../../src/app/files/io-interface.ts";
+import { ClosedPipeError } from "../../../src/app/files/io.ts";
+import { commands } from "../../../src/cli/main.ts";
 import { addScenarioOptions } from "../../../src/cli/options/scenario-options.ts";
-import { commands } from "../../../src/cli/parse-and-run-command.ts";
-import type { Plan } from "../../../src/lab/scenario-to-server-actions.ts";
-import type { Network } from "../../../src/status/network-client-interface.ts";
+import type { Plan } from "../../../src/lab/actions.ts";
+import type { Network } from "../../../src/status/network.ts";
 import { fakeNetwork, healthy } from "../../status/recorded-servers.ts";
 import { run } from "../fake-io.ts";
 
@@ -18,7 +18,7 @@ vi.mock("../../../src/app/teaching/build-playground-page.ts", () => ({
   renderPlayground: (...args: unknown[]) => `<html>${args}`,
 }));
 
-vi.mock("../../../src/lab/node/run-scenario-on-real-servers.ts", () => ({
+vi.mock("../../../src/lab/node/run-scenario.ts", () => ({
   createEnsembleFor: async (plan: Plan, { keep, zookeeper }: Record<string, unknown>) => {
     requests.push(plan, keep, zookeeper);
     return { dispose: async () => {}, sleep: async () => requests.push("stay"), connectString: "" };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { main } from "../../../src/cli/parse-and-run-command.ts";
+import { main } from "../../../src/cli/main.ts";
 import { fakeIo } from "../fake-io.ts";
 
 /** Runs a command on a fake 24-line terminal, and returns the text written directly and the text sent to the pager. */

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { main } from "../../../src/cli/parse-and-run-command.ts";
+import { main } from "../../../src/cli/main.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { fakeIo } from "../fake-io.ts";
 

@@ -1,6 +1,6 @@
 /** Tests that problems in a data directory are detected from file names and epoch files, without a server log. */
 import { expect, test } from "vitest";
-import { main } from "../../../src/cli/parse-and-run-command.ts";
+import { main } from "../../../src/cli/main.ts";
 import { fakeIo, run } from "../../cli/fake-io.ts";
 
 async function findProblems(files: Readonly<Record<string, string>>) {

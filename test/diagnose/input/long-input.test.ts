@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { TailBuffer } from "../../../src/diagnose/evidence/server-log/summarize-end-of-log.ts";
-import { decodeAllText, readFileHead } from "../../../src/diagnose/input/peek-at-start-of-file.ts";
+import { TailBuffer } from "../../../src/diagnose/evidence/server-log/log-end.ts";
+import { decodeAllText, readFileHead } from "../../../src/diagnose/input/peek.ts";
 import { stripTrailingComment } from "../../../src/diagnose/parse/java-properties-quirks.ts";
-import { maxRun, shortenLongRuns } from "../../../src/logs/model/truncate-very-long-words.ts";
+import { maxRun, shortenLongRuns } from "../../../src/logs/model/long-words.ts";
 import { toSearchableUtf8 } from "../../../src/logs/repair/convert-to-utf8.ts";
-import { LineScanner } from "../../../src/logs/scan/find-lines-with-keywords.ts";
+import { LineScanner } from "../../../src/logs/scan/find-lines.ts";
 
 async function* chunksOf(text: string) {
   yield Buffer.from(text);

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { ServerLog } from "../../../src/diagnose/evidence/server-log/server-log-summary.ts";
 import { findDuplicateLogs, findDuplicateServerLogs } from "../../../src/diagnose/facts/duplicate-logs.ts";
 import type { LogRecord } from "../../../src/logs/model/log-record-types.ts";
-import { Timeline } from "../../../src/logs/timeline/merge-logs-into-timeline.ts";
+import { Timeline } from "../../../src/logs/timeline/merge-logs.ts";
 
 const dayMs = 86_400_000;
 const days = 300;
@@ -62,7 +62,7 @@ describe("the work for rolled logs grows with the number of files, not with its 
 });
 
 test("rolled files give the same elections and findings as the same lines in one file", async () => {
-  const { diagnose } = await import("../../../src/library/read-server-logs.ts");
+  const { diagnose } = await import("../../../src/library/logs.ts");
   const day = readFileSync(new URL("../../../fixtures/rolled/one-day.log", import.meta.url), "utf8");
   const dates = Array.from({ length: 40 }, (_, at) => new Date(Date.UTC(2018, 0, 1 + at)).toISOString().slice(0, 10));
   const files = Object.fromEntries(dates.map((date) => [`zookeeper.log.${date}`, day.replaceAll("2026-11-22", date)]));

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decodeAllText, readFileHead } from "../../../src/diagnose/input/peek-at-start-of-file.ts";
+import { decodeAllText, readFileHead } from "../../../src/diagnose/input/peek.ts";
 
 test("no line is lost if a slow pipe reuses one buffer", async () => {
   const lines = ["first\n", "second\n", "third\n", "fourth\n"];

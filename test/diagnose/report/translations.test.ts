@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { findingKinds } from "../../../src/diagnose/model/list-of-finding-kinds.ts";
+import { findingKinds } from "../../../src/diagnose/model/finding-kinds.ts";
 import { buildDiagnosisBlocks } from "../../../src/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 import { languages } from "../../../src/messages/languages.ts";

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { findingKinds } from "../../../src/diagnose/model/list-of-finding-kinds.ts";
+import { findingKinds } from "../../../src/diagnose/model/finding-kinds.ts";
 import { cfg } from "../support/log-builder.ts";
 import { checkInvalid, checkValid, requireCases } from "../support/test-rule.ts";
 

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { AnyRule } from "../../../src/diagnose/engine/look-up-rules.ts";
-import type { Cause, Tag } from "../../../src/diagnose/engine/rule-interface.ts";
+import type { Cause, Tag } from "../../../src/diagnose/engine/rule.ts";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { rules } from "../../../src/diagnose/rules/index.ts";
 

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { gunzipBounded } from "../../../src/formats/archives/archive-size-limit.ts";
-import { BrokenArchiveError } from "../../../src/formats/archives/byte-stream-interface.ts";
+import { BrokenArchiveError } from "../../../src/formats/archives/byte-stream.ts";
 import { MemoryBudget } from "../../../src/formats/archives/memory-budget.ts";
 import { openArchive } from "../../../src/formats/archives/open-archive.ts";
 import { zipOf } from "./build-archive.ts";

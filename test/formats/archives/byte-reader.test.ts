@@ -2,7 +2,7 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { RestartableReader, SequentialReader } from "../../../src/formats/archives/byte-reader.ts";
-import type { ByteSource } from "../../../src/formats/archives/byte-stream-interface.ts";
+import type { ByteSource } from "../../../src/formats/archives/byte-stream.ts";
 import { decompress } from "../../../src/formats/archives/decompress.ts";
 import { readTarMembers } from "../../../src/formats/archives/tar-headers.ts";
 import { tarOf } from "./build-archive.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sidFromName } from "../../../src/logs/identity/server-id-from-file-or-host-name.ts";
+import { sidFromName } from "../../../src/logs/identity/sid-from-name.ts";
 
 describe("deriving a sid from a name", () => {
   test.each([

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { LineReader, type ParsedLine } from "../../../src/logs/read/line-parser.ts";
 import { LineCache } from "../../../src/logs/read/parsed-line-cache.ts";
-import { LineScanner } from "../../../src/logs/scan/find-lines-with-keywords.ts";
+import { LineScanner } from "../../../src/logs/scan/find-lines.ts";
 import { formatLog, layouts, parseRecordedLog, prefixes, type RecordedEntry } from "../support/layouts.ts";
 import { recordings } from "../support/recordings.ts";
 

@@ -1,6 +1,6 @@
 /** Tests logs that are pasted below lines naming their servers, as in issues and emails. */
 import { expect, test } from "vitest";
-import { hasServerHeadings, normalizeServerHeadings } from "../../../src/logs/repair/server-headings-in-pasted-logs.ts";
+import { hasServerHeadings, normalizeServerHeadings } from "../../../src/logs/repair/server-headings.ts";
 import { logOf } from "../../diagnose/support/log-builder.ts";
 import { diagnoseTexts } from "../../diagnose/support/rule-tester.ts";
 import { read } from "../support/recordings.ts";

@@ -1,7 +1,7 @@
 /** Tests the validation and the defaults of Curator's scenario options and commands. */
 
 import { expect, test } from "vitest";
-import { readScenario, resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { readScenario, resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario.ts";
 
 test("a close command for an unknown server is rejected", async () => {
   const text = JSON.stringify({ servers: 3, protocol: "curator", leader: 1, steps: [{ command: { close: [2, 7] } }] });

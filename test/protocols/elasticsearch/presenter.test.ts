@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { eventSchemas } from "../../../src/app/protocols/load-trace-event-schemas.ts";
+import { eventSchemas } from "../../../src/app/protocols/event-schemas.ts";
 import { languages } from "../../../src/messages/languages.ts";
 import { texts as electionTable } from "../../../src/protocols/elasticsearch/election-table.en.ts";
 import { explain, minimumMasterNodesOf } from "../../../src/protocols/elasticsearch/explain/explain-election.ts";

@@ -1,13 +1,13 @@
 /** Helpers that simulate Elasticsearch's Zen discovery and return its trace events. */
 
-import { resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario.ts";
 import { zen } from "../../../src/protocols/elasticsearch/algorithm/protocol-definition.ts";
 import type { ZenTrace } from "../../../src/protocols/elasticsearch/explain/events-to-explanation-entries.ts";
 import type { elasticsearchExtension } from "../../../src/protocols/elasticsearch/schemas/scenario-options.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
-import type { OwnEvent } from "../../../src/trace/format/non-zookeeper-event-types.ts";
+import type { OwnEvent } from "../../../src/trace/format/protocol-events.ts";
 import { read } from "../../scenario/helpers.ts";
 
 /** Simulates a scenario with the Elasticsearch protocol and returns its trace. */

@@ -6,7 +6,7 @@ import { renderProtocolElectionTable } from "../../../src/protocols/election-tab
 import type { ElectionTableExtension } from "../../../src/protocols/election-table/protocol-specific-rows-interface.ts";
 import { blocksToText } from "../../../src/render/terminal-text.ts";
 import type { ServerState } from "../../../src/trace/format/events.ts";
-import type { OwnEvent, ProtocolTrace } from "../../../src/trace/format/non-zookeeper-event-types.ts";
+import type { OwnEvent, ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
 
 type Event = OwnEvent & Record<string, unknown>;
 

@@ -1,6 +1,6 @@
-import type { Block } from "../../../src/render/document-element-types.ts";
+import type { Block } from "../../../src/render/document.ts";
 import type { ElectionTable } from "../../../src/render/election-table/table-types.ts";
-import type { ProtocolTrace } from "../../../src/trace/format/non-zookeeper-event-types.ts";
+import type { ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
 
 /** A server's state at the end of a run, as the last row of the election table must show it. */
 type FinalState = "leads" | "down" | "paused" | "other";

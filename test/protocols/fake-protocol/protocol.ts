@@ -2,7 +2,7 @@
  * A fake protocol for tests. Its servers do what the scenario's commands tell them, and emit an event for each input
  * that they receive.
  */
-import type { Address, Effect, Protocol, Step } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
+import type { Address, Effect, Protocol, Step } from "../../../src/simulation/protocol-runner/protocol.ts";
 
 export interface Say {
   readonly kind: "say";

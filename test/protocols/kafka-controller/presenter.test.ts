@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LeadershipTimes } from "../../../src/compare/time-with-and-without-leader.ts";
+import { LeadershipTimes } from "../../../src/compare/leader-time.ts";
 import { run } from "../../cli/fake-io.ts";
 import { clusterOf, findEligibleBrokers, presenter, scenarioStep, traceOf } from "./run.ts";
 

@@ -1,7 +1,7 @@
 /** Tests the defaults and the validation of Kafka's scenario options and commands. */
 
 import { expect, test } from "vitest";
-import { readScenario } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { readScenario } from "../../../src/app/protocols/parse-scenario.ts";
 import { InputError } from "../../../src/errors/input-error.ts";
 import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/schemas/scenario-options.ts";
 import { clusterOf } from "./run.ts";

@@ -3,7 +3,7 @@
  * which leader created them. No code is shared with the simulated protocol.
  */
 import type { Cluster, Server } from "../../../src/scenario/model/cluster.ts";
-import type { ProtocolResult } from "../../../src/trace/format/non-zookeeper-event-types.ts";
+import type { ProtocolResult } from "../../../src/trace/format/protocol-events.ts";
 
 /**
  * A log entry. Its `id` identifies it regardless of its position: which leader created it, and which of that leader's

@@ -8,7 +8,7 @@ import { step } from "../../../src/protocols/raft/algorithm/handle-server-event.
 import { createInitialServers } from "../../../src/protocols/raft/algorithm/initial-state.ts";
 import type { RaftMessage } from "../../../src/protocols/raft/algorithm/network-messages.ts";
 import { crash, type RaftOptions, type Server } from "../../../src/protocols/raft/algorithm/server-state.ts";
-import type { Effect, Ensemble, Input } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
+import type { Effect, Ensemble, Input } from "../../../src/simulation/protocol-runner/protocol.ts";
 
 const options: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false };
 const zxid = (epoch: number, counter: number) => (BigInt(epoch) << 32n) + BigInt(counter);

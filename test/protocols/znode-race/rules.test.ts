@@ -12,7 +12,7 @@ import type {
   RaceState,
 } from "../../../src/protocols/znode-race/algorithm/state-and-option-types.ts";
 import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/algorithm/client-server-messages.ts";
-import type { Address, ClusterView } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
+import type { Address, ClusterView } from "../../../src/simulation/protocol-runner/protocol.ts";
 
 import { ActorHarness as AnyOne, threeServers } from "../zookeeper-clients/actor-harness.ts";
 

@@ -7,7 +7,7 @@ import type {
   Message,
   Protocol,
   UntimedEvent,
-} from "../../../src/simulation/protocol-runner/protocol-interface.ts";
+} from "../../../src/simulation/protocol-runner/protocol.ts";
 
 /** Returns a cluster of three servers without a leader, for a protocol that uses the ZooKeeper service. */
 export function threeServers<O>(options: O): Ensemble<O> {

@@ -4,14 +4,14 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario.ts";
 import { protocols } from "../../../src/app/protocols/registry.ts";
 import type { ProtocolModule } from "../../../src/protocols/api/define-protocol.ts";
-import { symbolsFor } from "../../../src/render/colour-width-and-language.ts";
 import type { ElectionTable } from "../../../src/render/election-table/table-types.ts";
+import { symbolsFor } from "../../../src/render/style.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
-import type { ProtocolEvent, ProtocolTrace } from "../../../src/trace/format/non-zookeeper-event-types.ts";
+import type { ProtocolEvent, ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";

@@ -4,7 +4,7 @@ import { curator } from "../../../src/protocols/curator/index.ts";
 import { znodeRace } from "../../../src/protocols/znode-race/index.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
-import { viewOf } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";
+import { viewOf } from "../../../src/trace/trace-view.ts";
 import { read } from "../../scenario/helpers.ts";
 
 async function simulateScenario(protocol: ProtocolModule, options: object, description: object) {

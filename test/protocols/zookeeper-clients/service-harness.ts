@@ -5,7 +5,7 @@ import {
   storeStep,
 } from "../../../src/protocols/zookeeper-clients/algorithm/simulated-zookeeper-service.ts";
 import type { Store } from "../../../src/protocols/zookeeper-clients/algorithm/znodes-and-sessions-state.ts";
-import type { Effect } from "../../../src/simulation/protocol-runner/protocol-interface.ts";
+import type { Effect } from "../../../src/simulation/protocol-runner/protocol.ts";
 
 /**
  * A test harness that sends requests to the simulated ZooKeeper service one by one, and keeps the effects of the last

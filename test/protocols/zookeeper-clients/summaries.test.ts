@@ -4,11 +4,11 @@
  */
 
 import { expect, test } from "vitest";
-import { readScenario, resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { readScenario, resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario.ts";
 import { protocols } from "../../../src/app/protocols/registry.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
-import type { ProtocolEvent } from "../../../src/trace/format/non-zookeeper-event-types.ts";
+import type { ProtocolEvent } from "../../../src/trace/format/protocol-events.ts";
 
 type Line = ProtocolEvent & Readonly<Record<string, unknown>>;
 

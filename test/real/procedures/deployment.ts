@@ -2,7 +2,7 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { Ensemble } from "../../../src/lab/node/local-zookeeper-ensemble.ts";
+import { Ensemble } from "../../../src/lab/node/ensemble.ts";
 import { Client, type Tree } from "../zookeeper-client.ts";
 
 /** Long timeouts, so that a busy machine causes no election. Servers notice a crash by its closed connections. */

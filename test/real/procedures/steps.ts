@@ -7,7 +7,7 @@ import * as fs from "node:fs";
 import { basename, delimiter, join } from "node:path";
 import { promisify } from "node:util";
 import { expect } from "vitest";
-import { findInstallation } from "../../../src/lab/node/find-java-and-zookeeper.ts";
+import { findInstallation } from "../../../src/lab/node/installation.ts";
 import { type Deployment, spare, zxidOfFile } from "./deployment.ts";
 
 /** The server that the operator chooses as the source. It has the lowest id, so it loses every tie in an election. */

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
-import { serializeCluster } from "../../../src/scenario/normalize/cluster-to-scenario-json.ts";
+import { serializeCluster } from "../../../src/scenario/normalize/to-json.ts";
 import { run } from "../../cli/fake-io.ts";
 import { cluster } from "../arbitrary.ts";
 import { problemsOf, read } from "../helpers.ts";

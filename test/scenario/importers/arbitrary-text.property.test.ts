@@ -5,7 +5,7 @@ import { formatErrorCode } from "../../../src/messages/format-error.ts";
 import { languages } from "../../../src/messages/languages.ts";
 import { errorMessagesOf } from "../../../src/messages/translations.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
-import { serializeCluster } from "../../../src/scenario/normalize/cluster-to-scenario-json.ts";
+import { serializeCluster } from "../../../src/scenario/normalize/to-json.ts";
 import { cluster } from "../arbitrary.ts";
 import { read, refusal } from "../helpers.ts";
 

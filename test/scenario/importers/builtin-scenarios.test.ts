@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { builtin } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { builtin } from "../../../src/app/protocols/parse-scenario.ts";
 import { builtinDescription, builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
 import { read } from "../helpers.ts";
 import { zookeeperScenarios } from "../zookeeper-scenarios.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { serializeCluster } from "../../../src/scenario/normalize/cluster-to-scenario-json.ts";
+import { serializeCluster } from "../../../src/scenario/normalize/to-json.ts";
 import { cluster } from "../arbitrary.ts";
 import { problemsOf, read } from "../helpers.ts";
 

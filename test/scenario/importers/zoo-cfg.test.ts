@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { parseServerRole } from "../../../src/formats/containers/parse-zoo-cfg-server-line.ts";
+import { parseServerRole } from "../../../src/formats/containers/server-line.ts";
 import { readProperties } from "../../../src/formats/java-properties.ts";
 import { problemsOf, read } from "../helpers.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { serializeCluster, serializeStep } from "../../../src/scenario/normalize/cluster-to-scenario-json.ts";
+import { serializeCluster, serializeStep } from "../../../src/scenario/normalize/to-json.ts";
 import { cluster } from "../arbitrary.ts";
 import { read } from "../helpers.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { applyChanges, normalize } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { applyChanges, normalize } from "../../../src/app/protocols/parse-scenario.ts";
 import { applyFlags, type ScenarioFlags } from "../../../src/scenario/flags/apply-flags.ts";
 import { readDescription } from "../../../src/scenario/importers/read-scenario-text.ts";
 import { parseChanges } from "../../../src/scenario/what-if/parse-changes.ts";

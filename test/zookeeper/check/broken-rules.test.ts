@@ -1,7 +1,7 @@
 /** Breaks the election on purpose, to show that every property can fail. */
 import { expect, test, vi } from "vitest";
-import { check } from "../../../src/library/check-election-safety.ts";
-import { traceText } from "../../../src/library/read-and-write-traces.ts";
+import { check } from "../../../src/library/check.ts";
+import { traceText } from "../../../src/library/traces.ts";
 import type { QuorumVerifier } from "../../../src/zookeeper/election/quorum.ts";
 import type { compareVotes } from "../../../src/zookeeper/election/vote.ts";
 import { run } from "../../cli/fake-io.ts";

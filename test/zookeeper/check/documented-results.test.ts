@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { check } from "../../../src/library/check-election-safety.ts";
+import { check } from "../../../src/library/check.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property } from "../../property-runs.ts";
 

@@ -2,10 +2,11 @@
  * A naive search of three servers without data, to compare `check` with. It shares only the election step with the
  * product. It has no ids and no caches: every state is a tree of objects, and its key is a long string.
  */
+
+import type { ElectionInput } from "../../../src/zookeeper/election/effects.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import { QuorumVerifier } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
-import type { ElectionInput } from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";
 import type { Notification } from "../../../src/zookeeper/election/vote-notification.ts";
 
 export interface NaiveBounds {

@@ -1,6 +1,6 @@
 /** Compares the search with a naive one, and with the simulation. */
 import { expect, test } from "vitest";
-import { check } from "../../../src/library/check-election-safety.ts";
+import { check } from "../../../src/library/check.ts";
 import { simulate } from "../../../src/library/simulate.ts";
 import { property } from "../../property-runs.ts";
 import { exploreNaively, type NaiveBounds } from "./naive-explorer.ts";

@@ -2,10 +2,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { serverKey } from "../../../src/zookeeper/check/deduplicate-server-states.ts";
+import type { ElectionInput } from "../../../src/zookeeper/election/effects.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import { QuorumVerifier } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
-import type { ElectionInput } from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";
 import { property, runs } from "../../property-runs.ts";
 
 const verifier = new QuorumVerifier([1, 2, 3].map((sid) => ({ sid, weight: 1, group: 0 })));

@@ -1,12 +1,9 @@
 /** A test harness for the election of a single server in an ensemble with sids 1 to n. */
 
+import type { ElectionEffect, ElectionInput } from "../../../src/zookeeper/election/effects.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
-import type {
-  ElectionEffect,
-  ElectionInput,
-} from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";
 import type { Vote } from "../../../src/zookeeper/election/vote.ts";
 import type { Notification } from "../../../src/zookeeper/election/vote-notification.ts";
 import { buildServerConfig } from "./arbitrary.ts";

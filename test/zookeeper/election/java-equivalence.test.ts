@@ -1,10 +1,10 @@
 /** Tests that `stepElection` behaves like FastLeaderElection.java for any inputs, and never modifies its arguments. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import type { ElectionInput } from "../../../src/zookeeper/election/effects.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
-import type { ElectionInput } from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";
 import type { Notification, PeerState } from "../../../src/zookeeper/election/vote-notification.ts";
 import { property, runs } from "../../property-runs.ts";
 import { buildServerConfig, notificationOf, votersOf, zxid } from "./arbitrary.ts";

@@ -5,10 +5,10 @@
  */
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
+import type { ElectionInput } from "../../../src/zookeeper/election/effects.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
-import type { ElectionInput } from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";
 import type { Notification, PeerState } from "../../../src/zookeeper/election/vote-notification.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 import { buildServerConfig } from "./arbitrary.ts";

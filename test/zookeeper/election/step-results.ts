@@ -1,7 +1,7 @@
 /** Converts the results of `stepElection` to values that tests can compare. */
 
+import type { ElectionEffect } from "../../../src/zookeeper/election/effects.ts";
 import { pollMs, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
-import type { ElectionEffect } from "../../../src/zookeeper/election/state-machine-input-and-output-types.ts";
 import type { InputEffects } from "./java-reference.ts";
 
 /**

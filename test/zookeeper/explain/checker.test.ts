@@ -1,7 +1,7 @@
 /** Tests that the checker of explanations detects false claims: changing any field of any claim must make it fail. */
 
 import { describe, expect, test } from "vitest";
-import { builtin, readScenario } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { builtin, readScenario } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Explanation, Part } from "../../../src/zookeeper/explain/explanation.ts";
 import { property } from "../../property-runs.ts";

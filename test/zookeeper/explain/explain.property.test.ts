@@ -3,8 +3,8 @@
 import { readFile } from "node:fs/promises";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { builtin, readScenario } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
-import { readTrace } from "../../../src/library/read-and-write-traces.ts";
+import { builtin, readScenario } from "../../../src/app/protocols/parse-scenario.ts";
+import { readTrace } from "../../../src/library/traces.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { encodeLine } from "../../../src/trace/format/encode-as-ndjson.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";

@@ -2,14 +2,14 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { applyChanges } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { applyChanges } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { parseChanges } from "../../../src/scenario/what-if/parse-changes.ts";
 import {
   type FirstDivergence,
   findFirstDivergence,
   type ServerAction,
-} from "../../../src/zookeeper/explain/first-difference-between-runs.ts";
+} from "../../../src/zookeeper/explain/first-difference.ts";
 import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
 import { runOf } from "../simulation/arbitrary.ts";

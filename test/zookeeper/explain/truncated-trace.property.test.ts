@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { builtin } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { builtin } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Header, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import type { Explanation, Fact } from "../../../src/zookeeper/explain/explanation.ts";

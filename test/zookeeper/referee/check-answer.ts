@@ -2,7 +2,7 @@
  * Checks the short explanation's main answer, its section "Why not the others" and its final text against the raw trace
  * events.
  */
-import type { AnswerStatement } from "../../../src/zookeeper/explain/short/who-leads-and-why.ts";
+import type { AnswerStatement } from "../../../src/zookeeper/explain/short/who-leads.ts";
 import type { LossStatement } from "../../../src/zookeeper/explain/short/why-others-lost.ts";
 import {
   type Conditions,

@@ -4,10 +4,7 @@
  */
 import type { ElectionTableRow } from "../../../src/render/election-table/table-types.ts";
 import type { Header, ResultEvent, ServerState, TraceEvent, Vote } from "../../../src/trace/format/events.ts";
-import type {
-  FooterStatement,
-  OutcomeStatement,
-} from "../../../src/zookeeper/views/election-table/header-and-footer-data.ts";
+import type { FooterStatement, OutcomeStatement } from "../../../src/zookeeper/views/election-table/summary.ts";
 import type { VoteChangeReason } from "../../../src/zookeeper/views/election-table/vote-change-reasons.ts";
 
 export interface RawTrace {

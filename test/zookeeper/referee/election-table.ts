@@ -1,15 +1,15 @@
 /** Renders the election table of a trace, and passes its statements to the independent checker. */
 import { texts as en } from "../../../src/messages/election-table.en.ts";
-import { symbolsFor } from "../../../src/render/colour-width-and-language.ts";
+import { symbolsFor } from "../../../src/render/style.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import { TraceView } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";
+import { TraceView } from "../../../src/trace/trace-view.ts";
 import { buildChapters } from "../../../src/zookeeper/views/election-table/build-rows.ts";
+import { renderElectionTable } from "../../../src/zookeeper/views/election-table/index.ts";
 import {
   findElectionStatements,
   findOutcomeStatement,
   findServiceStatements,
-} from "../../../src/zookeeper/views/election-table/header-and-footer-data.ts";
-import { renderElectionTable } from "../../../src/zookeeper/views/election-table/index.ts";
+} from "../../../src/zookeeper/views/election-table/summary.ts";
 import { findVoteChangeReasons } from "../../../src/zookeeper/views/election-table/vote-change-reasons.ts";
 import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-election-table.ts";
 

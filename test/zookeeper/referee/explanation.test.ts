@@ -3,7 +3,7 @@
  * events.
  */
 import { expect, test } from "vitest";
-import { builtin } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { builtin } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";

@@ -2,14 +2,14 @@
  * Builds the short explanation and the web page's captions for a trace, and passes them to the checks in this folder.
  */
 import { electionTableMessagesOf } from "../../../src/messages/translations.ts";
-import { symbolsFor } from "../../../src/render/colour-width-and-language.ts";
+import { symbolsFor } from "../../../src/render/style.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { ConclusionTracker } from "../../../src/zookeeper/explain/election-result-tracker.ts";
 import type { CaptionStatement } from "../../../src/zookeeper/explain/short/animation-caption-types.ts";
 import { describeWhatHappened } from "../../../src/zookeeper/explain/short/list-main-events.ts";
-import { describeAnswer } from "../../../src/zookeeper/explain/short/who-leads-and-why.ts";
+import { describeAnswer } from "../../../src/zookeeper/explain/short/who-leads.ts";
 import { describeLosses } from "../../../src/zookeeper/explain/short/why-others-lost.ts";
-import { timelineOf } from "../../../src/zookeeper/timeline/build-election-timeline.ts";
+import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
 import { planScenes } from "../../../src/zookeeper/views/animation/election-animation.ts";
 import { buildChapters } from "../../../src/zookeeper/views/election-table/build-rows.ts";
 import { renderShortExplanation } from "../../../src/zookeeper/views/explain-short/index.ts";

@@ -2,10 +2,10 @@
  * The traces on which the output is checked: seeded random simulations, and logs of real servers, both complete and
  * shortened.
  */
-import { readScenario } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { readScenario } from "../../../src/app/protocols/parse-scenario.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import { TraceView } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";
 import type { ZooKeeperView } from "../../../src/trace/query/zookeeper-trace-type.ts";
+import { TraceView } from "../../../src/trace/trace-view.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { configOf, type Logs, logsOf, recorded } from "../replay/support/trace-logs.ts";
 

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
-import { type ServerSituation, timelineOf } from "../../../src/zookeeper/timeline/build-election-timeline.ts";
+import { type ServerSituation, timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
 import { recorded, traceLogs } from "../replay/support/trace-logs.ts";
 import { isSameVote, RawTrace } from "./raw-trace.ts";
 import { listShortenedVersions, randomScenario, seeds, simulateScenario, viewOfLines } from "./runs.ts";

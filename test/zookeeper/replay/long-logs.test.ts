@@ -3,8 +3,8 @@
  * events each time.
  */
 import { expect, test } from "vitest";
-import { tallyElections } from "../../../src/app/logs/extract-elections-from-logs.ts";
-import { openLogs } from "../../../src/app/logs/open-and-identify-logs.ts";
+import { tallyElections } from "../../../src/app/logs/elections.ts";
+import { openLogs } from "../../../src/app/logs/identify-logs.ts";
 import type { ElectionSummary } from "../../../src/logs/model/election-summary.ts";
 import { interleaveLogs, layouts, parseRecordedLog } from "../../logs/support/layouts.ts";
 import { logsOf, traceLogs } from "./support/trace-logs.ts";

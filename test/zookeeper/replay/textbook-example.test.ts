@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, test } from "vitest";
-import { builtin } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { builtin } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { linesOf } from "../explain/build-trace.ts";

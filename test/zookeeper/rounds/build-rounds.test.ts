@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { TraceEvent, TraceLine, Vote } from "../../../src/trace/format/events.ts";
-import { RoundLogBuilder } from "../../../src/zookeeper/rounds/build-voting-round-history.ts";
+import { RoundLogBuilder } from "../../../src/zookeeper/rounds/history.ts";
 import type { RoundLog, Row, Section } from "../../../src/zookeeper/rounds/voting-round-types.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { property, runs } from "../../property-runs.ts";

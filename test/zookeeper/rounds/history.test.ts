@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { Header, TraceEvent } from "../../../src/trace/format/events.ts";
 import { type Batch, batchOutcomeOf } from "../../../src/zookeeper/rounds/transactions-proposed-together.ts";
-import { HistoryTracker } from "../../../src/zookeeper/rounds/zxid-and-epoch-tracker.ts";
+import { HistoryTracker } from "../../../src/zookeeper/rounds/zxid-tracker.ts";
 import {
   accepts,
   commit,

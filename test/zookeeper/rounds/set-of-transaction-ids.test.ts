@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ZxidRange } from "../../../src/trace/format/events.ts";
-import { rangeOf, ZxidSet } from "../../../src/zookeeper/rounds/set-of-transaction-ids.ts";
+import { rangeOf, ZxidSet } from "../../../src/zookeeper/rounds/zxid-set.ts";
 import { property, runs } from "../../property-runs.ts";
 
 const small = fc.bigInt({ min: 1n, max: 20n });

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import type { Notification } from "../../../src/zookeeper/election/vote-notification.ts";
-import { Network } from "../../../src/zookeeper/simulation/network-for-election-messages.ts";
+import { Network } from "../../../src/zookeeper/simulation/election-network.ts";
 import { runScenario } from "./run-scenario.ts";
 
 const steady = { latency: { min: 1, max: 1 }, loss: 0, seed: 1 };

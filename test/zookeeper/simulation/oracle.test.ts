@@ -4,7 +4,7 @@
 
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { readScenario } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { readScenario } from "../../../src/app/protocols/parse-scenario.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 

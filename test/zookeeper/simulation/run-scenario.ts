@@ -1,5 +1,5 @@
 /** Helpers that simulate scenarios in the form in which a user writes them. */
-import { readScenario } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { readScenario } from "../../../src/app/protocols/parse-scenario.ts";
 import type { ResultEvent, TraceEvent } from "../../../src/trace/format/events.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 

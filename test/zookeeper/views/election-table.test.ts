@@ -5,10 +5,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { texts as en } from "../../../src/messages/election-table.en.ts";
-import { symbolsFor } from "../../../src/render/colour-width-and-language.ts";
+import { symbolsFor } from "../../../src/render/style.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import { TraceView } from "../../../src/trace/query/trace-indexed-by-step-and-type.ts";
+import { TraceView } from "../../../src/trace/trace-view.ts";
 import { renderElectionTable } from "../../../src/zookeeper/views/election-table/index.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";

@@ -1,7 +1,7 @@
 /** Tests that the short explanation is short and true of its trace. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { readScenario } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { readScenario } from "../../../src/app/protocols/parse-scenario.ts";
 import { encodeLine } from "../../../src/trace/format/encode-as-ndjson.ts";
 import type { ResultEvent, TraceLine, VoteEvent } from "../../../src/trace/format/events.ts";
 import { run } from "../../cli/fake-io.ts";

@@ -1,4 +1,4 @@
-import { applyChanges, builtin } from "../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { applyChanges, builtin } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import { Explainer } from "../../../src/zookeeper/explain/build-full-explanation.ts";

@@ -3,7 +3,7 @@
  * queueCommittedProposals.
  */
 import { describe, expect, test } from "vitest";
-import { planSync } from "../../../src/zookeeper/zab/bring-follower-up-to-date.ts";
+import { planSync } from "../../../src/zookeeper/zab/synchronize.ts";
 import type { History } from "../../../src/zookeeper/zab/transaction-history.ts";
 import { z, zxidText } from "../../trace/zab-events.ts";
 import { disk, logText } from "./builders.ts";

@@ -3,13 +3,13 @@
  * client's problem, and the servers that it tried to reach.
  */
 
-import { translateOsMessages } from "../../../logs/os-messages/translate-chinese-os-errors.ts";
+import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import { findTimestamps } from "../../../logs/time/parse-timestamp.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { ClientTrouble } from "../../model/finding-types/client-problems.ts";
 import type { ForeignProtocol } from "../../model/finding-types/connection-problems.ts";
-import { detectProtocol } from "../../parse/detect-non-zookeeper-traffic.ts";
+import { detectProtocol } from "../../parse/foreign-traffic.ts";
 import {
   clientErrorPatterns,
   connectFailedPattern,

@@ -4,7 +4,7 @@
  */
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
-import type { TailBuffer } from "../server-log/summarize-end-of-log.ts";
+import type { TailBuffer } from "../server-log/log-end.ts";
 
 export interface ExpiredSession {
   readonly session: string;

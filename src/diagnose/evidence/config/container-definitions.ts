@@ -1,8 +1,8 @@
 /** A container as a Compose file, a `docker run` command or a Kubernetes manifest defines it. */
 
+import type { ComposeServer, Scaled } from "../../../formats/containers/compose-servers.ts";
 import type { BadVariable, Unevaluated } from "../../../formats/containers/docker-entrypoint-config.ts";
-import type { Setup } from "../../../formats/containers/look-up-docker-image.ts";
-import type { ComposeServer, Scaled } from "../../../formats/containers/servers-from-compose-file.ts";
+import type { Setup } from "../../../formats/containers/find-image.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { SourceText } from "./config-line-numbers.ts";
 import type { MyidFile } from "./myid-file.ts";

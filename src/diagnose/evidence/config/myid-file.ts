@@ -1,5 +1,5 @@
-import type { Setup } from "../../../formats/containers/look-up-docker-image.ts";
-import type { Scaled } from "../../../formats/containers/servers-from-compose-file.ts";
+import type { Scaled } from "../../../formats/containers/compose-servers.ts";
+import type { Setup } from "../../../formats/containers/find-image.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
 import type { Evidence } from "../../model/finding.ts";
 

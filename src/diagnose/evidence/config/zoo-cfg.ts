@@ -1,10 +1,10 @@
 /** This file parses zoo.cfg and dynamic configuration files. Invalid lines are kept, so that they can be reported. */
 
+import type { Neighbours } from "../../../formats/containers/compose-servers.ts";
 import type { IgnoredVariable } from "../../../formats/containers/docker-entrypoint-config.ts";
-import { parseServerAddress, type ServerAddress } from "../../../formats/containers/parse-zoo-cfg-server-line.ts";
-import type { Neighbours } from "../../../formats/containers/servers-from-compose-file.ts";
+import { parseServerAddress, type ServerAddress } from "../../../formats/containers/server-line.ts";
 import { type Property, readProperties } from "../../../formats/java-properties.ts";
-import { areNamesZeroBased, sidFromName } from "../../../logs/identity/server-id-from-file-or-host-name.ts";
+import { areNamesZeroBased, sidFromName } from "../../../logs/identity/sid-from-name.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
 import type { Member } from "../../model/ensemble-member.ts";
 import type { Evidence } from "../../model/finding.ts";

@@ -4,8 +4,8 @@
  */
 
 import type { Document } from "../pasted-text/split-into-lines.ts";
-import type { DataFile } from "./snapshot-and-txn-log-files.ts";
-import { parseDataFileName } from "./snapshot-and-txn-log-files.ts";
+import type { DataFile } from "./data-files.ts";
+import { parseDataFileName } from "./data-files.ts";
 
 /** Matches a file in the output of `ls -l` or `dir`, and captures its size and name. */
 const rows: readonly RegExp[] = [

@@ -4,9 +4,9 @@
  */
 
 import type { Evidence } from "../../model/finding.ts";
-import { areDeploymentsZeroBased } from "../pasted-text/container-and-pod-names.ts";
+import { areDeploymentsZeroBased } from "../pasted-text/container-names.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
-import { parsePodRow } from "./parse-kubectl-pod-row.ts";
+import { parsePodRow } from "./pod-row.ts";
 
 export interface UnsafeRollingUpdate {
   /** The pod that the rolling update had just restarted when Kubernetes stopped the next pod. */

@@ -1,8 +1,8 @@
 /** Finds the contents of myid files in terminal output, such as that of `cat myid` on one or several hosts. */
-import { translateOsMessages } from "../../../logs/os-messages/translate-chinese-os-errors.ts";
+import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
 import { parsePromptCommand } from "../../../text/detect-shell-prompt.ts";
-import { commandTarget } from "./host-name-in-shell-command.ts";
-import { parseShellLoop, type ShellLoop } from "./parse-shell-for-loop-output.ts";
+import { commandTarget } from "./command-host.ts";
+import { parseShellLoop, type ShellLoop } from "./for-loops.ts";
 import type { Document } from "./split-into-lines.ts";
 
 export interface PrintedMyid {

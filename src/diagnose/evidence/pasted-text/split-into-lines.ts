@@ -1,10 +1,10 @@
 /** Splits a pasted text into lines, and works out which host and file each line comes from. */
-import { isHeadingDecoration, parseServerHeading } from "../../../logs/repair/server-headings-in-pasted-logs.ts";
+import { isHeadingDecoration, parseServerHeading } from "../../../logs/repair/server-headings.ts";
 import { containsTypedCommand } from "../../../text/detect-shell-prompt.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
-import { type CommandTarget, commandTarget } from "./host-name-in-shell-command.ts";
+import { type CommandTarget, commandTarget } from "./command-host.ts";
 
 /**
  * Text that a user pasted, such as a terminal session, with the host and file that each line comes from. Line indexes

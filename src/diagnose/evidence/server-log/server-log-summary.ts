@@ -1,4 +1,4 @@
-import { ContactedPeerTracker } from "../../../logs/membership/peers-each-server-contacted.ts";
+import { ContactedPeerTracker } from "../../../logs/membership/contacted-peers.ts";
 import type { Entry, LogRecord } from "../../../logs/model/log-record-types.ts";
 import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
@@ -9,16 +9,16 @@ import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeat
 import { classifyConnectError } from "../../parse/java-errors.ts";
 import { stripPort, stripResolvedIp } from "../../parse/socket-address.ts";
 import { isWildcard } from "../config/zoo-cfg.ts";
-import { RoleTracker } from "./leader-follower-role-tracker.ts";
-import { StallTracker } from "./slow-load-and-shutdown-tracker.ts";
-import type { LastError, TailSummary } from "./summarize-end-of-log.ts";
+import type { LastError, TailSummary } from "./log-end.ts";
 import {
   type LookingPeriod,
   longerPeriod,
   lookingDurationMs,
   recordVoteReceived,
   recordVoteSent,
-} from "./time-in-looking-state.ts";
+} from "./looking-time.ts";
+import { RoleTracker } from "./role-tracker.ts";
+import { StallTracker } from "./slow-step-tracker.ts";
 import { TlsTracker } from "./tls-failure-tracker.ts";
 import { UptimeTracker } from "./uptime-tracker.ts";
 

@@ -1,7 +1,7 @@
 /** Finds status commands that got no reply, in a terminal session where other servers did reply. */
 import { parsePromptCommand } from "../../../text/detect-shell-prompt.ts";
-import { type CommandTarget, commandPort, commandTarget } from "../pasted-text/host-name-in-shell-command.ts";
-import { parseShellLoop } from "../pasted-text/parse-shell-for-loop-output.ts";
+import { type CommandTarget, commandPort, commandTarget } from "../pasted-text/command-host.ts";
+import { parseShellLoop } from "../pasted-text/for-loops.ts";
 
 export interface MissingResponse extends CommandTarget {
   readonly port: number | null;

@@ -1,5 +1,5 @@
+import type { Scaled } from "../../../formats/containers/compose-servers.ts";
 import type { VariableProblem } from "../../../formats/containers/docker-entrypoint-config.ts";
-import type { Scaled } from "../../../formats/containers/servers-from-compose-file.ts";
 import type { QuorumState } from "./quorum-state.ts";
 
 /** Findings about zoo.cfg and container configurations. */

@@ -1,4 +1,4 @@
-import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 
 /** Shows whether the ensemble still has a quorum when the servers in `without` are missing. */
 export interface QuorumState {

@@ -1,5 +1,5 @@
-import type { Setup } from "../../../formats/containers/look-up-docker-image.ts";
-import type { Scaled } from "../../../formats/containers/servers-from-compose-file.ts";
+import type { Scaled } from "../../../formats/containers/compose-servers.ts";
+import type { Setup } from "../../../formats/containers/find-image.ts";
 import type { QuorumState } from "./quorum-state.ts";
 
 /** Findings about server ids and startup. */

@@ -2,9 +2,9 @@ import {
   findCorrectClientPorts,
   isCutOffFromHealthyServers,
   loggedClientPorts,
-} from "../../analysis/clients-unable-to-connect.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+} from "../../analysis/client-failures.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 import { ofKind } from "../../model/read-finding-fields.ts";
 
 export const clientCutOffRule: Rule<"client-cut-off"> = {

@@ -1,9 +1,9 @@
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { isCutOffFromHealthyServers } from "../../analysis/clients-unable-to-connect.ts";
-import type { CauseContext, Rule } from "../../engine/rule-interface.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { isCutOffFromHealthyServers } from "../../analysis/client-failures.ts";
+import type { CauseContext, Rule } from "../../engine/rule.ts";
 import type { ClientLog } from "../../evidence/clients/client-log.ts";
 import { matchExpiredSession } from "../../evidence/clients/expired-sessions.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import { isClientFault } from "../../model/finding-types/client-problems.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";

@@ -1,9 +1,9 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { FailedHandshake } from "../../evidence/server-log/tls-failure-tracker.ts";
-import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { ClientTls } from "../../model/finding-types/connection-problems.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";

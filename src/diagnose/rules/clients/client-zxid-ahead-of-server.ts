@@ -1,9 +1,9 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { counterOf, epochOf } from "../../../zxid.ts";
-import { maxLagMs } from "../../analysis/clients-unable-to-connect.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { maxLagMs } from "../../analysis/client-failures.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
-import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const clientAheadRule: Rule<"client-ahead"> = {

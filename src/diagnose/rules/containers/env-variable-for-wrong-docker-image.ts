@@ -1,7 +1,7 @@
-import { findProfileByIdVariable } from "../../../formats/containers/look-up-docker-image.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { findProfileByIdVariable } from "../../../formats/containers/find-image.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const ignoredVariableRule: Rule<"ignored-variable"> = {

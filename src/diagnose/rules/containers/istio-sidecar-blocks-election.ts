@@ -1,8 +1,8 @@
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { bypassesSidecar, readSidecars } from "../../evidence/kubernetes/istio-sidecars.ts";
 import { Document } from "../../evidence/pasted-text/split-into-lines.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { FindingOf, Kind } from "../../model/read-finding-fields.ts";
 
 const symptoms: readonly Kind[] = [

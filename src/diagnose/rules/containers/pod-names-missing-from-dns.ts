@@ -1,6 +1,6 @@
-import { checkStatefulSets } from "../../analysis/pod-dns-name-mismatches.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import { checkStatefulSets } from "../../analysis/pod-names.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 
 export const podsUnnamedRule: Rule<"pods-unnamed"> = {
   kind: "pods-unnamed",

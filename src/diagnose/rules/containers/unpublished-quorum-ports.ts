@@ -1,10 +1,10 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { findHostAddressBindings } from "../../analysis/host-ip-used-in-container.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { findHostAddressBindings } from "../../analysis/host-ip.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
-import { peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/map-hosts-to-servers.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import { type FindingOf, peersOf } from "../../model/read-finding-fields.ts";
 import { isRemoteHost } from "../../parse/localhost-addresses.ts";
 import { ipOf } from "../../parse/socket-address.ts";

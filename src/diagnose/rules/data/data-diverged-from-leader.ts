@@ -1,7 +1,7 @@
 import { hexZxid } from "../../../zxid.ts";
-import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
+import { sharesServer } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const divergedRule: Rule<"diverged"> = {

@@ -1,12 +1,12 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { hexZxid } from "../../../zxid.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { DataLoss, LoggedZxid } from "../../evidence/server-log/zxid-tracker.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
 import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
-import { ensembleKeyOf } from "../../facts/group-logs-by-ensemble.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { ensembleKeyOf } from "../../facts/group-logs.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { namesSuggestDifferentEnsembles } from "../../parse/assign-files-to-ensembles-by-name.ts";
+import { namesSuggestDifferentEnsembles } from "../../parse/ensemble-names.ts";
 
 export const dataLostRule: Rule<"data-lost"> = {
   kind: "data-lost",

@@ -1,8 +1,8 @@
 import { epochOf, hexZxid } from "../../../zxid.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { OverwrittenData } from "../../evidence/server-log/zxid-tracker.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const overwrittenRule: Rule<"overwritten"> = {

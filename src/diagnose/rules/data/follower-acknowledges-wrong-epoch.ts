@@ -1,7 +1,7 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
 
 export const otherEpochRule: Rule<"other-epoch"> = {
   kind: "other-epoch",

@@ -1,8 +1,8 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { StatusMode, StatusResponse } from "../../evidence/status/status-response-type.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const znodesDifferRule: Rule<"znodes-differ"> = {

@@ -1,7 +1,7 @@
 /** Simplified Chinese messages for the findings about elections. */
 
 import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
-import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";

@@ -1,13 +1,9 @@
-import {
-  disagreeOnOwnAddress,
-  isBlockedByRefusedReconfig,
-  isReportedWithElection,
-} from "../../analysis/does-one-finding-cause-another.ts";
+import { disagreeOnOwnAddress, isBlockedByRefusedReconfig, isReportedWithElection } from "../../analysis/causation.ts";
 import { firewallHints } from "../../analysis/failed-connections.ts";
-import { hasLostVoteThread } from "../../analysis/root-causes-shared-by-rules.ts";
+import { hasLostVoteThread } from "../../analysis/shared-causes.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
 import { type FindingOf, includesAll, includesAny } from "../../model/read-finding-fields.ts";

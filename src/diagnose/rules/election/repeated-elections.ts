@@ -1,10 +1,10 @@
 import type { ElectionSummary } from "../../../logs/model/election-summary.ts";
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
-import { isLoss, isReelection } from "../../facts/elections-after-leader-loss.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { sharesServer } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { isLoss, isReelection } from "../../facts/failovers.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const repeatedElectionsRule: Rule<"repeated-elections"> = {

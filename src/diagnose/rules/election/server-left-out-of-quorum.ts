@@ -1,7 +1,7 @@
-import { isLeftOut } from "../../analysis/does-one-finding-cause-another.ts";
+import { isLeftOut } from "../../analysis/causation.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 
 export const leftOutRule: Rule<"left-out"> = {
   kind: "left-out",

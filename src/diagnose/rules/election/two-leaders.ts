@@ -1,19 +1,19 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { explainsTwoLeaders } from "../../analysis/does-one-finding-cause-another.ts";
+import { explainsTwoLeaders } from "../../analysis/causation.ts";
 import {
   findingFromResponses,
   respondingSids,
   responsesInMode,
   unidentifiedResponders,
 } from "../../analysis/interpret-status-responses.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import type { LeaderTerm } from "../../evidence/server-log/leader-follower-role-tracker.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { LeaderTerm } from "../../evidence/server-log/role-tracker.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
-import { isReplacedAsLeader } from "../../facts/final-leader-and-followers.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { isReplacedAsLeader } from "../../facts/leadership.ts";
 import type { Finding } from "../../model/finding.ts";
-import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
 import { type FindingOf, ofKind } from "../../model/read-finding-fields.ts";
+import { isKnownSid } from "../../model/unknown-sid.ts";
 import { hasSubsecondPrecision } from "../../parse/timestamp-precision.ts";
 
 export const twoLeadersRule: Rule<"two-leaders"> = {

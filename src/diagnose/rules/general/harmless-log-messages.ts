@@ -1,8 +1,8 @@
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { maxFragmentLines } from "../../evidence/server-log/detect-partial-log.ts";
-import { findingFromFiles, type LogTail } from "../../facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
+import { findingFromFiles, type LogTail } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { Harmless } from "../../model/finding-types/client-problems.ts";
 import { areAllNotes, type FindingOf } from "../../model/read-finding-fields.ts";

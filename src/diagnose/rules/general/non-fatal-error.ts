@@ -1,8 +1,8 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import { type RecoverableError, recoverableErrorNames } from "../../model/finding-types/process-problems.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";

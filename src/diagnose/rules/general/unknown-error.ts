@@ -1,11 +1,11 @@
-import { persistentErrorPattern } from "../../../logs/patterns/errors-that-need-a-restart.ts";
 import { failurePatterns } from "../../../logs/patterns/index.ts";
+import { persistentErrorPattern } from "../../../logs/patterns/lasting-errors.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { EarlierFindings, Rule } from "../../engine/rule-interface.ts";
-import { isZooKeeperLine, type LastError } from "../../evidence/server-log/summarize-end-of-log.ts";
-import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { EarlierFindings, Rule } from "../../engine/rule.ts";
+import { isZooKeeperLine, type LastError } from "../../evidence/server-log/log-end.ts";
+import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import { areAllNotes, type FindingOf } from "../../model/read-finding-fields.ts";
 import { evidenceAt } from "../../model/repeated-log-message.ts";
 import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";

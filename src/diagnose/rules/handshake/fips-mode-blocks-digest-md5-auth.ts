@@ -1,6 +1,6 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 
 export const fipsDigestRule: Rule<"fips-digest"> = {

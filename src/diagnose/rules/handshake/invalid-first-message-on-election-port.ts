@@ -1,9 +1,9 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { minDropped } from "../../analysis/peers-whose-votes-never-arrive.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { minDropped } from "../../analysis/silent-peers.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { detectProtocol } from "../../parse/detect-non-zookeeper-traffic.ts";
+import { detectProtocol } from "../../parse/foreign-traffic.ts";
 
 export const badGreetingRule: Rule<"bad-greeting"> = {
   kind: "bad-greeting",

@@ -1,6 +1,6 @@
 import { classifyPacketLengths } from "../../analysis/handshake-failures.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 
 export const tooLongRule: Rule<"too-long"> = {
   kind: "too-long",

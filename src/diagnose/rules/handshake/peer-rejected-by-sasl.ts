@@ -1,9 +1,9 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { isSaslError, kerberosReason } from "../../analysis/handshake-failures.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
-import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { isKnownSid } from "../../model/unknown-sid.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
 import { ipOf } from "../../parse/socket-address.ts";
 

@@ -1,20 +1,20 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
 import {
   findCertificateRefusals,
   isCertificateProblem,
   type Refusal,
 } from "../../analysis/rejected-tls-certificates.ts";
-import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { sharesServer } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { Certificate } from "../../model/finding-types/connection-problems.ts";
-import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
 import { type FindingOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
+import { isKnownSid } from "../../model/unknown-sid.ts";
 import { classifyTlsError, parseValidityDate } from "../../parse/tls-errors.ts";
 
 export const tlsRule: Rule<"tls"> = {

@@ -1,8 +1,8 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { isSaslError, kerberosReason } from "../../analysis/handshake-failures.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import { type FindingOf, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
 
 export const saslFailedRule: Rule<"sasl-failed"> = {

@@ -1,7 +1,7 @@
 import { ownersOf } from "../../analysis/config-checks.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const tlsDiffersRule: Rule<"tls-differs"> = {

@@ -1,7 +1,7 @@
-import { hasWrongAddressFor } from "../../analysis/does-one-finding-cause-another.ts";
+import { hasWrongAddressFor } from "../../analysis/causation.ts";
 import { classifyPacketLengths } from "../../analysis/handshake-failures.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import { includesAll } from "../../model/read-finding-fields.ts";
 
 export const otherProtocolRule: Rule<"other-protocol"> = {

@@ -1,16 +1,11 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { MyidFile } from "../../evidence/config/myid-file.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import {
-  type Facts,
-  findingFromFiles,
-  findingFromLogs,
-  singleOccurrence,
-} from "../../facts/build-facts-about-ensemble.ts";
 import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
+import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

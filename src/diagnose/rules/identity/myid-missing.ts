@@ -1,9 +1,9 @@
-import { isSameServer } from "../../analysis/does-one-finding-cause-another.ts";
+import { isSameServer } from "../../analysis/causation.ts";
 import { checkMyids } from "../../analysis/startup-failures.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
-import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { isKnownSid } from "../../model/unknown-sid.ts";
 
 export const myidMissingRule: Rule<"myid-missing"> = {
   kind: "myid-missing",

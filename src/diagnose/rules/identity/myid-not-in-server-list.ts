@@ -1,12 +1,12 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { checkStatefulSets } from "../../analysis/pod-dns-name-mismatches.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { checkStatefulSets } from "../../analysis/pod-names.ts";
 import { containerSetup, fullTextOf, notInPeerList } from "../../analysis/startup-failures.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { isDynamic } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

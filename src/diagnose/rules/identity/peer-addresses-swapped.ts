@@ -1,10 +1,10 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { isWildcard } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
-import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
+import { isKnownSid } from "../../model/unknown-sid.ts";
 import { ipSocketAddress } from "../../parse/socket-address.ts";
 
 export const addressesExchangedRule: Rule<"addresses-exchanged"> = {

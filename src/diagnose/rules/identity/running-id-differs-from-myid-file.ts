@@ -1,10 +1,10 @@
 import { findTimestamps } from "../../../logs/time/parse-timestamp.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { MyidFile } from "../../evidence/config/myid-file.ts";
 import { folderOf } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { classifyBindError } from "../../parse/bind-errors.ts";

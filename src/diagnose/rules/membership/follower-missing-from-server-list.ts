@@ -1,7 +1,7 @@
-import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
-import { lastLogs } from "../../facts/last-log-of-each-server.ts";
+import { sharesServer } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { lastLogs } from "../../facts/last-logs.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { evidenceOf } from "../../model/repeated-log-message.ts";
 

@@ -1,7 +1,7 @@
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
-import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const membersDisagreeRule: Rule<"members-disagree"> = {

@@ -1,9 +1,9 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { type Facts, findingFromLogs, graceMs } from "../../facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
 
 export const oldListRule: Rule<"old-list"> = {

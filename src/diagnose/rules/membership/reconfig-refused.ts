@@ -1,9 +1,9 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
-import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
-import { lastLogs } from "../../facts/last-log-of-each-server.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import { lastLogs } from "../../facts/last-logs.ts";
 import { reconfigRefusals } from "../../model/finding-types/leader-problems.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

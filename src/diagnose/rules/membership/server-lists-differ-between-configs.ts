@@ -1,8 +1,8 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { disagreeOnOwnAddress, explainsTwoLeaders } from "../../analysis/causation.ts";
 import { ownersOf } from "../../analysis/config-checks.ts";
-import { disagreeOnOwnAddress, explainsTwoLeaders } from "../../analysis/does-one-finding-cause-another.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import {
   type ConfigFile,
   type ConfigServer,
@@ -10,7 +10,7 @@ import {
   isWildcard,
   versionOf,
 } from "../../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Evidence, Finding } from "../../model/finding.ts";
 import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
 

@@ -1,6 +1,6 @@
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
 
 export const voterLeftRule: Rule<"voter-left"> = {
   kind: "voter-left",

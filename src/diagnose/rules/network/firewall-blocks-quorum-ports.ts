@@ -1,17 +1,11 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { Firewall } from "../../evidence/hosts/firewalls.ts";
 import type { FailedConnections } from "../../evidence/server-log/server-log-summary.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
-import {
-  isHostServing,
-  isOneHost,
-  peerPorts,
-  serversOnHost,
-  unidentifiedHosts,
-} from "../../facts/map-hosts-to-servers.ts";
-import { closingResponses } from "../../facts/up-to-date-status-responses.ts";
+import { closingResponses } from "../../facts/current-responses.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { isHostServing, isOneHost, peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, peersOf } from "../../model/read-finding-fields.ts";
 

@@ -1,7 +1,7 @@
-import { findLeaderLosses } from "../../analysis/lost-contact-with-leader.ts";
-import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import { findLeaderLosses } from "../../analysis/lost-leader.ts";
+import { findSilentPeers } from "../../analysis/silent-peers.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 
 export const partitionRule: Rule<"partition"> = {
   kind: "partition",

@@ -3,12 +3,12 @@ import {
   isLeftOut,
   isReportedWithElection,
   isSilentAcrossPartition,
-} from "../../analysis/does-one-finding-cause-another.ts";
-import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
-import { hasLostVoteThread, sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import type { Facts } from "../../facts/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+} from "../../analysis/causation.ts";
+import { hasLostVoteThread, sharesServer } from "../../analysis/shared-causes.ts";
+import { findSilentPeers } from "../../analysis/silent-peers.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { Facts } from "../../facts/facts.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { Finding } from "../../model/finding.ts";
 import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
 

@@ -1,11 +1,11 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { hasWrongAddressFor } from "../../analysis/does-one-finding-cause-another.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { hasWrongAddressFor } from "../../analysis/causation.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
+import { lookingDurationMs } from "../../evidence/server-log/looking-time.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { lookingDurationMs } from "../../evidence/server-log/time-in-looking-state.ts";
-import { type Facts, findingFromLogs, graceMs } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { type FindingOf, includesAny, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
 import type { Occurrence } from "../../model/repeated-log-message.ts";
 

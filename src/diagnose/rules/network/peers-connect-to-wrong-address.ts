@@ -1,7 +1,7 @@
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
-import { isHostServing, serversOnHost } from "../../facts/map-hosts-to-servers.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
 import { type FindingOf, peersOf } from "../../model/read-finding-fields.ts";
 import { resolvedIpv4Address } from "../../parse/socket-address.ts";
 

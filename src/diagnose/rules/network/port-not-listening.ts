@@ -1,6 +1,6 @@
-import { checkListeningPorts } from "../../analysis/closed-ports-on-hosts.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import { checkListeningPorts } from "../../analysis/closed-ports.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 
 export const notListeningRule: Rule<"not-listening"> = {
   kind: "not-listening",

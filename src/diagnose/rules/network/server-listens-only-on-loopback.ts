@@ -1,21 +1,15 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { checkListeningPorts } from "../../analysis/closed-ports-on-hosts.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { checkListeningPorts } from "../../analysis/closed-ports.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { type ConfigServer, findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
+import { longerPeriod, lookingDurationMs } from "../../evidence/server-log/looking-time.ts";
 import type { FailedConnections, ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { longerPeriod, lookingDurationMs } from "../../evidence/server-log/time-in-looking-state.ts";
-import {
-  type Facts,
-  findingFromFiles,
-  findingFromLogs,
-  graceMs,
-  hasNoServerEvidence,
-} from "../../facts/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
-import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
-import { isHostServing, serversOnHost } from "../../facts/map-hosts-to-servers.ts";
-import { isKnownSid, unknownSid } from "../../model/placeholder-for-unknown-server-id.ts";
+import { type Facts, findingFromFiles, findingFromLogs, graceMs, hasNoServerEvidence } from "../../facts/facts.ts";
+import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { isKnownSid, unknownSid } from "../../model/unknown-sid.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 import { loopbackPattern } from "../../parse/localhost-addresses.ts";
 

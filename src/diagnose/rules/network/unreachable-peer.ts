@@ -1,13 +1,9 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import {
-  disagreeOnOwnAddress,
-  hasWrongAddressFor,
-  isSuspectedWildcard,
-} from "../../analysis/does-one-finding-cause-another.ts";
+import { disagreeOnOwnAddress, hasWrongAddressFor, isSuspectedWildcard } from "../../analysis/causation.ts";
 import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { graceMs } from "../../facts/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { graceMs } from "../../facts/facts.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { Finding } from "../../model/finding.ts";
 import { durationMs, type FindingOf, ofKind, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";

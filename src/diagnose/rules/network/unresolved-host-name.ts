@@ -1,8 +1,8 @@
-import { isSameServer } from "../../analysis/does-one-finding-cause-another.ts";
+import { isSameServer } from "../../analysis/causation.ts";
 import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
-import { sharesServer } from "../../analysis/root-causes-shared-by-rules.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import { sharesServer } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { Finding } from "../../model/finding.ts";
 import { includesAll, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
 

@@ -1,15 +1,11 @@
+import { hasWrongAddressFor, isSameServer, isSuspectedWildcard } from "../../analysis/causation.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
-import {
-  hasWrongAddressFor,
-  isSameServer,
-  isSuspectedWildcard,
-} from "../../analysis/does-one-finding-cause-another.ts";
-import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
-import { hasLostVoteThread } from "../../analysis/root-causes-shared-by-rules.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { hasLostVoteThread } from "../../analysis/shared-causes.ts";
+import { findSilentPeers } from "../../analysis/silent-peers.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
-import { findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import { type FindingOf, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
 
 export const wildcardAddressRule: Rule<"wildcard-address"> = {

@@ -1,8 +1,8 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
-import { serversOnHost } from "../../facts/map-hosts-to-servers.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
+import { serversOnHost } from "../../facts/hosts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const pausedRule: Rule<"paused"> = {

@@ -1,8 +1,8 @@
-import { findProfileByIdVariable } from "../../../formats/containers/look-up-docker-image.ts";
+import { findProfileByIdVariable } from "../../../formats/containers/find-image.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/config/container-definitions.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 
 export const outOfMemoryRule: Rule<"out-of-memory"> = {
   kind: "out-of-memory",

@@ -1,8 +1,8 @@
-import { findServersReportedAbsent } from "../../analysis/servers-reported-as-down.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, graceMs } from "../../facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
+import { findServersReportedAbsent } from "../../analysis/down-servers.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { findServerAbsence, type ServerAbsence } from "../../facts/find-down-servers.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const serverDownRule: Rule<"server-down"> = {

@@ -1,8 +1,8 @@
-import { isSameServer } from "../../analysis/does-one-finding-cause-another.ts";
+import { isSameServer } from "../../analysis/causation.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const endedRule: Rule<"ended"> = {

@@ -1,14 +1,14 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { isBlockedByRefusedReconfig } from "../../analysis/does-one-finding-cause-another.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { workloadOf } from "../../evidence/pasted-text/container-and-pod-names.ts";
-import type { SystemKill } from "../../evidence/processes/processes-killed-by-system.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { isBlockedByRefusedReconfig } from "../../analysis/causation.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { workloadOf } from "../../evidence/pasted-text/container-names.ts";
+import type { SystemKill } from "../../evidence/processes/system-kills.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { Killer, PodEnsemble } from "../../model/finding-types/process-problems.ts";
-import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
 import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
+import { isKnownSid } from "../../model/unknown-sid.ts";
 
 export const killedRule: Rule<"killed"> = {
   kind: "killed",

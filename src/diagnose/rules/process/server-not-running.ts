@@ -1,7 +1,7 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
-import { isHostServing, isOneHost, serversOnHost, unidentifiedHosts } from "../../facts/map-hosts-to-servers.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { isHostServing, isOneHost, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const notRunningRule: Rule<"not-running"> = {

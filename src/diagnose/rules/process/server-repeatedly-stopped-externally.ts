@@ -1,7 +1,7 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { isRepeatedlyStopped, minExits } from "../../analysis/process-exits.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const stoppedOutsideRule: Rule<"stopped-outside"> = {

@@ -1,30 +1,21 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import {
-  hasWrongAddressFor,
-  isSilentAcrossPartition,
-  leaderLossErrors,
-} from "../../analysis/does-one-finding-cause-another.ts";
-import { commonLeaderOf } from "../../analysis/lost-contact-with-leader.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { hasWrongAddressFor, isSilentAcrossPartition, leaderLossErrors } from "../../analysis/causation.ts";
+import { commonLeaderOf } from "../../analysis/lost-leader.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { findOwnServerLine, isOwnWildcard } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { ZxidTracker } from "../../evidence/server-log/zxid-tracker.ts";
-import {
-  type Facts,
-  findingFromLogs,
-  partitionWindowMs,
-  singleOccurrence,
-} from "../../facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
-import { serversListedOnHost, serversOnHost } from "../../facts/map-hosts-to-servers.ts";
+import { type Facts, findingFromLogs, partitionWindowMs, singleOccurrence } from "../../facts/facts.ts";
+import { serversListedOnHost, serversOnHost } from "../../facts/hosts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
-import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
 import { type FindingOf, includesAll, sidsAndLeader } from "../../model/read-finding-fields.ts";
 import type { Occurrence } from "../../model/repeated-log-message.ts";
+import { isKnownSid } from "../../model/unknown-sid.ts";
 import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostOf } from "../../parse/java-errors.ts";
 import { portOf, resolvedIpv4Address } from "../../parse/socket-address.ts";
 

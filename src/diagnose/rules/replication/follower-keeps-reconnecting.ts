@@ -1,6 +1,6 @@
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { findingFromLogs, partitionWindowMs } from "../../facts/build-facts-about-ensemble.ts";
+import { findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
 

@@ -1,8 +1,8 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { findingFromLogs, partitionWindowMs } from "../../facts/build-facts-about-ensemble.ts";
+import { findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
 import { type FindingOf, includesAny } from "../../model/read-finding-fields.ts";
 import type { Occurrence } from "../../model/repeated-log-message.ts";
 

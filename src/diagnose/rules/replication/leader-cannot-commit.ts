@@ -1,6 +1,6 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
 
 export const cannotCommitRule: Rule<"cannot-commit"> = {
   kind: "cannot-commit",

@@ -1,10 +1,10 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { leaderLossCauses } from "../../analysis/root-causes-shared-by-rules.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { leaderLossCauses } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, sidsAndLeader } from "../../model/read-finding-fields.ts";
 import type { Occurrence } from "../../model/repeated-log-message.ts";

@@ -1,7 +1,7 @@
-import { findLeaderLosses } from "../../analysis/lost-contact-with-leader.ts";
-import { leaderLossCauses } from "../../analysis/root-causes-shared-by-rules.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import { findLeaderLosses } from "../../analysis/lost-leader.ts";
+import { leaderLossCauses } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import { sidsAndLeader } from "../../model/read-finding-fields.ts";
 
 export const leaderSilentRule: Rule<"leader-silent"> = {

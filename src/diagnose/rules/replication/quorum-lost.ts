@@ -1,8 +1,8 @@
-import { isSoonAfter, occurredOnce } from "../../analysis/does-one-finding-cause-another.ts";
-import { findLeaderLosses } from "../../analysis/lost-contact-with-leader.ts";
-import { isPartOfRepeatedElections } from "../../analysis/root-causes-shared-by-rules.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import { isSoonAfter, occurredOnce } from "../../analysis/causation.ts";
+import { findLeaderLosses } from "../../analysis/lost-leader.ts";
+import { isPartOfRepeatedElections } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import { includesAll } from "../../model/read-finding-fields.ts";
 
 export const quorumLostRule: Rule<"quorum-lost"> = {

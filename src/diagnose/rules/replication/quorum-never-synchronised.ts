@@ -1,11 +1,11 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { leaderLossErrors } from "../../analysis/does-one-finding-cause-another.ts";
-import { quorumSize } from "../../analysis/lost-contact-with-leader.ts";
-import { findSilentPeers } from "../../analysis/peers-whose-votes-never-arrive.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { leaderLossErrors } from "../../analysis/causation.ts";
+import { quorumSize } from "../../analysis/lost-leader.ts";
+import { findSilentPeers } from "../../analysis/silent-peers.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
-import { cached } from "../../facts/cache-results-shared-by-rules.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
+import { cached } from "../../facts/shared-results.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { parseSyncedSids } from "../../parse/java-errors.ts";

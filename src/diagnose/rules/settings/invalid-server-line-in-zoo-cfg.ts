@@ -1,9 +1,9 @@
-import { isBareIpv6 } from "../../../formats/containers/parse-zoo-cfg-server-line.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { isBareIpv6 } from "../../../formats/containers/server-line.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
-import { findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 import { decodeAsLatin1, invisibleCharacters } from "../../parse/java-properties-quirks.ts";
 

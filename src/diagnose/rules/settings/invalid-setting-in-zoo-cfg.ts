@@ -1,8 +1,8 @@
 import { checkEachConfig, isEnsembleConfig, isReleaseBefore } from "../../analysis/config-checks.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isDynamic, isWildcard } from "../../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { RefusedProblem } from "../../model/finding-types/config-problems.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";

@@ -1,6 +1,6 @@
 import { findMisreadLines } from "../../analysis/misparsed-config-lines.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 
 export const misplacedLineRule: Rule<"misplaced-line"> = {
   kind: "misplaced-line",

@@ -1,7 +1,7 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const ticksDifferRule: Rule<"ticks-differ"> = {

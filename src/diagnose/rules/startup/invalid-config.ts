@@ -1,6 +1,6 @@
 import { classifyExits } from "../../analysis/process-exits.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import { includesAny } from "../../model/read-finding-fields.ts";
 
 export const invalidConfigRule: Rule<"invalid-config"> = {

@@ -1,7 +1,7 @@
-import { findServersReportedAbsent } from "../../analysis/servers-reported-as-down.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
-import { lastLogs } from "../../facts/last-log-of-each-server.ts";
+import { findServersReportedAbsent } from "../../analysis/down-servers.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../../facts/facts.ts";
+import { lastLogs } from "../../facts/last-logs.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const startUnfinishedRule: Rule<"start-unfinished"> = {

@@ -1,13 +1,8 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import {
-  type Facts,
-  findingFromFiles,
-  findingFromLogs,
-  singleOccurrence,
-} from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const noClientPortRule: Rule<"no-client-port"> = {

@@ -1,22 +1,22 @@
 import { looksLikeEnsemble } from "../../../formats/containers/compose-network.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { isSameServer } from "../../analysis/does-one-finding-cause-another.ts";
+import { isSameServer } from "../../analysis/causation.ts";
 import {
   findingFromResponses,
   responsesInMode,
   unidentifiedResponders,
 } from "../../analysis/interpret-status-responses.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { ConnectString } from "../../evidence/clients/connect-strings.ts";
-import type { LoadedConfigPath } from "../../evidence/config/config-path-in-startup-log.ts";
+import type { LoadedConfigPath } from "../../evidence/config/logged-path.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
-import { isZooKeeperWorkload } from "../../evidence/pasted-text/container-and-pod-names.ts";
+import { isZooKeeperWorkload } from "../../evidence/pasted-text/container-names.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { isKnownSid } from "../../model/unknown-sid.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const standAloneRule: Rule<"stand-alone"> = {

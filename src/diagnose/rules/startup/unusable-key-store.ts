@@ -1,11 +1,11 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import { describeKeyStoreError } from "../../analysis/rejected-tls-certificates.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const keyStoreRule: Rule<"key-store"> = {

@@ -1,10 +1,10 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { findingFromResponses, responsesInMode } from "../../analysis/interpret-status-responses.ts";
 import { isRepeatedlyStopped } from "../../analysis/process-exits.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/config/container-definitions.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { Severity } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

@@ -1,7 +1,7 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromLogs } from "../../facts/build-facts-about-ensemble.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { ProbedPort } from "../../model/finding-types/client-problems.ts";
 import { areAllNotes, type FindingOf } from "../../model/read-finding-fields.ts";
 import type { Occurrence } from "../../model/repeated-log-message.ts";

@@ -1,7 +1,7 @@
 import { responsesInMode } from "../../analysis/interpret-status-responses.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
-import { findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 import type { Members } from "../../facts/membership.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

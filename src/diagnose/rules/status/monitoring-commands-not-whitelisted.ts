@@ -1,7 +1,7 @@
 import { checkEachConfig } from "../../analysis/config-checks.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
-import { findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 import { type FindingOf, includesAny } from "../../model/read-finding-fields.ts";
 
 export const commandsClosedRule: Rule<"commands-closed"> = {

@@ -1,8 +1,8 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { respondingSids, responsesInMode } from "../../analysis/interpret-status-responses.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

@@ -1,16 +1,16 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { maxLagMs } from "../../analysis/clients-unable-to-connect.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { maxLagMs } from "../../analysis/client-failures.ts";
 import {
   findingFromResponses,
   responsesInMode,
   unidentifiedResponders,
 } from "../../analysis/interpret-status-responses.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
-import { type Facts, findingFromLogs, graceMs } from "../../facts/build-facts-about-ensemble.ts";
-import { electionPorts, serversOnHost } from "../../facts/map-hosts-to-servers.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
+import { electionPorts, serversOnHost } from "../../facts/hosts.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
 

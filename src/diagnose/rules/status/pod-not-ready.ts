@@ -3,7 +3,7 @@ import {
   responsesInMode,
   unidentifiedResponders,
 } from "../../analysis/interpret-status-responses.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 
 export const notReadyRule: Rule<"not-ready"> = {
   kind: "not-ready",

@@ -1,9 +1,9 @@
 import { findingFromResponses } from "../../analysis/interpret-status-responses.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { StatusMode } from "../../evidence/status/status-response-type.ts";
-import type { Facts } from "../../facts/build-facts-about-ensemble.ts";
-import { determineLeadership } from "../../facts/final-leader-and-followers.ts";
-import { currentResponses, responsesOfServingPeers } from "../../facts/up-to-date-status-responses.ts";
+import { currentResponses, responsesOfServingPeers } from "../../facts/current-responses.ts";
+import type { Facts } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const answerRule: Rule<"answer"> = {

@@ -1,12 +1,12 @@
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { epochOf, hexZxid } from "../../../zxid.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import { findLoadFailures } from "../../analysis/startup-failures.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { DataFile } from "../../evidence/data-dir/data-files.ts";
 import type { EpochFile } from "../../evidence/data-dir/epoch-files.ts";
-import type { DataFile } from "../../evidence/data-dir/snapshot-and-txn-log-files.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";

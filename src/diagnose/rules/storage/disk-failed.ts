@@ -1,12 +1,12 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { isSameServer } from "../../analysis/does-one-finding-cause-another.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { isSameServer } from "../../analysis/causation.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import { findLoadFailures } from "../../analysis/startup-failures.ts";
 import { toDiskFinding } from "../../analysis/storage-failures.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import type { Facts } from "../../facts/build-facts-about-ensemble.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { Facts } from "../../facts/facts.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 

@@ -1,8 +1,8 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
-import { isHostServing, serversOnHost, unidentifiedHosts } from "../../facts/map-hosts-to-servers.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { isHostServing, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const diskFullRule: Rule<"disk-full"> = {

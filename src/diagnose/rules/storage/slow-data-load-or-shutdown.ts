@@ -1,8 +1,8 @@
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/build-facts-about-ensemble.ts";
-import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { isKnownSid } from "../../model/unknown-sid.ts";
 
 export const standstillRule: Rule<"standstill"> = {
   kind: "standstill",

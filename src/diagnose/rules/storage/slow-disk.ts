@@ -1,9 +1,9 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { findingFromLogs, partitionWindowMs } from "../../facts/build-facts-about-ensemble.ts";
-import { isKnownSid } from "../../model/placeholder-for-unknown-server-id.ts";
+import { findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { isKnownSid } from "../../model/unknown-sid.ts";
 
 export const slowDiskRule: Rule<"slow-disk"> = {
   kind: "slow-disk",

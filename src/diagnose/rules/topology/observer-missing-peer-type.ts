@@ -1,6 +1,6 @@
 import { findPeerTypeMismatches } from "../../analysis/config-checks.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingsOf } from "../../facts/cache-results-shared-by-rules.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 
 export const observerMissingPeerTypeRule: Rule<"observer-untold"> = {
   kind: "observer-untold",

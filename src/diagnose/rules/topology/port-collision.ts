@@ -1,9 +1,9 @@
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Collision } from "../../analysis/causation.ts";
 import { checkEachConfig, settingsByHost } from "../../analysis/config-checks.ts";
-import type { Collision } from "../../analysis/does-one-finding-cause-another.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { PortUse } from "../../model/finding-types/config-problems.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";

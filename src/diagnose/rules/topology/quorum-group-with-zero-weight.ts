@@ -1,6 +1,6 @@
 import { checkEachConfig } from "../../analysis/config-checks.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
-import { findingFromFiles } from "../../facts/build-facts-about-ensemble.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 
 export const weightlessGroupRule: Rule<"weightless-group"> = {
   kind: "weightless-group",

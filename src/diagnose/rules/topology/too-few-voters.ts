@@ -1,6 +1,6 @@
 import { checkEachConfig, checkEnsembleSize } from "../../analysis/config-checks.ts";
-import { ensembleSizeCauses } from "../../analysis/root-causes-shared-by-rules.ts";
-import type { Rule } from "../../engine/rule-interface.ts";
+import { ensembleSizeCauses } from "../../analysis/shared-causes.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { ofKind } from "../../model/read-finding-fields.ts";
 
 export const tinyEnsembleRule: Rule<"tiny-ensemble"> = {

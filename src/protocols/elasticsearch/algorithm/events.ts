@@ -1,5 +1,5 @@
 /** The trace events of Elasticsearch nodes. */
-import type { ActorState } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { ActorState } from "../../../simulation/protocol-runner/protocol.ts";
 
 /** The reason for a node's state change. */
 export type Reason =

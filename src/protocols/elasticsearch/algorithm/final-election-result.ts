@@ -1,4 +1,4 @@
-import type { ClusterView, Ensemble, Outcome } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { ClusterView, Ensemble, Outcome } from "../../../simulation/protocol-runner/protocol.ts";
 import { countEligible, isEligible, masterOf, type Node, stateOf } from "./node-state.ts";
 import type { ZenOptions } from "./options.ts";
 import { rankCandidates } from "./rank-master-candidates.ts";

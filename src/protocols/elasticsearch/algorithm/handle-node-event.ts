@@ -1,4 +1,4 @@
-import type { Address, Input } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Address, Input } from "../../../simulation/protocol-runner/protocol.ts";
 import { answerPing, onPingResponse, sendPings, startPingRound } from "./discover-nodes-by-ping.ts";
 import * as faults from "./fault-detection.ts";
 import { onJoinerGone, onJoinRefused, onJoinRequest, onJoinTimeout, restartPinging, retryJoin } from "./join-master.ts";

@@ -1,10 +1,4 @@
-import type {
-  ActorState,
-  Address,
-  Effect,
-  Ensemble,
-  Step,
-} from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { ActorState, Address, Effect, Ensemble, Step } from "../../../simulation/protocol-runner/protocol.ts";
 import { counterOf } from "../../../zxid.ts";
 import type { Reason, ZenEvent } from "./events.ts";
 import type { ZenMessage } from "./network-messages.ts";

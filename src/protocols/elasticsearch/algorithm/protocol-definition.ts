@@ -1,4 +1,4 @@
-import type { Protocol } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Protocol } from "../../../simulation/protocol-runner/protocol.ts";
 import type { ZenEvent } from "./events.ts";
 import { outcome, quietMs, status } from "./final-election-result.ts";
 import { step } from "./handle-node-event.ts";

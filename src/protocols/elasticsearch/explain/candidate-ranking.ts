@@ -1,5 +1,5 @@
 /** Finds out which rule chose Elasticsearch's master in a trace: the newest cluster state, or just the lowest id. */
-import { oncePerTrace, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { oncePerTrace, viewOf } from "../../../trace/trace-view.ts";
 import { defaultOrder } from "../algorithm/options.ts";
 import type { ZenTrace } from "./events-to-explanation-entries.ts";
 

@@ -1,8 +1,8 @@
 /** Turns the Elasticsearch events of one scenario step into sentences for the explanation. */
 
-import type { ProtocolTrace } from "../../../trace/format/non-zookeeper-event-types.ts";
-import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
-import { type Range, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
+import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import { type Range, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../api/protocol-output-interface.ts";
 import type { StateEvent, ZenEvent } from "../algorithm/events.ts";
 import type { ZenFact } from "./explanation-types.ts";

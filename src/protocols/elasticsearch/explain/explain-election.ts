@@ -1,4 +1,4 @@
-import { viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { viewOf } from "../../../trace/trace-view.ts";
 import type { Part, ProtocolExplanation } from "../../api/protocol-output-interface.ts";
 import { majority } from "../algorithm/options.ts";
 import { isDecidedByStateVersion, ordersByStateVersion } from "./candidate-ranking.ts";

@@ -1,4 +1,4 @@
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import type { Presenter, ServerGroupFact } from "../../api/protocol-output-interface.ts";
 import type { ZenEvent } from "../algorithm/events.ts";
 import { explain } from "../explain/explain-election.ts";

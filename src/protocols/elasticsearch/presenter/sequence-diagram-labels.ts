@@ -1,5 +1,5 @@
 import type { ArrowLabel } from "../../../render/mermaid.ts";
-import type { MessageEvent } from "../../../trace/format/non-zookeeper-event-types.ts";
+import type { MessageEvent } from "../../../trace/format/protocol-events.ts";
 
 /** Returns a message's label in the sequence diagram. Only the election's pings and join messages get one. */
 export function labelMessage({ kind }: MessageEvent): ArrowLabel | undefined {

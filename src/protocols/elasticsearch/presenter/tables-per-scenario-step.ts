@@ -1,9 +1,9 @@
 import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Language } from "../../../messages/languages.ts";
-import type { Symbols } from "../../../render/colour-width-and-language.ts";
-import type { Block, Cell, CellLine } from "../../../render/document-element-types.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Range } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Block, Cell, CellLine } from "../../../render/document.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Range } from "../../../trace/trace-view.ts";
 import type { Section } from "../../api/protocol-output-interface.ts";
 import type { ZenEvent } from "../algorithm/events.ts";
 import { isDecidedByStateVersion } from "../explain/candidate-ranking.ts";

@@ -1,5 +1,5 @@
 /** Passes each input of a Kafka broker, such as a message or a timer, to the code that handles it. */
-import type { Address, Input, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Address, Input, Step } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Reply } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
 import { type Client, clientStep } from "../../zookeeper-clients/algorithm/client-session.ts";
 import {

@@ -1,4 +1,4 @@
-import type { ClusterView, Ensemble, Outcome } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { ClusterView, Ensemble, Outcome } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Broker } from "./model/broker-state.ts";
 import type { Options } from "./model/options.ts";
 import { controllerPath, decodePartitionState, statePath } from "./model/znodes.ts";

@@ -1,6 +1,6 @@
 /** The initial state of brokers and partitions, including scenarios that start with a controller. */
 
-import type { Ensemble } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Ensemble } from "../../../simulation/protocol-runner/protocol.ts";
 import { counterOf } from "../../../zxid.ts";
 import { clientWithLeader } from "../../zookeeper-clients/algorithm/client-session.ts";
 import { ShardedMap } from "../../zookeeper-clients/algorithm/immutable-sharded-map.ts";

@@ -1,4 +1,4 @@
-import type { ClusterView, Ensemble } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { ClusterView, Ensemble } from "../../../simulation/protocol-runner/protocol.ts";
 import { areSessionsStable } from "../../zookeeper-clients/algorithm/check-all-sessions-connected.ts";
 import type { Broker, Replica } from "./model/broker-state.ts";
 import type { Options } from "./model/options.ts";

@@ -7,7 +7,7 @@
  * - Commands go directly to the controller, not through the znode /admin.
  * - The controller is not notified when in-sync replicas change (/isr_change_notification). It reads them when needed.
  */
-import type { Address, Ensemble, Input, Protocol } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Address, Ensemble, Input, Protocol } from "../../../simulation/protocol-runner/protocol.ts";
 import { brokerStep, crashedBroker, wipedBroker } from "./broker.ts";
 import { outcome } from "./final-election-result.ts";
 import { initialRecordCounts, initialReplicas } from "./initial-state.ts";

@@ -1,5 +1,5 @@
 /** The state of the ZooKeeper service that the brokers use. */
-import type { Address, Ensemble, Input, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Address, Ensemble, Input, Step } from "../../../simulation/protocol-runner/protocol.ts";
 import {
   emptyStore,
   storeStep,

@@ -3,7 +3,7 @@
  * scenario step.
  */
 import type { StepAction } from "../../../trace/format/events.ts";
-import { lineOf, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { lineOf, viewOf } from "../../../trace/trace-view.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../api/protocol-output-interface.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
 import { raceFacts } from "./explain-controller-election.ts";

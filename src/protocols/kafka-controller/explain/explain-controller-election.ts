@@ -3,7 +3,7 @@
  * create it.
  */
 
-import { type Range, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { type Range, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../api/protocol-output-interface.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
 import type { KafkaFact } from "./explanation-types.ts";

@@ -1,7 +1,7 @@
 /** Explains which RPCs the controllers sent in one scenario step, and which of them the brokers rejected. */
 
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { lineOf, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { lineOf, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../api/protocol-output-interface.ts";
 import type { KafkaFact } from "./explanation-types.ts";
 import { groupByKey } from "./group-identical-partitions.ts";

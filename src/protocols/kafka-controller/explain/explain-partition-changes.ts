@@ -2,7 +2,7 @@
  * Explains how Kafka's partitions change in one scenario step. Partitions that change in the same way share a sentence.
  */
 
-import { lineOf, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { lineOf, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../api/protocol-output-interface.ts";
 import { decodePartitionState, statePath } from "../algorithm/model/znodes.ts";
 import type { KafkaFact } from "./explanation-types.ts";

@@ -1,4 +1,4 @@
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import type { Alike } from "./explanation-types.ts";
 
 const maxNames = 3;

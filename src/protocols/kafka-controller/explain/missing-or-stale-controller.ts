@@ -1,5 +1,5 @@
 import type { Leadership } from "../../../trace/query/leadership-periods.ts";
-import { type Range, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { type Range, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../api/protocol-output-interface.ts";
 import { initialEpoch } from "../algorithm/initial-state.ts";
 import type { KafkaFact } from "./explanation-types.ts";

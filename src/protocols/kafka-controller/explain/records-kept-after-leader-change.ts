@@ -1,5 +1,5 @@
 /** Works out which records survive a change of partition leader, by replaying the leaders' appends and commits. */
-import { lineOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { lineOf } from "../../../trace/trace-view.ts";
 import type { AnyEvent, IndexedEvent } from "./trace-types.ts";
 
 /**

@@ -1,5 +1,5 @@
 import type { Summary } from "../../../compare/simulation-metrics-types.ts";
-import { viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { viewOf } from "../../../trace/trace-view.ts";
 import { measureZnodeOutages } from "../../zookeeper-clients/explain/time-without-leader.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
 import { hasUndecidedRecords, leaderChanges } from "./records-kept-after-leader-change.ts";

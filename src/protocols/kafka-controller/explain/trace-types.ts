@@ -1,8 +1,8 @@
 /** Types for Kafka traces and their events. */
 
-import type { ProtocolEvent, ProtocolTrace } from "../../../trace/format/non-zookeeper-event-types.ts";
-import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
-import type { TraceView } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
+import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { TraceView } from "../../../trace/trace-view.ts";
 import type { KafkaEvent } from "../algorithm/model/events.ts";
 
 export type TracedEvent = KafkaEvent & { readonly t: number };

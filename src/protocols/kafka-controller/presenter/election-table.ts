@@ -1,7 +1,7 @@
 /**
  * Renders Kafka's election table, which shows who owns the znode /controller. A table of partition leaders follows it.
  */
-import { type Range, type TraceView, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { type Range, type TraceView, viewOf } from "../../../trace/trace-view.ts";
 import type { Presenter } from "../../api/protocol-output-interface.ts";
 import { renderProtocolElectionTable } from "../../election-table/build-table.ts";
 import type { ProtocolRow } from "../../election-table/protocol-specific-rows-interface.ts";

@@ -2,11 +2,11 @@
 
 import type { Language } from "../../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../../messages/translations.ts";
-import type { Block } from "../../../render/document-element-types.ts";
+import type { Block } from "../../../render/document.ts";
 import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "../../../render/election-table/table-types.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { type Segment, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { type Segment, viewOf } from "../../../trace/trace-view.ts";
 import type { AnyEvent, KafkaTrace } from "../explain/trace-types.ts";
 import type { KafkaShortMessages } from "../explain-short.en.ts";
 import { messagesOf } from "../translations.ts";

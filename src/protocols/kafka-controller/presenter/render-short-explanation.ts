@@ -1,4 +1,4 @@
-import { viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { viewOf } from "../../../trace/trace-view.ts";
 import type { Presenter } from "../../api/protocol-output-interface.ts";
 import { explainNonLeaders } from "../../zookeeper-clients/explain/why-participants-lost-election.ts";
 import type { KafkaFact } from "../explain/explanation-types.ts";

@@ -4,11 +4,11 @@
  */
 
 import type { Language } from "../../../messages/languages.ts";
-import type { Symbols } from "../../../render/colour-width-and-language.ts";
-import type { Block, Cell } from "../../../render/document-element-types.ts";
+import type { Block, Cell } from "../../../render/document.ts";
+import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { lineOf, type Range, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { lineOf, type Range, viewOf } from "../../../trace/trace-view.ts";
 import type { Section } from "../../api/protocol-output-interface.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
 import { groupByKey, sumOf } from "../explain/group-identical-partitions.ts";

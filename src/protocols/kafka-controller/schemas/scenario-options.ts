@@ -3,7 +3,7 @@
 import * as v from "valibot";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
-import { describeValue, quote, summarizeSids } from "../../../errors/quote-value-in-error.ts";
+import { describeValue, quote, summarizeSids } from "../../../errors/quote-value.ts";
 import { isMapping } from "../../../formats/object-type-guards.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
 import { maxMs, maxServers, maxSid } from "../../../scenario/model/limits.ts";

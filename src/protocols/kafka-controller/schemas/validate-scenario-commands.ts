@@ -1,6 +1,6 @@
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
+import { formatPath, type Path } from "../../../errors/field-path.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
-import { formatPath, type Path } from "../../../errors/path-to-invalid-field.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
 import { findStepCommands, findUnknownSids } from "../../../scenario/normalize/validate-scenario-steps.ts";
 

@@ -1,4 +1,4 @@
-import type { ActorState } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { ActorState } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Log } from "./log.ts";
 
 /** Why a vote was given or refused. */

@@ -1,4 +1,4 @@
-import type { ClusterView, Ensemble, Outcome } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { ClusterView, Ensemble, Outcome } from "../../../simulation/protocol-runner/protocol.ts";
 import { endOf, isUpToDate, lengthOf } from "./log.ts";
 import { isVoter, type RaftOptions, type Server, stateOf } from "./server-state.ts";
 

@@ -1,4 +1,4 @@
-import type { Input, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Input, Step } from "../../../simulation/protocol-runner/protocol.ts";
 import { learnTerm, onElectionTimeout, onVoteRequest, onVoteResult } from "./election.ts";
 import type { RaftEvent } from "./events.ts";
 import { onAppendEntries } from "./follower.ts";

@@ -1,4 +1,4 @@
-import type { ConfiguredServer, Ensemble } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { ConfiguredServer, Ensemble } from "../../../simulation/protocol-runner/protocol.ts";
 import { counterOf, epochOf } from "../../../zxid.ts";
 import { append, commonPrefixLength, emptyLog, endOf, isUpToDate, type Log, lengthOf } from "./log.ts";
 import { type Config, createDownServer, type Disk, type RaftOptions, type Server } from "./server-state.ts";

@@ -1,4 +1,4 @@
-import type { Protocol } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Protocol } from "../../../simulation/protocol-runner/protocol.ts";
 import type { RaftEvent } from "./events.ts";
 import { isAtRest, outcome, status } from "./final-election-result.ts";
 import { step } from "./handle-server-event.ts";

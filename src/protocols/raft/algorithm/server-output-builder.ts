@@ -1,4 +1,4 @@
-import type { Address, Effect } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Address, Effect } from "../../../simulation/protocol-runner/protocol.ts";
 import type { RaftEvent } from "./events.ts";
 import type { RaftMessage } from "./network-messages.ts";
 import { isRetryingWithoutProgress, isVoter, type Role, type Server, stateOf } from "./server-state.ts";

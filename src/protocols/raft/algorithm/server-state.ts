@@ -1,4 +1,4 @@
-import type { ActorState } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { ActorState } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Log } from "./log.ts";
 
 /** Raft's scenario options, with the defaults filled in. */

@@ -1,5 +1,5 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
+import type { Occurrence } from "../../../trace/query/numbered-event.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../api/protocol-output-interface.ts";
 import { endOf } from "../algorithm/log.ts";
 import { detectSlowNetwork } from "./detect-slow-network.ts";

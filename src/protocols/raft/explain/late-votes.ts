@@ -1,5 +1,5 @@
-import { maxOf, minOf } from "../../../trace/cluster/stack-safe-min-max.ts";
-import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
+import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
+import type { Occurrence } from "../../../trace/query/numbered-event.ts";
 import type { Statement } from "../../api/protocol-output-interface.ts";
 import { groupRefusals } from "./explain-candidates-and-votes.ts";
 import type { LateFact, WonLateFact } from "./explanation-types.ts";

@@ -1,5 +1,5 @@
 import type { ServiceRequirements } from "../../../compare/time-without-service.ts";
-import { majorityOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { RaftTrace } from "./reconstruct-run-from-trace.ts";
 
 /**

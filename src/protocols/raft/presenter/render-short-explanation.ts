@@ -1,4 +1,4 @@
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import type { FactMessages, Presenter, ServerGroupFact } from "../../api/protocol-output-interface.ts";
 import type { RaftFact } from "../explain/explanation-types.ts";
 import { analyzeRun, type TimedRaftEvent } from "../explain/reconstruct-run-from-trace.ts";

@@ -1,5 +1,5 @@
 import type { ArrowLabel } from "../../../render/mermaid.ts";
-import type { MessageEvent } from "../../../trace/format/non-zookeeper-event-types.ts";
+import type { MessageEvent } from "../../../trace/format/protocol-events.ts";
 
 /** Labels the vote requests and their replies for the sequence diagram, with the names from the Raft paper. */
 export function labelMessage({ kind, content = {} }: MessageEvent): ArrowLabel | undefined {

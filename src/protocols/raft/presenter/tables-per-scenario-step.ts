@@ -1,10 +1,10 @@
 import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Language } from "../../../messages/languages.ts";
-import type { Symbols } from "../../../render/colour-width-and-language.ts";
-import type { Block, Cell, CellLine, Table } from "../../../render/document-element-types.ts";
-import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Block, Cell, CellLine, Table } from "../../../render/document.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
+import type { Occurrence } from "../../../trace/query/numbered-event.ts";
 import type { Section } from "../../api/protocol-output-interface.ts";
 import { commonPrefixLength, type End, endOf, entriesAfter, type Log } from "../algorithm/log.ts";
 import { buildLateWinFacts, findLateRequests } from "../explain/late-votes.ts";

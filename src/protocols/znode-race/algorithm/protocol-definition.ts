@@ -5,7 +5,7 @@ import type {
   Input,
   Outcome,
   Protocol,
-} from "../../../simulation/protocol-runner/protocol-interface.ts";
+} from "../../../simulation/protocol-runner/protocol.ts";
 import { areSessionsStable } from "../../zookeeper-clients/algorithm/check-all-sessions-connected.ts";
 import { newClient } from "../../zookeeper-clients/algorithm/client-session.ts";
 import { pingIntervalMs } from "../../zookeeper-clients/algorithm/sessions.ts";

@@ -5,7 +5,7 @@
  * All servers watch the znode. When it is deleted, they all try to create it at once. ZooKeeper's documentation warns
  * against this "herd effect".
  */
-import type { Input } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Input } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Reply, Request } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
 import { clientStep, clientWithLeader, type SessionChange } from "../../zookeeper-clients/algorithm/client-session.ts";
 import { initialSession } from "../../zookeeper-clients/algorithm/simulated-zookeeper-service.ts";

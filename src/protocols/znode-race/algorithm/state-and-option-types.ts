@@ -1,4 +1,4 @@
-import type { Effect, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Effect, Step } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Reply, Request } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
 import type { Client } from "../../zookeeper-clients/algorithm/client-session.ts";
 import type { ZnodeEvent } from "../../zookeeper-clients/algorithm/session-and-watch-trace-events.ts";

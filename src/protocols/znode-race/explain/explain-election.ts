@@ -1,5 +1,5 @@
 import type { Summary } from "../../../compare/simulation-metrics-types.ts";
-import { type Step, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { type Step, viewOf } from "../../../trace/trace-view.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../api/protocol-output-interface.ts";
 import {
   expiryNoticeFacts,

@@ -2,7 +2,7 @@
  * Renders the overview table for an election in which servers compete to create a znode in ZooKeeper. The table shows
  * which server owns the znode, which servers learn of its deletion, and which server creates it next.
  */
-import { viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { viewOf } from "../../../trace/trace-view.ts";
 import { defaultLeaderTitle, type Presenter } from "../../api/protocol-output-interface.ts";
 import { renderProtocolElectionTable } from "../../election-table/build-table.ts";
 import { runningCell } from "../../zookeeper-clients/presenter/election-table/cells.ts";

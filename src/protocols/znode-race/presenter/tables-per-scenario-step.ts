@@ -1,7 +1,7 @@
 import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Language } from "../../../messages/languages.ts";
-import type { Symbols } from "../../../render/colour-width-and-language.ts";
-import type { Block, Cell } from "../../../render/document-element-types.ts";
+import type { Block, Cell } from "../../../render/document.ts";
+import type { Symbols } from "../../../render/style.ts";
 import type { Section } from "../../api/protocol-output-interface.ts";
 import { leaderPath } from "../algorithm/state-and-option-types.ts";
 import {

@@ -1,4 +1,4 @@
-import type { ClusterView } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { ClusterView } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Client } from "./client-session.ts";
 import { pingIntervalMs, readTimeoutMs } from "./sessions.ts";
 import type { Store } from "./znodes-and-sessions-state.ts";

@@ -2,7 +2,7 @@
  * The client side of a ZooKeeper session (ClientCnxn): it connects, pings, and notices when ZooKeeper stops answering.
  * Protocols such as Curator pass each message and timer to `clientStep` before they handle it themselves.
  */
-import type { Effect, Input, Message } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Effect, Input, Message } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Reply, Request } from "./client-server-messages.ts";
 import { pingIntervalMs, pingTimerKey, readTimeoutMs, remainingIntervalRange } from "./sessions.ts";
 

@@ -1,5 +1,5 @@
 /** Handles client requests in the ZooKeeper service. */
-import type { Message } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Message } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Reply, Request } from "./client-server-messages.ts";
 import type { ZnodeEvent } from "./session-and-watch-trace-events.ts";
 import { endSession, openSession, touchSession } from "./sessions.ts";

@@ -2,7 +2,7 @@
  * Simulates the ZooKeeper service as one process that is always up, without an ensemble or elections. Sessions expire
  * exactly at their timeout. A real session can last up to one tickTime longer (SessionTrackerImpl).
  */
-import type { Input, Message } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Input, Message } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Request } from "./client-server-messages.ts";
 import { handleRequest, isRequest } from "./handle-client-requests.ts";
 import { ShardedMap } from "./immutable-sharded-map.ts";

@@ -1,4 +1,4 @@
-import type { Effect, Step } from "../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Effect, Step } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Reply, Znode } from "./client-server-messages.ts";
 import type { ShardedMap } from "./immutable-sharded-map.ts";
 import type { ZnodeEvent } from "./session-and-watch-trace-events.ts";

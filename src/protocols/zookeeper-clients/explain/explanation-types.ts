@@ -1,8 +1,8 @@
 /** Explains expired sessions, two leaders at once, and periods without a leader, for protocols that use ZooKeeper. */
 import type { StepAction } from "../../../trace/format/events.ts";
-import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../../trace/format/non-zookeeper-event-types.ts";
+import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Leadership } from "../../../trace/query/leadership-periods.ts";
-import { type Range, type Step, viewOf } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import { type Range, type Step, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../api/protocol-output-interface.ts";
 import type { ZnodeEvent } from "../algorithm/session-and-watch-trace-events.ts";
 

@@ -1,5 +1,5 @@
 import { measureTimeWithoutService } from "../../../compare/time-without-service.ts";
-import type { ProtocolTrace } from "../../../trace/format/non-zookeeper-event-types.ts";
+import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 
 /**
  * Measures how long an application that elects its leader through ZooKeeper had no working leader. A leader that is cut

@@ -3,8 +3,8 @@
  * off from ZooKeeper.
  */
 
-import type { AnyEvent } from "../../../trace/format/non-zookeeper-event-types.ts";
-import type { TraceView } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
+import type { TraceView } from "../../../trace/trace-view.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 
 export type Absence = "off" | "down" | "stopped" | "paused" | "cut-off";

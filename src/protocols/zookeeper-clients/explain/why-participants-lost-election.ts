@@ -1,6 +1,6 @@
-import type { AnyEvent } from "../../../trace/format/non-zookeeper-event-types.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { viewOf, type WholeTrace } from "../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { viewOf, type WholeTrace } from "../../../trace/trace-view.ts";
 import type { ServerGroupFact } from "../../api/protocol-output-interface.ts";
 import { type Absence, absenceOf } from "./why-participant-missed-election.ts";
 

@@ -1,5 +1,5 @@
 import type { ArrowLabel } from "../../../render/mermaid.ts";
-import type { MessageEvent } from "../../../trace/format/non-zookeeper-event-types.ts";
+import type { MessageEvent } from "../../../trace/format/protocol-events.ts";
 
 /**
  * Returns the sequence diagram's label for a message to or from a ZooKeeper client, such as "NodeExists". Returns

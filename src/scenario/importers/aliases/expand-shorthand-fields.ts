@@ -1,16 +1,16 @@
 /** Expands the shorthand that a scenario may use, such as `S3` for sid 3, before the scenario is validated. */
 
-import type { Path } from "../../../errors/path-to-invalid-field.ts";
+import type { Path } from "../../../errors/field-path.ts";
 import { isMapping } from "../../../formats/object-type-guards.ts";
 import { mergeNotices } from "../../model/import-warning-types.ts";
 import { hasTooManySteps } from "../../model/limits.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
 import { findEquivalentRelease } from "../../model/zookeeper-versions.ts";
-import { convertUnits } from "../../parse-values/parse-durations-and-percentages.ts";
+import { convertUnits } from "../../parse-values/quantities.ts";
 import { parseCellValue } from "../../parse-values/table-column-names.ts";
+import { translateChineseFields } from "./chinese-fields.ts";
 import { buildSetupSteps, canonicalizeSteps, findTopLevelStep } from "./scenario-step-shorthand.ts";
 import { canonicalizeServers, looksLikeServer } from "./server-field-shorthand.ts";
-import { translateChineseFields } from "./translate-chinese-field-names.ts";
 
 type Data = Record<string, unknown>;
 

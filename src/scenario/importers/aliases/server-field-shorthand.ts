@@ -2,7 +2,7 @@
  * Expands the shorthand in a scenario's `servers` field. A server may be written as just a sid or a name such as `zk1`,
  * and its fields may have aliases such as `myid`.
  */
-import type { Path } from "../../../errors/path-to-invalid-field.ts";
+import type { Path } from "../../../errors/field-path.ts";
 import { isMapping } from "../../../formats/object-type-guards.ts";
 import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/import-warning-types.ts";
 import { findLetteredServers } from "../../model/server-names.ts";
@@ -12,7 +12,7 @@ import {
   isStatusColumn,
   type ServerField,
   serversToDescription,
-} from "../../parse-values/build-server-from-fields.ts";
+} from "../../parse-values/server-fields.ts";
 import { ignoredColumnPattern, matchColumnName, parseCellValue } from "../../parse-values/table-column-names.ts";
 
 type Data = Readonly<Record<string, unknown>>;

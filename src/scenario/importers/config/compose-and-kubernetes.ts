@@ -1,7 +1,8 @@
 /** Reads an ensemble from a Docker Compose file or from Kubernetes manifests. */
 
+import { pathToLocation } from "../../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
-import { pathToLocation } from "../../../errors/path-to-invalid-field.ts";
+import { looksLikeCompose, readCompose } from "../../../formats/containers/compose-servers.ts";
 import { buildContainerServer } from "../../../formats/containers/docker-entrypoint-config.ts";
 import {
   extractContainers,
@@ -9,20 +10,19 @@ import {
   parseKubernetesObjects,
 } from "../../../formats/containers/kubernetes-objects.ts";
 import { findKubernetesServers, hasKnownId } from "../../../formats/containers/kubernetes-servers.ts";
-import { looksLikeCompose, readCompose } from "../../../formats/containers/servers-from-compose-file.ts";
 import type { Property } from "../../../formats/java-properties.ts";
 import { fieldsOf } from "../../../formats/object-type-guards.ts";
 import { readYaml } from "../../../formats/yaml.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import { mergeNotices } from "../../model/import-warning-types.ts";
 import type { Description, PodOrder } from "../../model/unvalidated-scenario.ts";
-import { applyPodOrder, podOrderOf } from "../../parse-values/kubernetes-pod-start-order.ts";
+import { applyPodOrder, podOrderOf } from "../../parse-values/pod-order.ts";
 import {
   type ConfiguredContainer,
   type ContainerEnsemble,
   hasServerLines,
   matchContainers,
-} from "./match-containers-to-servers.ts";
+} from "./match-containers.ts";
 import { looksLikeZooCfg, propertiesToDescription } from "./zoo-cfg.ts";
 
 /** Reads a Compose file or Kubernetes manifests. Returns undefined for other input, or if it has no ZooKeeper. */

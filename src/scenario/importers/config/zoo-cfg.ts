@@ -4,10 +4,10 @@
  */
 
 import type { ErrorCode } from "../../../errors/error-codes.ts";
+import { formatPath, type Path } from "../../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../../errors/input-error.ts";
-import { formatPath, type Path } from "../../../errors/path-to-invalid-field.ts";
-import { escapeControlCharacters, quote, summarizeSids } from "../../../errors/quote-value-in-error.ts";
-import { parseServerRole, serverAddressForm } from "../../../formats/containers/parse-zoo-cfg-server-line.ts";
+import { escapeControlCharacters, quote, summarizeSids } from "../../../errors/quote-value.ts";
+import { parseServerRole, serverAddressForm } from "../../../formats/containers/server-line.ts";
 import { type Property, readProperties } from "../../../formats/java-properties.ts";
 import { maxSid } from "../../model/limits.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";

@@ -1,15 +1,14 @@
 /** Reads a scenario that is described only in sentences, such as an exercise or an interview question. */
 
 import { InputError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote-value-in-error.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
 import { flagsToArgv } from "../../flags/flags-to-argv.ts";
 import { mergeNotices } from "../../model/import-warning-types.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
-import { dropOutcomes } from "./ignore-sentences-describing-results.ts";
 import { isSentence } from "./is-sentence.ts";
-import { collectFacts, factsToFlags } from "./parsed-sentences-to-cli-flags.ts";
+import { dropOutcomes } from "./result-sentences.ts";
 import { findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
 import {
   boundaryPatterns,
@@ -18,6 +17,7 @@ import {
   readSentence,
   splitAtBoundaries,
 } from "./split-sentences.ts";
+import { collectFacts, factsToFlags } from "./to-flags.ts";
 
 /**
  * Reads a text that consists only of sentences.

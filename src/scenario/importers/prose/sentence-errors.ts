@@ -1,11 +1,11 @@
 /** Builds the error for a scenario written in sentences that the parser does not fully understand. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote-value-in-error.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
-import { maxProseServers } from "./parsed-sentences-to-cli-flags.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 import { maxSentenceLength, type Sentence, type TextFragment } from "./split-sentences.ts";
+import { maxProseServers } from "./to-flags.ts";
 
 /** Maximum length of a sentence that an error message quotes in full. */
 const maxQuotedLength = 60;

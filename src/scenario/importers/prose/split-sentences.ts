@@ -4,7 +4,7 @@ import { isGeneralStatement } from "./detect-irrelevant-sentences.ts";
 import { type ParsedSentence, parseSentence } from "./sentence/parse-sentence.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 import { tokenize } from "./sentence/tokenize.ts";
-import { toSimplifiedChinese } from "./traditional-to-simplified-chinese.ts";
+import { toSimplifiedChinese } from "./to-simplified.ts";
 
 export interface TextFragment {
   readonly text: string;

@@ -1,7 +1,7 @@
 /** Reads a plain-text list of servers, such as `S1 (1, 8), S2 (2, 8) leader` or `myid=1 zxid=8; myid=2 zxid=8 down`. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote-value-in-error.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import { rowFromCells } from "../../../formats/text-table-rows.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import { sidFromName } from "../../model/server-names.ts";

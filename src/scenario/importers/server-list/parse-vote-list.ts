@@ -14,7 +14,7 @@ import {
   votePattern,
 } from "../../parse-values/parse-vote-tuples.ts";
 import { tableToDescription } from "../table/rows-to-servers.ts";
-import { countWordsToDigits, hasSignificantWords } from "./detect-crash-and-role-keywords.ts";
+import { countWordsToDigits, hasSignificantWords } from "./keywords.ts";
 
 /** Maximum length of a pasted list of votes such as `(1, 8) (2, 9)`, in characters. Real lists are much shorter. */
 export const maxLength = 10_000;

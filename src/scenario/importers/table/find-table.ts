@@ -1,7 +1,7 @@
 /** Finds a table of servers in a text: CSV, cells pasted from a spreadsheet, Markdown, or space-separated columns. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote-value-in-error.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import { type Cell, parseRow, type Row, separators } from "../../../formats/text-table-rows.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
 import { matchColumnName, parseCellValue } from "../../parse-values/table-column-names.ts";

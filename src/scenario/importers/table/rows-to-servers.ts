@@ -2,21 +2,17 @@
 
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
+import { pathToLocation } from "../../../errors/field-path.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
-import { pathToLocation } from "../../../errors/path-to-invalid-field.ts";
-import { quote } from "../../../errors/quote-value-in-error.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import type { Cell, Row } from "../../../formats/text-table-rows.ts";
 import { parseStepFlag } from "../../flags/parse-flags.ts";
 import { renamedServerNotices, unreadFieldNotices } from "../../model/import-warning-types.ts";
 import { findLetteredServers, type NamedServer, sidFromName } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
 import type { Description } from "../../model/unvalidated-scenario.ts";
-import {
-  buildServerFromFields,
-  isStatusColumn,
-  serversToDescription,
-} from "../../parse-values/build-server-from-fields.ts";
 import { expandVoteColumns, parseVoteTuple } from "../../parse-values/parse-vote-tuples.ts";
+import { buildServerFromFields, isStatusColumn, serversToDescription } from "../../parse-values/server-fields.ts";
 import {
   type Column,
   columnFields,

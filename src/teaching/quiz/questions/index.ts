@@ -2,8 +2,8 @@ import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts
 import { clockQuestions, epochQuestions } from "./epoch-questions.ts";
 import { decisionQuestions, leaderQuestions } from "./leader-questions.ts";
 import type { Question } from "./question-types.ts";
-import { dataQuestions, lastWriteQuestions } from "./questions-about-lost-writes.ts";
 import { voteQuestions } from "./vote-questions.ts";
+import { dataQuestions, lastWriteQuestions } from "./write-questions.ts";
 
 /**
  * Builds every possible quiz question about an election, in chronological order.

@@ -1,10 +1,10 @@
 /** Builds quiz questions about which server wins, how many votes it needs, and when it decides. */
 
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
-import { majorityOf, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { majorityOf, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { SettledEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
-import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
+import type { Occurrence } from "../../../trace/query/numbered-event.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { pickBestVote, winsBySid, winsByZxid, winsByZxidThenSid } from "./generate-wrong-answers.ts";
 import {

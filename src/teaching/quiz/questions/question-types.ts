@@ -3,7 +3,7 @@
  * misconception, such as "the highest sid always wins", would predict.
  */
 
-import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 
 /** For each misconception in the quiz, a built-in scenario that disproves it. */

@@ -3,21 +3,17 @@
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
-import { quote } from "../../../errors/quote-value-in-error.ts";
+import { quote } from "../../../errors/quote-value.ts";
 import { type Language, languages } from "../../../messages/languages.ts";
 import { sourceTourNames } from "../../../zookeeper/source-tour/stops.ts";
 import { faqMessagesOf, glossaryMessagesOf, rulesMessagesOf } from "../../translations.ts";
 import { buildRulesData, listRuleNames } from "../election-rules-overview.ts";
 import { extractCandidateNames } from "../glossary.ts";
 import { listGlossaryEntries, listTermNames } from "../render-glossary-term.ts";
-import { findClosestFaqEntry, findFaqEntry, findQuorumFaqEntry, findSubjectTerms } from "./match-question-to-entry.ts";
+import { findClosestFaqEntry, findFaqEntry, findQuorumFaqEntry, findSubjectTerms } from "./match-question.ts";
 import { texts as en } from "./messages.en.ts";
+import { answerSystemQuestion, findOtherSystems, isAboutUncoveredSystem } from "./other-systems.ts";
 import { type FaqEntry, faqAnswers } from "./question-patterns.ts";
-import {
-  answerSystemQuestion,
-  findOtherSystems,
-  isAboutUncoveredSystem,
-} from "./questions-about-non-zookeeper-systems.ts";
 import { parseQuorumQuestion } from "./quorum-size-questions.ts";
 import { appendRelatedEntries } from "./related-entries.ts";
 import {

@@ -1,6 +1,6 @@
 /** Extracts server counts from questions such as "how many of 7 may fail" or 「3台挂了2台还能用吗」. */
 
-import { majorityOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { QuorumCounts } from "./quorum-sizes.en.ts";
 
 const numerals: readonly (readonly string[])[] = [

@@ -1,8 +1,8 @@
 /** Lists further FAQ entries below an answer, because the best match for a question may be the wrong one. */
 import type { Language } from "../../../messages/languages.ts";
-import type { Block } from "../../../render/document-element-types.ts";
+import type { Block } from "../../../render/document.ts";
 import { rulesMessagesOf } from "../../translations.ts";
-import { rankFaqEntries } from "./match-question-to-entry.ts";
+import { rankFaqEntries } from "./match-question.ts";
 import type { FaqEntry } from "./question-patterns.ts";
 import { buildPageForEntry, type FaqPage, type RelatedEntry } from "./render-answer.ts";
 import type { Token } from "./tokenize.ts";

@@ -1,6 +1,6 @@
 /** The output of `zk-elect rules TERM`, as blocks for display and as data for JSON. */
 import { type Language, languages } from "../../../messages/languages.ts";
-import type { Block } from "../../../render/document-element-types.ts";
+import type { Block } from "../../../render/document.ts";
 import { renderTourStop } from "../../../zookeeper/source-tour/render.ts";
 import { findTourStop, type TourStop } from "../../../zookeeper/source-tour/stops.ts";
 import { sourceTourMessagesOf } from "../../../zookeeper/source-tour/translations.ts";

@@ -3,10 +3,10 @@
  * generated later.
  */
 
-import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import type { Proven } from "../references-to-trace-lines.ts";
-import type { VoteRule } from "./event-list-item-types.ts";
+import type { Proven } from "../line-references.ts";
+import type { VoteRule } from "./item-types.ts";
 
 export type CaptionClaim =
   /**

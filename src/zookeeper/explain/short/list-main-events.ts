@@ -1,7 +1,7 @@
-import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
-import type { Timeline } from "../../timeline/build-election-timeline.ts";
-import type { StepStatement } from "./event-list-item-types.ts";
-import { narrateSteps } from "./extract-main-events-from-timeline.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
+import type { Timeline } from "../../timeline/timeline.ts";
+import type { StepStatement } from "./item-types.ts";
+import { narrateSteps } from "./main-events.ts";
 
 /** Returns the short explanation's "What happened" list. Events that repeat forever are listed only once. */
 export function describeWhatHappened(timeline: Timeline): StepStatement[] {

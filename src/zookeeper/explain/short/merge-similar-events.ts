@@ -1,5 +1,5 @@
-import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
-import type { StepClaim, StepStatement } from "./event-list-item-types.ts";
+import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { StepClaim, StepStatement } from "./item-types.ts";
 
 /** Similar events within this many ms of each other may be merged into one item of the "What happened" list. */
 export const mergeWindowMs = 100;

@@ -1,9 +1,9 @@
 import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote, VoteEvent } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
-import type { VoteRule } from "./event-list-item-types.ts";
+import type { VoteRule } from "./item-types.ts";
 import type { StatementList } from "./merge-similar-events.ts";
 
 /**

@@ -1,14 +1,14 @@
 /** Why a server did not win the election, as shown in the short explanation's "Why not the others" list. */
 
 import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
-import { isQuorum, type Support, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { epochOf } from "../../../zxid.ts";
-import type { Timeline } from "../../timeline/build-election-timeline.ts";
+import type { Timeline } from "../../timeline/timeline.ts";
 import type { Criterion, Explanation, Loss, Proven } from "../explanation.ts";
-import { findWinningDecision } from "./who-leads-and-why.ts";
+import { findWinningDecision } from "./who-leads.ts";
 
 export interface LossReason {
   readonly criterion:

@@ -9,14 +9,10 @@ import type {
   ZxidRange,
 } from "../../../trace/format/events.ts";
 import { counterOf } from "../../../zxid.ts";
-import {
-  buildInitialDisks,
-  findPossibleConfirmation,
-  findServersWithRange,
-} from "../../rounds/initial-zxids-and-epochs.ts";
-import type { ZxidSet } from "../../rounds/set-of-transaction-ids.ts";
+import { buildInitialDisks, findPossibleConfirmation, findServersWithRange } from "../../rounds/initial-zxids.ts";
 import type { Batch } from "../../rounds/transactions-proposed-together.ts";
-import { HistoryTracker } from "../../rounds/zxid-and-epoch-tracker.ts";
+import type { ZxidSet } from "../../rounds/zxid-set.ts";
+import { HistoryTracker } from "../../rounds/zxid-tracker.ts";
 import type { EventAtLine } from "../../timeline/vote-tracker.ts";
 import type { Fate, KeptFact, ZabFact } from "../zab-phase-types.ts";
 

@@ -1,11 +1,11 @@
 import type { Entry, LogRecord } from "../../../logs/model/log-record-types.ts";
 import type { ReceiveEvent, ServerState, StateReason, TraceEvent } from "../../../trace/format/events.ts";
+import type { ElectionEffect } from "../../election/effects.ts";
 import type { ServerState as Election } from "../../election/server-state.ts";
-import type { ElectionEffect } from "../../election/state-machine-input-and-output-types.ts";
 import type { Notification } from "../../election/vote-notification.ts";
 import { type ReportedServer, TraceReporter } from "../../simulation/emit-trace-events.ts";
-import type { Divergence } from "./mismatch-between-log-and-algorithm.ts";
-import type { ReplayContext } from "./replay-settings-and-callbacks.ts";
+import type { Divergence } from "./mismatch.ts";
+import type { ReplayContext } from "./settings.ts";
 
 /**
  * Emits the trace events that are derived from one server's log. Each event refers to the log line that it comes from.

@@ -1,6 +1,6 @@
 import type { Entry } from "../../../logs/model/log-record-types.ts";
-import type { AnnotatedRecord } from "../split-log-by-election.ts";
-import type { Ballot } from "./replay-settings-and-callbacks.ts";
+import type { AnnotatedRecord } from "../split-log.ts";
+import type { Ballot } from "./settings.ts";
 
 type Notification = Extract<Entry, { kind: "notification" }>;
 

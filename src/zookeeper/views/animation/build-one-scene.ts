@@ -4,8 +4,8 @@ import type { Scene, Tally } from "../../../render/animation/animation-types.ts"
 import type { NetworkLookup } from "../../../render/election-table/network-faults.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { CaptionStatement } from "../../explain/short/animation-caption-types.ts";
-import type { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
-import { formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
+import type { trackLastWrites } from "../../explain/trackers/last-zxids.ts";
+import { formatElectionTableZxid } from "../common/notation.ts";
 import type { Frame } from "../election-table/build-rows.ts";
 import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../election-table/render-rows.ts";
 import { countVotes, type VoteCount } from "../election-table/vote-counts.ts";

@@ -1,10 +1,6 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { CaptionStatement } from "../../explain/short/animation-caption-types.ts";
-import {
-  type ElectionTableNotation,
-  formatElectionTableZxid,
-  toElectionTableVoteText,
-} from "../common/vote-and-zxid-notation.ts";
+import { type ElectionTableNotation, formatElectionTableZxid, toElectionTableVoteText } from "../common/notation.ts";
 import type { PlannedScene } from "./build-one-scene.ts";
 import type { AnimationMessages } from "./messages.en.ts";
 

@@ -3,15 +3,15 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Animation, Moment, Scene } from "../../../render/animation/animation-types.ts";
 import { splitIntoCaptions } from "../../../render/animation/captions.ts";
-import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import { dropShortOnlyRows } from "../../../render/election-table/merge-equal-columns.ts";
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
 import { buildFailedExpectationBlocks } from "../../../render/report-leader-mismatch.ts";
+import type { Symbols } from "../../../render/style.ts";
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { counterOf } from "../../../zxid.ts";
-import { trackLastWrites } from "../../explain/trackers/last-zxid-per-server.ts";
-import { chooseElectionTableNotation } from "../common/vote-and-zxid-notation.ts";
+import { trackLastWrites } from "../../explain/trackers/last-zxids.ts";
+import { chooseElectionTableNotation } from "../common/notation.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "../election-table/build-rows.ts";
 import { renderFooter } from "../election-table/footer.ts";
 import { describeOutcome, describeSubject, renderLegend } from "../election-table/header.ts";

@@ -4,19 +4,19 @@
 
 import type { ComparedField } from "../../../render/animation/animation-types.ts";
 import { isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
-import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import { findWait } from "../../explain/short/how-each-leader-was-elected.ts";
-import { timelineOf } from "../../timeline/build-election-timeline.ts";
-import { isRestartedWait } from "../common/timeouts-that-explain-outage.ts";
-import { formatElectionTableVote, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { findWait } from "../../explain/short/how-elected.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import { formatElectionTableVote, formatElectionTableZxid } from "../common/notation.ts";
+import { isRestartedWait } from "../common/outage-timeouts.ts";
 import type { Frame, VoteChange } from "../election-table/build-rows.ts";
 import type { CellState } from "../election-table/table-cell-content.ts";
 import { decidingRuleOf } from "../election-table/vote-change-reasons.ts";
 import { buildLabelScene, buildScene, buildTallies, type PlannedScene, type SceneContext } from "./build-one-scene.ts";
-import { sceneSourceCode } from "./java-source-for-each-scene.ts";
-import { findCountedVotes } from "./vote-count-per-server.ts";
+import { sceneSourceCode } from "./java-source.ts";
+import { findCountedVotes } from "./vote-counts.ts";
 import { FlightFinder } from "./votes-in-flight.ts";
 
 /**

@@ -1,14 +1,14 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { ZxidRange } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { epochOf, isEpochStart } from "../../../zxid.ts";
 import { TransactionTracker } from "../../explain/trackers/transaction-tracker.ts";
 import type { Fate } from "../../explain/zab-phase-types.ts";
-import { toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
-import { timelineOf } from "../../timeline/build-election-timeline.ts";
-import { type ElectionTableNotation, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
+import { toValidRanges } from "../../rounds/zxid-set.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import { type ElectionTableNotation, formatElectionTableZxid } from "../common/notation.ts";
 import { findLastWonElection } from "./why-expected-server-lost.ts";
 
 interface Context {

@@ -1,6 +1,6 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { DecideEvent, StateEvent, VoteEvent } from "../../../trace/format/events.ts";
-import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
+import type { Occurrence } from "../../../trace/query/numbered-event.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 
 /** One election in a trace: a period in which servers are LOOKING together. */

@@ -1,11 +1,11 @@
 /** Renders the text below the election table. */
 
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
-import type { Block } from "../../../render/document-element-types.ts";
+import type { Block } from "../../../render/document.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
-import { timelineOf } from "../../timeline/build-election-timeline.ts";
-import { type ElectionTableNotation, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import { type ElectionTableNotation, formatElectionTableZxid } from "../common/notation.ts";
 import type { Chapter } from "./build-rows.ts";
 import { describeWrites } from "./describe-write-outcomes.ts";
 import { describeOutcome } from "./header.ts";
@@ -15,7 +15,7 @@ import {
   findIdleCluster,
   findOverlaps,
   findServiceStatements,
-} from "./header-and-footer-data.ts";
+} from "./summary.ts";
 import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
 import { findPassedOverServer } from "./why-expected-server-lost.ts";
 

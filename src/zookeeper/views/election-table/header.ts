@@ -2,20 +2,16 @@
 
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
-import { groupSupportOf, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import { hexZxid } from "../../../zxid.ts";
-import { timelineOf } from "../../timeline/build-election-timeline.ts";
-import {
-  type ElectionTableNotation,
-  formatElectionTableVote,
-  formatElectionTableZxid,
-} from "../common/vote-and-zxid-notation.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import { type ElectionTableNotation, formatElectionTableVote, formatElectionTableZxid } from "../common/notation.ts";
 import type { Chapter, Frame } from "./build-rows.ts";
 import { findElectedLeader, isJoinOnly } from "./find-elections.ts";
-import { findOutcomeStatement } from "./header-and-footer-data.ts";
+import { findOutcomeStatement } from "./summary.ts";
 import { findTrigger, type Trigger } from "./what-triggered-election.ts";
 
 interface Context {

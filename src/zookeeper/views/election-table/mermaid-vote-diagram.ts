@@ -1,8 +1,8 @@
 import { blocksToMermaid, type DiagramMessage } from "../../../render/mermaid.ts";
 import type { ReceiveEvent, SendEvent } from "../../../trace/format/events.ts";
-import { excerptStep } from "../../../trace/query/state-before-and-after-a-step.ts";
+import { excerptStep } from "../../../trace/query/step-states.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
-import { type ElectionTableNotation, formatElectionTableVote } from "../common/vote-and-zxid-notation.ts";
+import { type ElectionTableNotation, formatElectionTableVote } from "../common/notation.ts";
 import { chooseSlideNotation, type ElectionTableOptions, renderElectionTable } from "./index.ts";
 
 /**

@@ -1,18 +1,14 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
-import type { Symbols } from "../../../render/colour-width-and-language.ts";
 import type {
   CellShape,
   ElectionTable,
   ElectionTableCell,
   ElectionTableRow,
 } from "../../../render/election-table/table-types.ts";
+import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
-import {
-  type ElectionTableNotation,
-  formatElectionTableVote,
-  formatElectionTableZxid,
-} from "../common/vote-and-zxid-notation.ts";
+import { type ElectionTableNotation, formatElectionTableVote, formatElectionTableZxid } from "../common/notation.ts";
 import type { Frame, FrameCause } from "./build-rows.ts";
 import { type CellState, isSameCellState, isUnresponsive } from "./table-cell-content.ts";
 import { buildArrows } from "./vote-arrows.ts";

@@ -1,7 +1,7 @@
 /** Finds the elections that repeat forever in a scenario step. */
 
 import type { StateReason } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { Election } from "./find-elections.ts";
 

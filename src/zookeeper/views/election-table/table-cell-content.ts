@@ -1,5 +1,5 @@
 import { sameVote } from "../../../trace/cluster/compare-votes.ts";
-import type { ServerSituation } from "../../timeline/build-election-timeline.ts";
+import type { ServerSituation } from "../../timeline/timeline.ts";
 
 /** What one cell of the election table shows: a server's state or vote at one moment. */
 export type CellState = ServerSituation & {

@@ -4,7 +4,7 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { AdoptedVote, ElectedBy } from "../../../render/election-table/table-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { type ElectionTableNotation, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
+import { type ElectionTableNotation, formatElectionTableZxid } from "../common/notation.ts";
 import type { Frame, VoteChange } from "./build-rows.ts";
 import { decidingRuleOf } from "./vote-change-reasons.ts";
 

@@ -1,7 +1,7 @@
 import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { isEpochStart } from "../../../zxid.ts";
 import type { Chapter, VoteChange } from "./build-rows.ts";
 

@@ -1,8 +1,8 @@
 import type { CandidateCount } from "../../../messages/vote-count-types.ts";
-import { isQuorum, type Support, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { CellState } from "./table-cell-content.ts";
 

@@ -2,13 +2,13 @@
 
 import type { BetterBy, PassedOverReason } from "../../../messages/election-table.en.ts";
 import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
-import { isQuorum, supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
 import { linkLatency } from "../../../trace/cluster/network-link-settings.ts";
+import { isQuorum, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { DecideEvent, TraceServer, VoteEvent } from "../../../trace/format/events.ts";
-import type { Occurrence } from "../../../trace/query/event-with-line-number.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
-import type { Timeline } from "../../timeline/build-election-timeline.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { Timeline } from "../../timeline/timeline.ts";
 
 export interface PassedOver {
   readonly sid: number;

@@ -1,10 +1,10 @@
 import type { TableMessages } from "../../../messages/translations.ts";
-import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { Answer, Comparison, Explanation, Loss, Part } from "../../explain/explanation.ts";
-import { chooseVoteNotation, formatRoundZxid, toRoundVoteText } from "../common/vote-and-zxid-notation.ts";
+import { chooseVoteNotation, formatRoundZxid, toRoundVoteText } from "../common/notation.ts";
 import type { ExplainMessages } from "./messages.en.ts";
 import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparison } from "./rendering-options.ts";
 

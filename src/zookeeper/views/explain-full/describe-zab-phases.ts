@@ -1,5 +1,5 @@
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { compareZxids, counterOf, epochOf } from "../../../zxid.ts";
 import type { DiscoveredFact, Fact, Part, RefusedFact, SynchronizedFact } from "../../explain/explanation.ts";
 import { includesSelectedServer } from "../../explain/filter-explanation.ts";

@@ -1,6 +1,6 @@
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
-import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 import type { ZxidListText } from "./zab.en.ts";
 
 /** Formats a zxid as `1:8` (epoch:counter). A zxid in epoch 0 is a plain number, unless `split` is true. */

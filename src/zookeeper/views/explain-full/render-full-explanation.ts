@@ -1,20 +1,20 @@
 import { formatServerRanges } from "../../../messages/format-server-lists.ts";
 import type { TableMessages } from "../../../messages/translations.ts";
-import type { Symbols } from "../../../render/colour-width-and-language.ts";
-import type { Block } from "../../../render/document-element-types.ts";
+import type { Block } from "../../../render/document.ts";
 import { buildHeadingBlock } from "../../../render/headings.ts";
+import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
 import type { Explanation, Part, Unknown } from "../../explain/explanation.ts";
 import { includesSelectedServer, stepNumbers } from "../../explain/filter-explanation.ts";
 import { describeAnswer, describeLoss } from "./describe-election-result.ts";
-import { describeTransactionFates } from "./describe-kept-and-lost-writes.ts";
 import { groupRepeatedParts } from "./group-repeated-elections.ts";
 import type { ExplainMessages } from "./messages.en.ts";
 import { renderPart } from "./render-one-election.ts";
 import type { ExplanationSelection } from "./rendering-options.ts";
+import { describeTransactionFates } from "./writes.ts";
 
 /** Renders the full explanation: who leads and why, what happened step by step, and why the other servers lost. */
 export function renderFullExplanation(

@@ -1,7 +1,7 @@
-import type { Block } from "../../../render/document-element-types.ts";
-import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Block } from "../../../render/document.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { DecidedFact, EstablishedFact, Fact, JoinedFact, Part } from "../../explain/explanation.ts";
 import {
@@ -10,14 +10,14 @@ import {
   isInRounds,
   roundOf,
 } from "../../explain/filter-explanation.ts";
-import { chooseVoteNotation, describeNotation, formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import { chooseVoteNotation, describeNotation, formatRoundZxid } from "../common/notation.ts";
 import { describeDecidedRoles, spanOf } from "../rounds/describe-leader-decisions.ts";
 import { describePartStart, findCrashesAfterDecision, firstDecisionTime } from "./describe-election-start.ts";
-import { describeSnapshotVotes, describeTransactions } from "./describe-kept-and-lost-writes.ts";
 import { describePhases } from "./describe-zab-phases.ts";
 import type { ExplanationEntry } from "./paragraph-type.ts";
 import { hasOnlyJoins, renderRounds } from "./render-voting-rounds.ts";
 import { type ExplainContext, factsOfKind, formatVote, voteKeyOf } from "./rendering-options.ts";
+import { describeSnapshotVotes, describeTransactions } from "./writes.ts";
 import { formatJavaReferences } from "./zookeeper-source-references.ts";
 
 /** Renders the explanation of one scenario step or election: its cause, its voting rounds and their result. */

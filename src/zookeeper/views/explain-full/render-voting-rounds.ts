@@ -1,9 +1,9 @@
-import type { Block } from "../../../render/document-element-types.ts";
+import type { Block } from "../../../render/document.ts";
 import { sameVote } from "../../../trace/cluster/compare-votes.ts";
+import { maxOf } from "../../../trace/cluster/min-max.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { maxOf } from "../../../trace/cluster/stack-safe-min-max.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
 import type { Fact, InitialVoteFact, Part, VoteChangedFact, VoteLostFact } from "../../explain/explanation.ts";
 import { roundOf } from "../../explain/filter-explanation.ts";

@@ -1,14 +1,9 @@
 import type { TableMessages } from "../../../messages/translations.ts";
-import type { Symbols } from "../../../render/colour-width-and-language.ts";
+import type { Symbols } from "../../../render/style.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { Comparison, Explanation, Fact } from "../../explain/explanation.ts";
 import type { FactFilter } from "../../explain/filter-explanation.ts";
-import {
-  formatRoundVote,
-  formatRoundZxid,
-  type RoundNotation,
-  toRoundVoteText,
-} from "../common/vote-and-zxid-notation.ts";
+import { formatRoundVote, formatRoundZxid, type RoundNotation, toRoundVoteText } from "../common/notation.ts";
 import type { VoteText } from "../votes.en.ts";
 import type { ComparedVote, ExplainMessages } from "./messages.en.ts";
 

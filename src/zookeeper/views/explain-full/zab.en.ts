@@ -1,5 +1,5 @@
 import { plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
-import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 
 /** Returns text such as "That is a quorum (3 of 5 voting servers)", without a full stop. */
 function quorum({ have, need, of: total, unit }: Support): string {

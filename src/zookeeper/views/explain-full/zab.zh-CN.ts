@@ -1,5 +1,5 @@
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
-import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { ExplainPhasesMessages, SyncDescription, ZxidListText } from "./zab.en.ts";
 
 function quorum({ have, need, of, unit }: Support): string {

@@ -1,5 +1,5 @@
-import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import type { Fact } from "../../explain/explanation.ts";
 import { javaReferencesOf } from "../../explain/zookeeper-source-references.ts";
 

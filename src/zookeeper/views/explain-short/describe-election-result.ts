@@ -1,6 +1,6 @@
-import type { AnswerStatement } from "../../explain/short/who-leads-and-why.ts";
+import type { AnswerStatement } from "../../explain/short/who-leads.ts";
 import type { LossStatement } from "../../explain/short/why-others-lost.ts";
-import { formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
+import { formatElectionTableZxid } from "../common/notation.ts";
 import { formatFieldComparison, type SentenceContext } from "./rendering-options.ts";
 
 export function renderAnswerStatement(statement: AnswerStatement, { words, notation }: SentenceContext): string {

@@ -2,9 +2,9 @@
 
 import type { StepAction } from "../../../trace/format/events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import type { StepStatement } from "../../explain/short/event-list-item-types.ts";
-import { findDetectionTimeout, isRestartedWait, timingOf } from "../common/timeouts-that-explain-outage.ts";
-import { toElectionTableVoteText } from "../common/vote-and-zxid-notation.ts";
+import type { StepStatement } from "../../explain/short/item-types.ts";
+import { toElectionTableVoteText } from "../common/notation.ts";
+import { findDetectionTimeout, isRestartedWait, timingOf } from "../common/outage-timeouts.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
 import { formatFieldComparison, type SentenceContext } from "./rendering-options.ts";
 

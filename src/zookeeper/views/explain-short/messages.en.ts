@@ -13,10 +13,10 @@ import {
 import { texts as frame } from "../../../messages/headings.en.ts";
 import type { SyncTimeout } from "../../../messages/outage-message-types.ts";
 import { texts as service } from "../../../messages/outages.en.ts";
-import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
-import type { StepClaim, VoteRule } from "../../explain/short/event-list-item-types.ts";
-import type { AnswerClaim } from "../../explain/short/who-leads-and-why.ts";
+import type { StepClaim, VoteRule } from "../../explain/short/item-types.ts";
+import type { AnswerClaim } from "../../explain/short/who-leads.ts";
 import type { LossStatement } from "../../explain/short/why-others-lost.ts";
 import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText } from "../votes.en.ts";
 

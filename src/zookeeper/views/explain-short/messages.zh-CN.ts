@@ -9,7 +9,7 @@ import {
 } from "../../../messages/grammar.zh-CN.ts";
 import { texts as frame } from "../../../messages/headings.zh-CN.ts";
 import { texts as service } from "../../../messages/outages.zh-CN.ts";
-import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 import { formatLabelledPairs, votedFor } from "../votes.zh-CN.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
 

@@ -1,7 +1,7 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
-import { type ElectionTableNotation, formatElectionTableZxid } from "../common/vote-and-zxid-notation.ts";
+import { type ElectionTableNotation, formatElectionTableZxid } from "../common/notation.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
 
 export interface SentenceContext {

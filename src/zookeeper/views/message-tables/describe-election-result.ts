@@ -1,21 +1,21 @@
 import type { TableMessages } from "../../../messages/translations.ts";
-import type { Block } from "../../../render/document-element-types.ts";
-import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Block } from "../../../render/document.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { DecideEvent, Header } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import type { Proposal, Section } from "../../rounds/voting-round-types.ts";
-import { formatRoundVote, formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import { formatRoundVote, formatRoundZxid } from "../common/notation.ts";
 import {
   describeDecidedRoles,
   electionEpochsOf,
   observersOf,
   votersAmong,
 } from "../rounds/describe-leader-decisions.ts";
-import type { SectionContext } from "../rounds/vote-table-per-round.ts";
-import { describeSynchronization } from "../zab-phases/describe-kept-and-lost-writes.ts";
+import type { SectionContext } from "../rounds/vote-table.ts";
 import { countTransactions } from "../zab-phases/format-zxids.ts";
 import { batchNotation } from "../zab-phases/rendering-options.ts";
+import { describeSynchronization } from "../zab-phases/writes.ts";
 
 /** Renders the sentences after an election's vote tables: which servers decided what and when, and the final result. */
 export function renderSectionOutcome(section: Section, header: Header, context: SectionContext): Block[] {

@@ -1,20 +1,20 @@
 import type { TableMessages } from "../../../messages/translations.ts";
-import type { Symbols } from "../../../render/colour-width-and-language.ts";
-import type { Block } from "../../../render/document-element-types.ts";
-import { groupByState } from "../../../render/group-servers-by-state.ts";
+import type { Block } from "../../../render/document.ts";
 import { buildHeadingBlock, buildTitleBlock } from "../../../render/headings.ts";
+import { groupByState } from "../../../render/servers-by-state.ts";
+import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
-import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import { expectedLeader } from "../../../trace/cluster/expected-leader.ts";
 import { initialServerStates } from "../../../trace/cluster/initial-states.ts";
-import { expectedLeader } from "../../../trace/cluster/leader-expected-by-scenario.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import { mergeRows } from "../../rounds/group-votes-into-rounds.ts";
+import { mergeRows } from "../../rounds/group-votes.ts";
 import type { Round, RoundLog, Row, Section } from "../../rounds/voting-round-types.ts";
-import { chooseSectionNotation, describeNotation } from "../common/vote-and-zxid-notation.ts";
+import { chooseSectionNotation, describeNotation } from "../common/notation.ts";
 import { electionEpochsOf, spanOf } from "../rounds/describe-leader-decisions.ts";
 import { isUncounted, type ReceivedVoteContext } from "../rounds/received-votes.ts";
 import {
@@ -24,11 +24,11 @@ import {
   hasChangedVote,
   type RoundContext,
   type SectionContext,
-} from "../rounds/vote-table-per-round.ts";
+} from "../rounds/vote-table.ts";
 import { phaseMessagesOf } from "../translations.ts";
-import { describeWriteOutcomes } from "../zab-phases/describe-kept-and-lost-writes.ts";
 import { renderPhases } from "../zab-phases/render-zab-phases.ts";
 import { batchNotation, createZabContext } from "../zab-phases/rendering-options.ts";
+import { describeWriteOutcomes } from "../zab-phases/writes.ts";
 import { renderSectionOutcome } from "./describe-election-result.ts";
 
 /** The options that select what the round-by-round vote tables show. */

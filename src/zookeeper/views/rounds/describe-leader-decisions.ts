@@ -1,10 +1,10 @@
 import type { Span } from "../../../messages/format-numbers.ts";
 import type { StateTransitions } from "../../../messages/vote-tables.en.ts";
-import { groupByState } from "../../../render/group-servers-by-state.ts";
+import { groupByState } from "../../../render/servers-by-state.ts";
+import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { maxOf, minOf } from "../../../trace/cluster/stack-safe-min-max.ts";
 import type { Header, ServerState, TraceCluster } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-array-by-key.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
 import type { Section } from "../../rounds/voting-round-types.ts";
 
 /**

@@ -1,9 +1,9 @@
 import type { TableMessages } from "../../../messages/translations.ts";
-import type { Tone } from "../../../render/document-element-types.ts";
+import type { Tone } from "../../../render/document.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { ReceiveEvent, Rule, TallyEvent, Vote } from "../../../trace/format/events.ts";
 import type { ReceivedVote } from "../../rounds/voting-round-types.ts";
-import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/vote-and-zxid-notation.ts";
+import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/notation.ts";
 
 export interface ReceivedVoteText {
   readonly text: string;

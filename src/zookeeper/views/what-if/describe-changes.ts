@@ -1,6 +1,6 @@
 import { epochOf } from "../../../zxid.ts";
 import type { ChangeFact } from "../../what-if/result-types.ts";
-import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 import type { ChangeText, WhatIfMessages } from "./messages.en.ts";
 
 /**

@@ -1,11 +1,11 @@
 import { serverCell } from "../../../messages/format-server-lists.ts";
-import type { Block, Cell, Table } from "../../../render/document-element-types.ts";
-import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
-import { rangeOf } from "../../rounds/set-of-transaction-ids.ts";
+import type { Block, Cell, Table } from "../../../render/document.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { type Batch, batchOutcomeOf } from "../../rounds/transactions-proposed-together.ts";
 import type { Section } from "../../rounds/voting-round-types.ts";
-import type { LeaderAttempt } from "../../rounds/zab-phase-progress-per-leader.ts";
-import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import type { LeaderAttempt } from "../../rounds/zab-progress.ts";
+import { rangeOf } from "../../rounds/zxid-set.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 import { votersAmong } from "../rounds/describe-leader-decisions.ts";
 import { elapsedTimeColumn } from "./discovery-phase-table.ts";
 import { formatZxidRange, mergeRanges } from "./format-zxids.ts";

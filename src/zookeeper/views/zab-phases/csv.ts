@@ -9,8 +9,8 @@ import type {
   ZxidRange,
 } from "../../../trace/format/events.ts";
 import { hexZxid } from "../../../zxid.ts";
-import { toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
 import type { Section } from "../../rounds/voting-round-types.ts";
+import { toValidRanges } from "../../rounds/zxid-set.ts";
 
 /** The extra CSV columns for discovery, synchronization and broadcast events. */
 export const zabColumns = ["epoch", "was", "mode", "why", "had", "drops", "gets", "count"] as const;

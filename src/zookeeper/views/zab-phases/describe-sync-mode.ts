@@ -1,7 +1,7 @@
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { PhaseEvent } from "../../../trace/format/events.ts";
-import { toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
-import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import { toValidRanges } from "../../rounds/zxid-set.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 import { countTransactions } from "./format-zxids.ts";
 import type { PhaseMessages } from "./messages.en.ts";
 import type { ZabContext } from "./rendering-options.ts";

@@ -1,6 +1,6 @@
-import type { Block, Cell } from "../../../render/document-element-types.ts";
-import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-phase-progress-per-leader.ts";
-import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import type { Block, Cell } from "../../../render/document.ts";
+import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-progress.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 import { buildMemberTable, type Column, textCell } from "./per-server-table.ts";
 import type { ZabContext } from "./rendering-options.ts";
 

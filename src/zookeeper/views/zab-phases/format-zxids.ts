@@ -1,7 +1,7 @@
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import { compareZxids } from "../../../zxid.ts";
-import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
-import type { SectionContext } from "../rounds/vote-table-per-round.ts";
+import { formatRoundZxid } from "../common/notation.ts";
+import type { SectionContext } from "../rounds/vote-table.ts";
 
 /** Maximum number of zxid ranges listed in one sentence or table cell. */
 const maxRanges = 3;

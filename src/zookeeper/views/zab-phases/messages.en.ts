@@ -1,6 +1,6 @@
 import { serverCell } from "../../../messages/format-server-lists.ts";
 import { capitalize, formatSupport, list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
-import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 
 const transactions = (count: number) => plural(count, "transaction", "transactions");
 const theTransactions = (zxids: string, count: number) =>

@@ -1,5 +1,5 @@
 import { formatSupport, list, servers } from "../../../messages/grammar.zh-CN.ts";
-import type { Support } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { PhaseMessages } from "./messages.en.ts";
 
 const groups = ({ unit }: Support) => (unit === "votes" ? "" : " 组");

@@ -1,7 +1,7 @@
 import { serverCell } from "../../../messages/format-server-lists.ts";
-import type { Cell, Table } from "../../../render/document-element-types.ts";
+import type { Cell, Table } from "../../../render/document.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
-import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-phase-progress-per-leader.ts";
+import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-progress.ts";
 import type { ZabContext } from "./rendering-options.ts";
 
 /** A column of a table that has one row per server. */

@@ -1,10 +1,10 @@
-import type { Block } from "../../../render/document-element-types.ts";
-import { findLeaderAttempts } from "../../rounds/zab-phase-progress-per-leader.ts";
+import type { Block } from "../../../render/document.ts";
+import { findLeaderAttempts } from "../../rounds/zab-progress.ts";
 import { renderServingTable, renderWritesTable } from "./broadcast-phase-table.ts";
-import { describeSettledWrites } from "./describe-kept-and-lost-writes.ts";
 import { renderDiscovery } from "./discovery-phase-table.ts";
 import type { ZabContext } from "./rendering-options.ts";
 import { renderSynchronization } from "./synchronization-phase-table.ts";
+import { describeSettledWrites } from "./writes.ts";
 
 /** Renders the discovery, synchronization and broadcast tables that follow an election's vote tables. */
 export function renderPhases(context: ZabContext): Block[] {

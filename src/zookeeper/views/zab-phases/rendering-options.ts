@@ -2,8 +2,8 @@ import type { Header } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { Batch } from "../../rounds/transactions-proposed-together.ts";
 import type { Section } from "../../rounds/voting-round-types.ts";
-import type { RoundNotation } from "../common/vote-and-zxid-notation.ts";
-import type { SectionContext } from "../rounds/vote-table-per-round.ts";
+import type { RoundNotation } from "../common/notation.ts";
+import type { SectionContext } from "../rounds/vote-table.ts";
 
 /** The data needed to render the discovery, synchronization and broadcast tables of one scenario step or election. */
 export interface ZabContext extends SectionContext {

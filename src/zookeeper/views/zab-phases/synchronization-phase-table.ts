@@ -1,9 +1,9 @@
-import type { Block, Cell } from "../../../render/document-element-types.ts";
-import { supportOf } from "../../../trace/cluster/count-votes-toward-quorum.ts";
+import type { Block, Cell } from "../../../render/document.ts";
+import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { toValidRanges } from "../../rounds/set-of-transaction-ids.ts";
-import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-phase-progress-per-leader.ts";
-import { formatRoundZxid } from "../common/vote-and-zxid-notation.ts";
+import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-progress.ts";
+import { toValidRanges } from "../../rounds/zxid-set.ts";
+import { formatRoundZxid } from "../common/notation.ts";
 import { describeSyncReason } from "./describe-sync-mode.ts";
 import { elapsedTimeColumn } from "./discovery-phase-table.ts";
 import { formatRangeLines } from "./format-zxids.ts";

@@ -1,6 +1,6 @@
 /** Tests other protocols on ZooKeeper's ports, and TLS failures between servers. */
 import { expect, test } from "vitest";
-import { detectProtocol } from "../../../../src/diagnose/parse/detect-non-zookeeper-traffic.ts";
+import { detectProtocol } from "../../../../src/diagnose/parse/foreign-traffic.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { type LogEntry, logOf } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";

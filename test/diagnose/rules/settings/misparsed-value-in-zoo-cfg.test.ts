@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/diagnose/model/diagnosis.ts";
-import { readCompose } from "../../../../src/formats/containers/servers-from-compose-file.ts";
+import { readCompose } from "../../../../src/formats/containers/compose-servers.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { cfg, findingsOf, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";

@@ -5,7 +5,7 @@
 
 import type { TraceEvent, TraceLine } from "../../../../src/trace/format/events.ts";
 import type { Explanation, Fact, Part } from "../../../../src/zookeeper/explain/explanation.ts";
-import { RoundLogBuilder } from "../../../../src/zookeeper/rounds/build-voting-round-history.ts";
+import { RoundLogBuilder } from "../../../../src/zookeeper/rounds/history.ts";
 import { assertEqual, assertTrue, checkLines } from "./assertions.ts";
 import { checkFact } from "./check-fact.ts";
 import type { SectionContext } from "./common-checks.ts";

@@ -1,6 +1,6 @@
 /** Simple reference implementations of vote order and quorums. */
 
-import type { GroupSupport, Support } from "../../../../src/trace/cluster/count-votes-toward-quorum.ts";
+import type { GroupSupport, Support } from "../../../../src/trace/cluster/quorum.ts";
 import type { Rule, TraceCluster, TraceServer, Vote } from "../../../../src/trace/format/events.ts";
 
 export function participants(cluster: TraceCluster): TraceServer[] {

@@ -2,15 +2,15 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readElections } from "../../../../src/app/logs/extract-elections-from-logs.ts";
-import { openLogs } from "../../../../src/app/logs/open-and-identify-logs.ts";
-import { readScenario } from "../../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { readElections } from "../../../../src/app/logs/elections.ts";
+import { openLogs } from "../../../../src/app/logs/identify-logs.ts";
+import { readScenario } from "../../../../src/app/protocols/parse-scenario.ts";
 import type { Member } from "../../../../src/logs/membership/member-types.ts";
 import type { ElectionSummary } from "../../../../src/logs/model/election-summary.ts";
 import type { LogWarning } from "../../../../src/logs/model/log-record-types.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../../src/trace/format/events.ts";
-import { AllElections } from "../../../../src/zookeeper/replay/select-elections-to-show.ts";
-import type { Divergence } from "../../../../src/zookeeper/replay/server/mismatch-between-log-and-algorithm.ts";
+import { AllElections } from "../../../../src/zookeeper/replay/select-elections.ts";
+import type { Divergence } from "../../../../src/zookeeper/replay/server/mismatch.ts";
 import { logsFolder } from "../../../logs/support/recordings.ts";
 
 /** The text of each log by file name. */

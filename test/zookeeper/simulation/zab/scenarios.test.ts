@@ -1,7 +1,7 @@
 /** Runs the Zab checker on every built-in scenario, and on the scenarios that reproduce the recordings. */
 
 import { expect, test } from "vitest";
-import { readScenario } from "../../../../src/app/protocols/parse-scenario-for-any-protocol.ts";
+import { readScenario } from "../../../../src/app/protocols/parse-scenario.ts";
 import { traceHeader } from "../../../../src/simulation/trace-header.ts";
 import { simulate } from "../../../../src/zookeeper/simulation/simulate.ts";
 import { zookeeperScenarios } from "../../../scenario/zookeeper-scenarios.ts";

@@ -1,6 +1,6 @@
 import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
-import type { Occurrence } from "../../../../trace/query/event-with-line-number.ts";
-import type { Range } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Occurrence } from "../../../../trace/query/numbered-event.ts";
+import type { Range } from "../../../../trace/trace-view.ts";
 import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
 import type { PingRoundEvent } from "../../algorithm/events.ts";
 import type { ZenElectionTableMessages } from "../../election-table.en.ts";

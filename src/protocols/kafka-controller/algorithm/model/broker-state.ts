@@ -1,5 +1,5 @@
 /** The state of a broker, and helpers for updating it. */
-import type { Effect } from "../../../../simulation/protocol-runner/protocol-interface.ts";
+import type { Effect } from "../../../../simulation/protocol-runner/protocol.ts";
 import { type Client, newClient } from "../../../zookeeper-clients/algorithm/client-session.ts";
 import { ShardedMap } from "../../../zookeeper-clients/algorithm/immutable-sharded-map.ts";
 import type { KafkaEvent, PartitionChangeReason, PartitionKeptReason, StateEvent } from "./events.ts";

@@ -1,5 +1,5 @@
-import type { Block } from "../../../../render/document-element-types.ts";
-import { viewOf } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { Block } from "../../../../render/document.ts";
+import { viewOf } from "../../../../trace/trace-view.ts";
 import type { ServerStatus } from "../../../../trace/trackers/server-status.ts";
 import { defaultLeaderTitle, type ElectionTableOptions } from "../../../api/protocol-output-interface.ts";
 import { renderProtocolElectionTable } from "../../../election-table/build-table.ts";

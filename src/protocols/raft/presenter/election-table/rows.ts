@@ -1,5 +1,5 @@
 import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
-import { maxOf, minOf } from "../../../../trace/cluster/stack-safe-min-max.ts";
+import { maxOf, minOf } from "../../../../trace/cluster/min-max.ts";
 import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
 import type { RaftElectionTableMessages } from "../../election-table.en.ts";
 import type { Candidacy, RaftRun, Step } from "../../explain/reconstruct-run-from-trace.ts";

@@ -1,7 +1,7 @@
 import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
 import type { ServerState } from "../../../../trace/format/events.ts";
-import type { AnyEvent } from "../../../../trace/format/non-zookeeper-event-types.ts";
-import type { TraceView } from "../../../../trace/query/trace-indexed-by-step-and-type.ts";
+import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
+import type { TraceView } from "../../../../trace/trace-view.ts";
 import type { ZnodeElectionTableMessages } from "../../election-table.en.ts";
 import { absenceOf } from "../../explain/why-participant-missed-election.ts";
 

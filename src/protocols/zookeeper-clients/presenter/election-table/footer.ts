@@ -1,4 +1,4 @@
-import type { Block } from "../../../../render/document-element-types.ts";
+import type { Block } from "../../../../render/document.ts";
 import type { Fact, ProtocolExplanation, ShortFactMessages } from "../../../api/protocol-output-interface.ts";
 
 /** Renders the explanation's sentences for the given scenario `steps`, to be printed below the election table. */

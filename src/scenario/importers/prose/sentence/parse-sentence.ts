@@ -2,9 +2,9 @@
 
 import { findUnparsedWords, isUnknownAndOffTopic, type UnparsedWord } from "./find-unparsed-words.ts";
 import { isServerNameToken } from "./parse-server-reference.ts";
-import { tokenHandlers } from "./parser-for-each-token-type.ts";
 import { ParserState } from "./parser-state.ts";
 import type { Fact } from "./statement-types.ts";
+import { tokenHandlers } from "./token-parsers.ts";
 import type { Token, TokenKind } from "./tokenize.ts";
 import { findReferenceAtCursor, finishSubject, readServerReference } from "./track-sentence-subject.ts";
 

@@ -1,0 +1,78 @@
+/** Finds the files to diagnose among the user's paths (files, directories and archives), and runs the diagnosis. */
+
+import { isMyidFile } from "../../diagnose/evidence/config/myid-file.ts";
+import { isDataFileName } from "../../diagnose/evidence/data-dir/data-files.ts";
+import { isEpochFile } from "../../diagnose/evidence/data-dir/epoch-files.ts";
+import type { Zone } from "../../logs/time/time-zone.ts";
+import { mountArchives } from "../files/archives.ts";
+import { isCompanionByContent, mayBeTerminalOutput } from "../files/detect-file-kind.ts";
+import { findLogsCollectingErrors, openLog, toForwardSlashes } from "../files/find-log-files.ts";
+import type { Io } from "../files/io.ts";
+import { isStatusResponseName } from "../files/recognize-log-files.ts";
+import type { LogListener } from "../logs/warnings.ts";
+import type { DiagnosisFilter, DiagnosisResult } from "./diagnose.ts";
+import { diagnose } from "./diagnose.ts";
+
+export interface DiagnosisInputs {
+  readonly files: readonly string[];
+  /** Reads the input files, including those inside archives. */
+  readonly io: Io;
+  readonly filter: Pick<DiagnosisFilter, "possiblyUnrelatedFiles" | "mayLackFiles" | "emptyArgumentErrors">;
+}
+
+/** Opens the archives among the paths and lists every file that may be useful for a diagnosis. */
+export async function findDiagnosisInputs(
+  paths: readonly string[],
+  baseIo: Io,
+  listener: LogListener,
+): Promise<DiagnosisInputs> {
+  let mayLackFiles = false;
+  const io = await mountArchives(paths, baseIo, (warning) => {
+    mayLackFiles ||= warning.kind === "broken-archive";
+    listener.warn(warning);
+  });
+  const { files, faults: emptyArgumentErrors } = findLogsCollectingErrors(paths, io, isCompanionFile);
+  const named = new Set(paths.map((path) => toForwardSlashes(path, io)));
+  const guessed = files.filter((file) => !named.has(file) && (isNonComposeYaml(file) || mayBeTerminalOutput(file)));
+  return { files, io, filter: { possiblyUnrelatedFiles: new Set(guessed), mayLackFiles, emptyArgumentErrors } };
+}
+
+/**
+ * Diagnoses the files that `findDiagnosisInputs` found.
+ *
+ * @throws InputError if no file has anything to diagnose
+ */
+export function diagnoseInputs(
+  { files, io, filter }: DiagnosisInputs,
+  zone: Zone,
+  selection: Pick<DiagnosisFilter, "ignored" | "since" | "until">,
+  listener: LogListener,
+): Promise<DiagnosisResult> {
+  return diagnose(
+    files,
+    (file, warn) => listener.watch(openLog(file, io, warn)),
+    zone,
+    {
+      warn: (warning) => listener.warn(warning),
+      skew: (sid, ms, reference) => listener.notify({ kind: "clock-skew", sid, ms, reference }),
+    },
+    { ...selection, ...filter },
+  ).finally(() => listener.end());
+}
+
+/** Returns true for a YAML file whose name does not look like a Docker Compose or Docker stack file. */
+function isNonComposeYaml(file: string): boolean {
+  return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/\\]*$/i.test(file);
+}
+
+/** Returns true for a file that is not a log but is useful to `diagnose`, such as zoo.cfg, myid or a snapshot. */
+function isCompanionFile(name: string, beginning: () => string): boolean {
+  if (isMyidFile(name) || isEpochFile(name) || isDataFileName(name) || isStatusResponseName(name)) return true;
+  // Include .txt files whose names suggest saved output of kubectl, journalctl or dmesg.
+  if (/(?:^|[-_.])(?:describe|events?|pods?|journal(?:ctl)?|dmesg)(?![a-z]).*\.txt$/i.test(name)) return true;
+  // Include zookeeper.properties, the name that Kafka and NiFi use for zoo.cfg.
+  if (/^zookeeper(?:[-_.]?\d+)?\.properties$/i.test(name)) return true;
+  if (/^(?:docker-)?(?:compose|stack)[\w.-]*\.ya?ml$/i.test(name)) return true;
+  if (/\.(?:cfg|conf|dynamic)(?:\.dynamic)?(?:\.[0-9a-f]+)?$/i.test(name)) return true;
+  return isCompanionByContent(name, beginning);
+}

@@ -1,0 +1,102 @@
+/**
+ * Detects files in an archive that also exist outside it, as happens when logs are packed and the originals are kept.
+ */
+
+import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
+import { isConfigName, looksLikeConfig } from "../../diagnose/evidence/config/zoo-cfg.ts";
+import type { Archive } from "../../formats/archives/archive-as-directory.ts";
+import { sidFromName } from "../../logs/identity/sid-from-name.ts";
+import { findFilesRecursively, isLog, isSampleName } from "./find-log-files.ts";
+import type { Io } from "./io.ts";
+
+/**
+ * How many leading characters of each log are stored. If two logs differ within them, neither is a copy of the other.
+ */
+const logPrefixLength = 200;
+
+interface Log {
+  readonly path: string;
+  readonly prefix: string;
+}
+
+export class ArchiveDuplicateFinder {
+  readonly #io: Io;
+  readonly #logs: Log[] = [];
+  readonly #servers = new Set<string | undefined>();
+  /**
+   * The text of the configuration files that are outside any archive. The key is the server id guessed from the file's
+   * path, or undefined if the path shows no id.
+   */
+  readonly #configs = new Map<number | undefined, string[]>();
+
+  /**
+   * Reads the start of each log and configuration file on disk, so that copies of them can be recognized in archives.
+   *
+   * @param names files and directories; glob patterns are not expanded
+   */
+  constructor(names: readonly string[], io: Io) {
+    this.#io = io;
+    for (const path of names.flatMap((name) => filesOf(name, io))) {
+      const beginning = () => io.beginning(path);
+      if (isLog(path, beginning)) {
+        const begin = beginning();
+        this.#logs.push({ path, prefix: begin.slice(0, logPrefixLength) });
+        this.#servers.add(findMyid(begin));
+      } else if (isConfig(path, beginning)) {
+        const sid = sidFromName(path, false);
+        this.#configs.set(sid, [...(this.#configs.get(sid) ?? []), beginning()]);
+      }
+    }
+  }
+
+  /**
+   * Lists the files in an archive that should be skipped, because they also exist outside the archive.
+   *
+   * @returns `copies`: duplicate logs and identical configuration files; `older`: configuration files that differ from
+   *   the version outside
+   */
+  findDuplicates(file: string, contents: Archive): { readonly copies: string[]; readonly older: string[] } {
+    const copies: string[] = [];
+    const older: string[] = [];
+    let hasOtherServers = false;
+    const configs: string[] = [];
+    for (const path of contents.paths) {
+      const beginning = () => contents.beginning(path);
+      if (isLog(path, beginning)) {
+        const begin = beginning();
+        if (this.#hasLog(begin, contents.lengthOf(path))) copies.push(path);
+        else if (isServerLog(begin)) hasOtherServers ||= !this.#servers.has(findMyid(begin) ?? "");
+      } else if (isConfig(path, beginning)) configs.push(path);
+    }
+    for (const path of hasOtherServers ? [] : configs) {
+      const texts = this.#configs.get(sidFromName(`${file}/${path}`, false));
+      if (texts) (texts.includes(contents.beginning(path)) ? copies : older).push(path);
+    }
+    return { copies, older };
+  }
+
+  #hasLog(begin: string, length: number): boolean {
+    return this.#logs.some((log) => {
+      const isAlike = begin !== "" && (begin.startsWith(log.prefix) || log.prefix.startsWith(begin));
+      if (!isAlike || !this.#io.beginning(log.path).startsWith(begin)) return false;
+      return (this.#io.raw(log.path).length ?? 0) >= length;
+    });
+  }
+}
+
+function filesOf(name: string, io: Io): string[] {
+  try {
+    return name === "-" ? [] : io.find(name) === "directory" ? findFilesRecursively(name, io, () => true) : [name];
+  } catch {
+    // Ignore a file system error while listing the files. It is reported later, when the file is read.
+    return [];
+  }
+}
+
+function isConfig(path: string, beginning: () => string): boolean {
+  return isConfigName(path) && !isSampleName(path) && looksLikeConfig(beginning());
+}
+
+function findMyid(begin: string): string | undefined {
+  return /\bmyid[:=] ?(\d+)/.exec(begin)?.[1];
+}

@@ -1,0 +1,177 @@
+/** Makes archives look like directories, so that the files inside can be listed and read like ordinary files. */
+
+import { InputError } from "../../errors/input-error.ts";
+import type { Archive } from "../../formats/archives/archive-as-directory.ts";
+import { isArchiveName } from "../../formats/archives/archive-file-extensions.ts";
+import { archiveKindOf } from "../../formats/archives/detect-archive-type.ts";
+import { MemoryBudget } from "../../formats/archives/memory-budget.ts";
+import type { LogWarning } from "../../logs/model/log-record-types.ts";
+import { decodeStream } from "../../text/detect-encoding.ts";
+import { ArchiveDuplicateFinder } from "./archive-duplicates.ts";
+import {
+  existsAs,
+  findArchiveCandidates,
+  findSplitArchive,
+  parentFoldersOf,
+  sniffArchive,
+  stripTrailingSlash,
+} from "./detect-archive-files.ts";
+import { fileError } from "./file-errors.ts";
+import { isLog, toForwardSlashes } from "./find-log-files.ts";
+import type { Io } from "./io.ts";
+
+type Warn = (warning: LogWarning) => void;
+
+/**
+ * Maps the path of an archive to the result of opening it: the contents, or an error. A file can be named logs.zip
+ * without being an archive. Its value is then "file".
+ */
+type Archives = Map<string, Archive | InputError | "file">;
+
+/**
+ * Returns an `Io` in which archives, such as logs.zip, can be read like directories.
+ *
+ * @param paths the paths that the user gave: archives, or directories to search for archives
+ * @param warn called for a damaged archive, whose intact part can still be read
+ */
+export async function mountArchives(paths: readonly string[], baseIo: Io, warn: Warn): Promise<Io> {
+  const names = paths.map((path) => toForwardSlashes(path, baseIo));
+  const archives: Archives = new Map();
+  const budget = new MemoryBudget();
+  let io = baseIo;
+  let duplicates: ArchiveDuplicateFinder | undefined;
+  const { named, found } = findArchiveCandidates(names, baseIo);
+  for (const file of new Set([...named, ...found])) {
+    try {
+      const split = findSplitArchive(file, baseIo);
+      if (split && !named.has(file) && existsAs("file", split.whole, baseIo)) continue;
+      if (split) throw new InputError([{ file, fault: ["archivePart", split.command] }]);
+      const sniffed = await sniffArchive(file, io);
+      io = sniffed.io;
+      if (sniffed.kind) {
+        const { openArchive } = await import("../../formats/archives/open-archive.ts");
+        const { contents, isBroken } = await openArchive(file, sniffed.raw, sniffed.kind, budget);
+        if (!names.includes(file) && isDistribution(contents)) continue;
+        if (isBroken) handleBrokenArchive(file, contents, warn);
+        if (!named.has(file)) {
+          duplicates ??= new ArchiveDuplicateFinder(names, baseIo);
+          const { copies, older } = duplicates.findDuplicates(file, contents);
+          if (older.length > 0) warn({ file, kind: "older-config", args: [older.length] });
+          contents.remove([...copies, ...older]);
+        }
+        archives.set(file, contents);
+        await mountNestedArchives(file, contents, archives, budget, warn);
+      } else if (isArchiveName(file)) archives.set(file, "file");
+    } catch (error) {
+      archives.set(file, error instanceof InputError ? error : fileError(file, error));
+    }
+  }
+  return archives.size === 0 ? io : { ...io, ...createArchiveIo(archives, io) };
+}
+
+/** Opens the archives inside an archive, such as zk1.tgz in logs.zip. Only one level of nesting is supported. */
+async function mountNestedArchives(
+  outerPath: string,
+  outerArchive: Archive,
+  archives: Archives,
+  budget: MemoryBudget,
+  warn: Warn,
+): Promise<void> {
+  const { openArchive } = await import("../../formats/archives/open-archive.ts");
+  for (const path of outerArchive.paths.filter(isArchiveName)) {
+    const file = `${outerPath}/${path}`;
+    const kind = await archiveKindOf(outerArchive.head(path));
+    if (!kind) continue;
+    try {
+      const { contents, isBroken } = await openArchive(
+        file,
+        outerArchive.bytes(path),
+        kind,
+        budget,
+        outerArchive.command,
+      );
+      if (isBroken) handleBrokenArchive(file, contents, warn);
+      if (isDistribution(contents)) outerArchive.remove([path]);
+      else archives.set(file, contents);
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+    }
+  }
+}
+
+function handleBrokenArchive(file: string, contents: Archive, warn: Warn): void {
+  warn({ file, kind: "broken-archive", args: [] });
+  // Keep truncated logs, but drop other truncated files, because half a configuration is misleading.
+  contents.remove(contents.truncatedPaths.filter((path) => !isLog(path, () => contents.beginning(path))));
+}
+
+/**
+ * Returns true if an archive is just a software download: it has .jar files or zoo_sample.cfg, but no zoo.cfg, myid or
+ * log.
+ */
+function isDistribution(contents: Archive): boolean {
+  const { paths } = contents;
+  if (!paths.some((path) => /\.jar$|(?:^|\/)zoo_sample\.cfg$/.test(path))) return false;
+  return !paths.some((path) => {
+    return /(?:^|\/)(?:zoo\.cfg|myid)$/.test(path) || isLog(path, () => contents.beginning(path));
+  });
+}
+
+/** Returns replacements for the file methods of `Io` that also work inside the archives. */
+function createArchiveIo(archives: Archives, io: Io): Partial<Io> {
+  /** Splits a path into the archive that contains it and the path inside that archive. */
+  const locateInArchive = (path: string) => {
+    const plain = stripTrailingSlash(toForwardSlashes(path, io));
+    const file = [plain, ...parentFoldersOf(plain)].find((folder) => archives.has(folder));
+    const archive = file === undefined ? undefined : archives.get(file);
+    if (file === undefined || archive === undefined || archive === "file") return undefined;
+    return { file, archive, inner: plain.slice(file.length).replace(/^\/+/, "") };
+  };
+  const contentsAt = (path: string) => {
+    const place = locateInArchive(path);
+    return place && !(place.archive instanceof InputError) ? { ...place, archive: place.archive } : undefined;
+  };
+  const readBytes: Io["readBytes"] = (path) => {
+    const place = locateInArchive(path);
+    if (!place) return path === "-" ? io.stdinBytes() : io.readBytes(path);
+    const { archive, inner } = place;
+    return archive instanceof InputError ? throwOnRead(archive) : archive.read(inner, path);
+  };
+  return {
+    archive: (path) => {
+      const place = contentsAt(path);
+      if (place?.inner === "") return "open";
+      const isClosed = place ? isArchiveName(path) && place.archive.find(place.inner) === "file" : archives.has(path);
+      return isClosed ? "closed" : undefined;
+    },
+    find: (path) => {
+      const place = contentsAt(path);
+      return place ? place.archive.find(place.inner) : io.find(path);
+    },
+    list: (path) => {
+      const place = contentsAt(path);
+      const folder = path.replace(/\/*$/, "/");
+      return (place ? place.archive.list(place.inner) : io.list(path)).map((entry) => {
+        return contentsAt(`${folder}${entry.name}`)?.inner === "" ? { name: entry.name, kind: "directory" } : entry;
+      });
+    },
+    beginning: (path) => {
+      const place = contentsAt(path);
+      return place ? place.archive.beginning(place.inner) : io.beginning(path);
+    },
+    realPath: (path) => {
+      const plain = stripTrailingSlash(toForwardSlashes(path, io));
+      const outermost = [plain, ...parentFoldersOf(plain)].findLast((folder) => archives.has(folder));
+      if (outermost === undefined) return io.realPath(path);
+      return `${outermost === "-" ? "-" : io.realPath(outermost)}${plain.slice(outermost.length)}`;
+    },
+    readBytes,
+    stdinBytes: () => readBytes("-"),
+    read: (path) => (locateInArchive(path) ? decodeStream(readBytes(path)) : io.read(path)),
+  };
+}
+
+// biome-ignore lint/correctness/useYield: it throws where a stream of bytes would begin
+async function* throwOnRead(error: InputError): AsyncGenerator<Uint8Array> {
+  throw error;
+}

@@ -1,0 +1,35 @@
+/**
+ * Defines the `Context` that the functions in `app/` receive: file access, and a callback for notes to the user. The
+ * notes (`Notice`) are plain data, so the caller decides how to print them.
+ */
+
+import type { LocatedError } from "../../errors/input-error.ts";
+import type { ScenarioNotice } from "../../scenario/warnings/index.ts";
+import type { Gap } from "../../trace/read/detect-missing-lines.ts";
+import type { Io } from "../files/io.ts";
+
+/** Something that the user should know and that is not an error. */
+export type Notice =
+  | ScenarioNotice
+  /** These `protocols` ignore these scenario fields or `--set` options. */
+  | { readonly kind: "ignored-fields"; readonly protocols: readonly string[]; readonly fields: readonly string[] }
+  /** A protocol cannot run the scenario, so it is left out of a comparison. */
+  | { readonly kind: "protocol-skipped"; readonly protocol: string; readonly errors: readonly LocatedError[] }
+  /** Standard input is a pipe, but it was ignored because no data arrived within `seconds`. */
+  | { readonly kind: "silent-pipe"; readonly seconds: number }
+  /** Lines are missing from the middle of a trace. */
+  | { readonly kind: "trace-gap"; readonly gap: Gap }
+  /** The trace of a simulation is cut off at `line`. The simulation is run again to get the whole election. */
+  | { readonly kind: "truncated-trace-rerun"; readonly line: number }
+  /** An option is accepted, but `mode`, such as `--format csv`, does not use it. */
+  | { readonly kind: "no-effect"; readonly option: string; readonly mode: string }
+  | { readonly kind: "needs-terminal"; readonly option: string }
+  /** The user passed `--server` without a scenario, and may have meant `--servers`. */
+  | { readonly kind: "server-of-example"; readonly sids: readonly number[] };
+
+export type Notify = (notice: Notice) => void;
+
+export interface Context {
+  readonly io: Io;
+  readonly notify: Notify;
+}

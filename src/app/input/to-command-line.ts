@@ -1,0 +1,64 @@
+/** Builds the command-line arguments that run a scenario again. */
+
+import { InputError } from "../../errors/input-error.ts";
+import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
+import { applyFlags } from "../../scenario/flags/apply-flags.ts";
+import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
+import { flagsFromCluster } from "../../scenario/flags/from-scenario.ts";
+import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { serializeCluster } from "../../scenario/normalize/to-json.ts";
+import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
+import { builtin, normalize } from "../protocols/parse-scenario.ts";
+
+/**
+ * Returns the command-line arguments that simulate this cluster again: a built-in scenario's name, or flags such as
+ * `--servers`. If neither is possible, returns the scenario as a JSON string.
+ */
+export function clusterToArguments(cluster: Cluster): readonly string[] | string {
+  const text = toComparableText(cluster);
+  const known = builtinScenarios().find(({ name }) => toComparableText(builtin(name)) === text);
+  if (known) return [known.name];
+  const flags = flagsFromCluster(cluster);
+  return flags && toComparableText(tryBuild(() => normalize(applyFlags(undefined, flags)))) === text
+    ? flagsToArgv(flags, {})
+    : text;
+}
+
+function tryBuild(make: () => Cluster): Cluster | undefined {
+  try {
+    return make();
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Converts a cluster to a string, so that two clusters can be compared. `title`, `source` and `expect` are left out.
+ */
+function toComparableText(cluster: Cluster | undefined): string {
+  if (!cluster) return "";
+  const { title, source, expect, ...rest } = cluster;
+  return JSON.stringify(serializeCluster(rest));
+}
+
+/** Returns the arguments that load the same scenario again, or undefined if it came from a pipe. */
+export function buildRerunArguments(
+  name: string | undefined,
+  flags: ScenarioFlags,
+  options: ProtocolOptions,
+): readonly string[] | undefined {
+  return name !== undefined && isPipe(name) ? undefined : [...toInputArgument(name), ...flagsToArgv(flags, options)];
+}
+
+/** Returns whether an input can be read only once: standard input, or a shell's `<(…)`. */
+export function isPipe(name: string): boolean {
+  return name === "-" || /^\/(dev|proc)\//.test(name);
+}
+
+/** Converts a file name to a command-line argument. `-x` becomes `./-x`, so that it does not look like an option. */
+export function toInputArgument(name: string | undefined): string[] {
+  if (name === undefined) return [];
+  return [name.startsWith("-") ? `./${name}` : name];
+}

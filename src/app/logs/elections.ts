@@ -1,0 +1,197 @@
+/** Extracts the elections from open logs, as a trace or as a list. */
+
+import { InputError } from "../../errors/input-error.ts";
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { TimeArgument } from "../../logs/time/since-and-until.ts";
+import { isBefore } from "../../logs/time/since-and-until.ts";
+import type { Zone } from "../../logs/time/time-zone.ts";
+import type { TimedRecord } from "../../logs/timeline/timestamped-log-record.ts";
+import type { Language } from "../../messages/languages.ts";
+import { logMessagesOf, tableMessagesOf } from "../../messages/translations.ts";
+import {
+  electionsToCsv,
+  electionsToJson,
+  electionsToMarkdown,
+  electionsToText,
+  electionToTextRow,
+} from "../../render/logs/election-list.ts";
+import type { TraceLine } from "../../trace/format/events.ts";
+import { ReplayCounters } from "../../zookeeper/replay/count-replayed-votes.ts";
+import { ElectionFinder, type ElectionListener } from "../../zookeeper/replay/find-elections.ts";
+import { LiveElections } from "../../zookeeper/replay/latest-elections.ts";
+import { AllElections, type ElectionFilter, SelectedElections } from "../../zookeeper/replay/select-elections.ts";
+import type { Divergence } from "../../zookeeper/replay/server/mismatch.ts";
+import { renderReplayJson, renderReplayText } from "../../zookeeper/views/common/replay-result.ts";
+import type { OpenLogs } from "./identify-logs.ts";
+
+export type { ElectionFilter, ReplayCounters };
+
+/** Reads logs to the end and reports their elections to a listener. */
+export async function readElections(
+  { timeline, known, electionTimeouts, logged }: OpenLogs,
+  listener: ElectionListener,
+  onRecord: (timed: TimedRecord) => void = () => {},
+  onIdle: () => void = () => {},
+): Promise<void> {
+  const loggedSids = new Set(logged);
+  const elections = new ElectionFinder(known, loggedSids, electionTimeouts, listener);
+  const add = (records: readonly TimedRecord[]) => {
+    for (const timed of records) onRecord(timed);
+    // Skip the records from unidentified servers (negative sid), because they cannot be assigned to an election.
+    const identifiedRecords = records.filter(({ record }) => record.sid >= 0);
+    // Record which servers have written log lines. With live input (`tail -f`), a new server can appear at any time.
+    for (const { record } of identifiedRecords) loggedSids.add(record.sid);
+    elections.add(identifiedRecords);
+  };
+  for await (const records of timeline.read()) {
+    if (records.length === 0) {
+      elections.pause();
+      onIdle();
+    }
+    add(records);
+  }
+  elections.finish();
+}
+
+export interface TracedElections {
+  /** The total number of elections in the logs. The trace includes `shown` of them. */
+  readonly elections: number;
+  readonly shown: number;
+  /** The number of times that a server did something other than what the election algorithm predicts. */
+  readonly divergences: number;
+}
+
+/**
+ * Converts the elections in server logs to a single trace.
+ *
+ * @param wanted `all`, a function that selects elections, or null for the last successful election and any later ones.
+ *   With `all`, the trace is streamed: it is emitted while the logs are still being read.
+ * @param line receives each line of the trace
+ * @param check can reject the selection by throwing, before any output. Not called if the trace is streamed.
+ * @param onIdle called when a streamed trace waits for more input, as with `tail -f`. Passing it also turns on
+ *   streaming for `wanted === null`.
+ */
+export async function traceElections(
+  logs: OpenLogs,
+  wanted: ElectionFilter | "all",
+  line: (line: TraceLine) => void,
+  check: (shown: number, elections: number) => void = () => {},
+  onIdle?: () => void,
+): Promise<TracedElections> {
+  let divergences = 0;
+  const diverged = ({ unknown }: Divergence) => {
+    if (!unknown) divergences++;
+  };
+  if (wanted === "all") {
+    const all = new AllElections(logs.known, line, diverged);
+    await readElections(logs, all, undefined, onIdle);
+    all.finish();
+    return { elections: all.elections, shown: all.elections, divergences };
+  }
+  if (wanted === null && onIdle) {
+    const live = new LiveElections(logs.known, line, diverged);
+    await readElections(logs, live, undefined, onIdle);
+    live.finish();
+    return { elections: live.elections, shown: live.shown, divergences };
+  }
+  const selected = new SelectedElections(wanted, diverged);
+  await readElections(logs, selected);
+  const { shown, elections } = selected;
+  check(shown, elections);
+  for (const each of selected.lines(logs.known)) line(each);
+  return { elections, shown, divergences };
+}
+
+/**
+ * Summarizes the selected elections and checks them against the election algorithm.
+ *
+ * @param onElection called only for live logs (`tail -f`), with each selected election, so that it can be printed early
+ */
+export async function tallyElections(
+  logs: OpenLogs,
+  wanted: ElectionFilter,
+  onElection: (election: ElectionSummary) => void = () => {},
+): Promise<ReplayCounters> {
+  const tally = new ReplayCounters(wanted ?? (() => true), onElection);
+  await readElections(logs, tally);
+  return tally;
+}
+
+/**
+ * Formats one election as a row of `trace --list`. The first row is preceded by the column headings.
+ *
+ * @param width the terminal's width, if the output is a terminal
+ */
+export function formatElectionRow(
+  election: ElectionSummary,
+  isFirst: boolean,
+  language: Language,
+  width?: number,
+): string {
+  return electionToTextRow(election, isFirst, logMessagesOf(language), tableMessagesOf(language), width);
+}
+
+/**
+ * Formats the list of elections.
+ *
+ * @param format `json` for a bare array, undefined for a text table
+ * @param width the terminal's width, if the output is a terminal
+ */
+export function formatElections(
+  { elections }: ReplayCounters,
+  language: Language,
+  format: "json" | "document" | "markdown" | "csv" | undefined,
+  width?: number,
+): string {
+  if (format === "json" || format === "document") return electionsToJson(elections, format === "json");
+  const list = { markdown: electionsToMarkdown, csv: electionsToCsv, words: electionsToText }[format ?? "words"];
+  return list(elections, logMessagesOf(language), tableMessagesOf(language), width);
+}
+
+/** Formats the result of `trace --replay`: the places where the logs disagree with the election algorithm. */
+export function formatDivergences(
+  tally: ReplayCounters,
+  language: Language,
+  format: "json" | "document" | undefined,
+): string {
+  const replayed = { ...tally, elections: tally.elections.length };
+  return format
+    ? renderReplayJson(replayed, format === "document")
+    : renderReplayText(replayed, logMessagesOf(language), tableMessagesOf(language));
+}
+
+export interface ElectionSelection {
+  readonly election?: number | undefined;
+  readonly since?: TimeArgument | undefined;
+  readonly until?: TimeArgument | undefined;
+  readonly all?: boolean | undefined;
+}
+
+/** Returns a filter for `--election`, `--since`, `--until` or `--all`, or null if none of them was given. */
+export function createElectionFilter({ election, since, until, all }: ElectionSelection, zone: Zone): ElectionFilter {
+  if (election === undefined && !since && !until) return all ? () => true : null;
+  return ({ number, start, end }) => {
+    if (election !== undefined && number !== election) return false;
+    if (since && end && isBefore(end.ms, since, zone)) return false;
+    return !until || isBefore(start.ms, until, zone);
+  };
+}
+
+/**
+ * Throws an InputError if `--election`, `--since` or `--until` matched no election.
+ *
+ * @param total the number of elections in the logs
+ * @param prefix the text before the option's name in the error: `--` on the command line
+ */
+export function checkElectionsFound(
+  found: number,
+  total: number,
+  { election, since, until }: ElectionSelection,
+  prefix = "",
+): void {
+  if (found > 0) return;
+  if (election !== undefined)
+    throw new InputError([{ path: `${prefix}election`, fault: ["noElection", election, total] }]);
+  if (since || until)
+    throw new InputError([{ path: `${prefix}${since ? "since" : "until"}`, fault: ["noElectionThen", total] }]);
+}

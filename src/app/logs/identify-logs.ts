@@ -1,0 +1,200 @@
+/** Opens server logs and works out which server and ensemble each belongs to. */
+
+import { groupRecordsByEnsemble } from "../../diagnose/facts/group-logs.ts";
+import type { EnsembleRecords } from "../../diagnose/input/match-configs.ts";
+import { unknownSid } from "../../diagnose/model/unknown-sid.ts";
+import { findClosestGroup, groupsToArguments } from "../../diagnose/parse/ensemble-names.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { areNamesZeroBased } from "../../logs/identity/sid-from-name.ts";
+import { type ConfiguredMember, inferEnsemble } from "../../logs/membership/ensemble.ts";
+import { Members } from "../../logs/membership/member-types.ts";
+import { filterDepartureRecords } from "../../logs/membership/removed-servers.ts";
+import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import { nonMemberVotePatterns } from "../../logs/patterns/connection-errors.ts";
+import { electionPatterns } from "../../logs/patterns/election-messages.ts";
+import { departurePatterns } from "../../logs/patterns/replication-errors.ts";
+import { abortedPattern, ensembleIdentityPatterns } from "../../logs/patterns/startup-errors.ts";
+import { type LogSource, type ReadOptions, readLog } from "../../logs/read/read-log.ts";
+import type { Zone } from "../../logs/time/time-zone.ts";
+import { Timeline } from "../../logs/timeline/merge-logs.ts";
+import { addInferredStates } from "../../logs/timeline/missing-states.ts";
+import { dropDuplicateStarts } from "../../logs/timeline/second-process.ts";
+import { defaultTiming } from "../../scenario/model/defaults.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
+import type { ElectionTimeouts } from "../../zookeeper/replay/server/settings.ts";
+import type { EnsembleInfo } from "../../zookeeper/replay/states-at.ts";
+
+/** Facts about an ensemble that come from its configuration or from options, not from its logs. */
+export interface KnownEnsemble {
+  /**
+   * The ensemble's members according to its configuration. Empty if there is no configuration, or if the configuration
+   * files disagree.
+   */
+  readonly members: readonly ConfiguredMember[];
+  /** The members in the newest version of a dynamic configuration, if there are several versions. */
+  readonly latest?: readonly ConfiguredMember[];
+  readonly timing: EnsembleInfo["timing"];
+  /** The time zone to assume for log timestamps without a zone. */
+  readonly zone: Zone;
+}
+
+/** The open log files of one ensemble. Their first lines have already been read, to identify the servers. */
+export interface OpenLogs {
+  readonly timeline: Timeline;
+  readonly known: EnsembleInfo;
+  readonly electionTimeouts: ElectionTimeouts;
+  /** The sids of the servers whose logs were given. */
+  readonly logged: ReadonlySet<number>;
+  /**
+   * The log records in which servers report that they run standalone. Empty if any server takes part in an election.
+   */
+  readonly standaloneRecords: readonly LogRecord[];
+}
+
+type LogReadingOptions = Pick<ReadOptions, "patterns" | "warn" | "pods"> & {
+  /** Whether to keep the log records that cannot be assigned to any server. */
+  readonly keepsUnnamed: boolean;
+};
+
+/**
+ * Opens the logs of one ensemble.
+ *
+ * @throws InputError if the logs belong to several ensembles
+ */
+export async function openLogs(
+  sources: readonly LogSource[],
+  known: KnownEnsemble,
+  { warn }: Pick<ReadOptions, "warn">,
+  command: "trace" | "explain" = "trace",
+): Promise<OpenLogs> {
+  const patterns = [
+    ...electionPatterns,
+    ...ensembleIdentityPatterns,
+    ...nonMemberVotePatterns,
+    ...departurePatterns,
+    abortedPattern,
+  ];
+  const reading = { patterns, keepsUnnamed: false, warn };
+  const all = await openEnsembles(sources, known.zone, () => known, reading);
+  const [first] = all;
+  if (first && all.length === 1) return first;
+  const groups = all.map((logs) => logs.known.files);
+  throw new InputError([
+    { fault: ["severalEnsembles", groupsToArguments(groups).map((words) => formatShellCommand([command, ...words]))] },
+  ]);
+}
+
+/**
+ * Opens logs and groups them by ensemble.
+ *
+ * @param zone the time zone to assume for timestamps without a zone
+ * @param configurationOf called for each ensemble to get its configuration. `groups[at]` lists that ensemble's logs.
+ */
+export async function openEnsembles(
+  sources: readonly LogSource[],
+  zone: Zone,
+  configurationOf: (
+    at: number,
+    groups: readonly (readonly string[])[],
+    firstRecords: EnsembleRecords | undefined,
+  ) => Omit<KnownEnsemble, "zone">,
+  reading: LogReadingOptions,
+): Promise<OpenLogs[]> {
+  let streams = 0;
+  const nextStream = () => streams++;
+  const files = sources.map(({ file }) => file);
+  const isFromZero = areNamesZeroBased(files);
+  const logs = sources.map((source) => {
+    const records = addInferredStates(
+      readLog(source, {
+        ...reading,
+        takesOwnVote: !reading.keepsUnnamed,
+        unnamed: unknownSid,
+        zone,
+        isFromZero,
+        nextStream,
+      }),
+    );
+    return reading.keepsUnnamed
+      ? records
+      : dropUnknownServers(filterDepartureRecords(dropDuplicateStarts(records)), source.file, reading.warn);
+  });
+  const timeline = new Timeline(logs, reading.warn);
+  const records = await timeline.open();
+  // The files may come from different ensembles, so group them by ensemble. A single file always counts as one
+  // ensemble.
+  const groups = files.length > 1 ? groupRecordsByEnsemble(records) : undefined;
+  if (!groups) return [buildOpenLogs(timeline, records, files, configurationOf(0, [files], undefined))];
+  const groupIndexOf = (file: string) => {
+    const known = groups.findIndex((group) => group.includes(file));
+    return known < 0 ? (findClosestGroup(file, groups) ?? 0) : known;
+  };
+  const all = groups.map((_, at) => files.filter((file) => groupIndexOf(file) === at));
+  return Promise.all(
+    all.map(async (group, at) => {
+      const part = timeline.subset(group.map((file) => files.indexOf(file)));
+      const first = await part.open();
+      const others = records.filter(({ file }) => !group.includes(file));
+      return buildOpenLogs(part, first, group, configurationOf(at, all, { own: first, others }));
+    }),
+  );
+}
+
+function buildOpenLogs(
+  timeline: Timeline,
+  records: readonly LogRecord[],
+  files: readonly string[],
+  { members: configured, latest, timing }: Omit<KnownEnsemble, "zone">,
+): OpenLogs {
+  const members = new Members(configured);
+  for (const record of records) if (record.sid >= 0) members.addRecord(record);
+  const known: EnsembleInfo = {
+    ...inferEnsemble(records, members, timeline.skew, configured, latest),
+    isKnown: (sid) => members.isKnown(sid),
+    wasRefused: (sid) => members.refused.has(sid),
+    files,
+    skew: timeline.skew,
+    timing,
+  };
+  const standaloneRecords = members.hasAny ? [] : records.filter(({ entry }) => isStandalone(entry));
+  return {
+    timeline,
+    known,
+    electionTimeouts: findElectionTimeouts(records),
+    logged: members.logged,
+    standaloneRecords,
+  };
+}
+
+/**
+ * Drops the log records that cannot be assigned to a server, and warns the user. Records about standalone mode are
+ * kept.
+ */
+async function* dropUnknownServers(
+  batches: AsyncGenerator<LogRecord[]>,
+  file: string,
+  warn: ReadOptions["warn"],
+): AsyncGenerator<LogRecord[]> {
+  let dropped = 0;
+  for await (const records of batches) {
+    const kept = records.filter(({ sid, entry }) => sid !== unknownSid || isStandalone(entry));
+    dropped += records.length - kept.length;
+    if (kept.length > 0 || records.length === 0) yield kept;
+  }
+  if (dropped > 0) warn({ file, kind: "no-server", args: [dropped] });
+}
+
+function isStandalone(entry: LogRecord["entry"]): boolean {
+  return entry.kind === "failure" && entry.signature === "stand-alone";
+}
+
+/** Returns the election timeouts that the servers logged, or else ZooKeeper's defaults. */
+function findElectionTimeouts(records: readonly LogRecord[]): ElectionTimeouts {
+  const { minNotificationInterval, maxNotificationInterval, finalizeWait } = defaultTiming;
+  const waits = { minNotificationInterval, maxNotificationInterval, finalizeWait };
+  for (const { entry } of records) {
+    if (entry.kind !== "interval") continue;
+    waits[entry.which === "min" ? "minNotificationInterval" : "maxNotificationInterval"] = entry.ms;
+  }
+  return waits;
+}

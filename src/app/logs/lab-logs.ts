@@ -1,0 +1,50 @@
+/** Reads the logs of the real servers that `zk-elect lab` started, in the same way as `trace` reads a user's logs. */
+
+import type { Plan } from "../../lab/actions.ts";
+import type { LabRun } from "../../lab/result.ts";
+import type { LogWarning } from "../../logs/model/log-record-types.ts";
+import type { TraceLine } from "../../trace/format/events.ts";
+import { type ElectionFilter, type ReplayCounters, tallyElections, traceElections } from "./elections.ts";
+import { openLogs } from "./identify-logs.ts";
+
+interface LabLogs {
+  /**
+   * The trace built from the logs of the real servers that `zk-elect lab` started.
+   *
+   * If the scenario starts with a leader, the servers must first elect that leader. The trace omits this setup
+   * election, unless no other election follows.
+   */
+  readonly lines: readonly TraceLine[];
+  /** True if the real servers elected the scenario's initial leader during setup, and held no election after that. */
+  readonly hasOnlySetupElection: boolean;
+  /**
+   * The result of checking the logs against the election algorithm: how many votes were checked, and which ones differ.
+   */
+  readonly tally: ReplayCounters;
+}
+
+export async function readLabLogs(
+  plan: Plan,
+  logs: LabRun["logs"],
+  warn: (warning: LogWarning) => void,
+): Promise<LabLogs> {
+  const members = plan.members.map(({ sid, role, weight, group }) => {
+    return { sid, role, ...(weight !== undefined && { weight }), ...(group !== undefined && { group }) };
+  });
+  const open = (onWarning: typeof warn) => {
+    const sources = logs.map(({ file, text }) => ({ file, chunks: toChunks(text) }));
+    return openLogs(sources, { members, timing: plan.ticks, zone: 0 }, { warn: onWarning });
+  };
+  const tally = await tallyElections(await open(warn), null);
+  const isInScenario: ElectionFilter = ({ start }) =>
+    logs.some(({ file, preludeLines }) => file === start.file && start.line > preludeLines);
+  const lines: TraceLine[] = [];
+  const hasOnlySetupElection = plan.prelude !== undefined && !tally.elections.some(isInScenario);
+  const wanted = plan.prelude && !hasOnlySetupElection ? isInScenario : "all";
+  await traceElections(await open(() => {}), wanted, (line) => lines.push(line));
+  return { lines, hasOnlySetupElection, tally };
+}
+
+async function* toChunks(text: string): AsyncGenerator<Uint8Array> {
+  yield new TextEncoder().encode(text);
+}

@@ -1,0 +1,95 @@
+/** Reads and looks up scenarios, with support for every protocol in the registry. */
+
+import { findClosestWord } from "../../errors/did-you-mean.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { quote } from "../../errors/quote-value.ts";
+import * as settings from "../../scenario/flags/apply-protocol-flags.ts";
+import { builtinDescription, builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
+import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import type { ProtocolExtensions } from "../../scenario/model/protocol-specific-fields.ts";
+import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
+import * as normalizing from "../../scenario/normalize/normalize.ts";
+import * as protocol from "../../scenario/normalize/protocol-options.ts";
+import * as ignored from "../../scenario/warnings/ignored-fields.ts";
+import * as changes from "../../scenario/what-if/apply-changes.ts";
+import { protocolExtensions } from "./registry.ts";
+
+/**
+ * Parses and validates a scenario. The format, such as JSON, YAML or zoo.cfg, is detected from the content.
+ *
+ * @param text the whole file; CRLF and a byte order mark are accepted
+ * @param file the name to use in error messages, or `-` for standard input
+ * @throws {InputError} with every problem and its line and column
+ */
+export async function readScenario(text: string, file: string): Promise<Cluster> {
+  return normalize(await readDescription(text, file));
+}
+
+/** Returns the built-in scenario with this name, ready to run, or undefined if there is none. */
+export function builtin(name: string): Cluster | undefined {
+  const description = builtinDescription(name);
+  return description && normalize(description);
+}
+
+/**
+ * Returns the built-in scenario names that contain the given words. If a name matches exactly, only that name is
+ * returned.
+ */
+export function findMatchingScenarios(words: string): readonly string[] {
+  const names = builtinScenarios().map(({ name }) => name);
+  if (names.includes(words)) return [words];
+  const typed = words
+    .trim()
+    .toLowerCase()
+    .replace(/[\s_]+/g, "-");
+  return names.filter((name) => `-${name}-`.includes(`-${typed}-`));
+}
+
+/**
+ * Returns the built-in scenario name that the user typed, ignoring case and separators. Example: `Five server restart`
+ * gives `five-server-restart`.
+ */
+export function findScenarioName(words: string): string | undefined {
+  const [name, ...more] = findMatchingScenarios(words);
+  return more.length === 0 && name?.length === words.trim().length ? name : undefined;
+}
+
+/** Returns the error for an unknown or ambiguous scenario name, with suggestions if there are any. */
+export function unknownScenarioErrorCode(name: string): ErrorCode {
+  if (/^[\d,]+$/.test(name))
+    return ["noScenarioNumber", quote(name), `--${name.includes(",") ? "zxid" : "servers"} ${name}`];
+  const alike = findMatchingScenarios(name);
+  const near = findClosestWord(
+    name,
+    builtinScenarios().map((scenario) => scenario.name),
+  );
+  const meant = alike.length > 0 ? alike : near ? [near] : [];
+  return meant.length > 0 ? ["noScenarioNear", quote(name), meant] : ["noScenario", quote(name)];
+}
+
+/** Returns a version of `read` that automatically gets `protocolExtensions` as its last argument. */
+function withExtensions<Arguments extends unknown[], Result>(
+  read: (...given: [...Arguments, ProtocolExtensions]) => Result,
+): (...given: Arguments) => Result {
+  return (...given) => read(...given, protocolExtensions);
+}
+
+export const normalize = withExtensions(normalizing.normalize);
+export const normalizeForAnyProtocol = withExtensions(normalizing.normalizeForAnyProtocol);
+export const checkProtocolSupport = withExtensions(normalizing.checkProtocolSupport);
+export const applyChanges = withExtensions(changes.applyChanges);
+export const applySettings = withExtensions(settings.applySettings);
+export const findProtocolSettings = withExtensions(settings.findProtocolSettings);
+export const findIgnoredFields = withExtensions(ignored.findIgnoredFields);
+export const resolveProtocolOptions = withExtensions(protocol.resolveProtocolOptions);
+
+export interface ProtocolOptions {
+  readonly protocol?: string;
+  readonly set?: readonly string[];
+}
+
+/** Returns an unvalidated scenario with `--protocol` and `--set` applied. */
+export function applyProtocolOptions(base: Description, { protocol, set = [] }: ProtocolOptions): Description {
+  return applySettings(protocol === undefined ? base : settings.applyProtocol(base, protocol), set);
+}

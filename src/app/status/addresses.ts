@@ -1,0 +1,100 @@
+/** Converts the arguments of `status` to server addresses, and creates the network client. */
+
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value.ts";
+import type { ClientOptions, Network, Send } from "../../status/network.ts";
+import { parseTargets, type Target } from "../../status/parse-addresses.ts";
+import type { Membership } from "../../status/parse-ensemble-members.ts";
+import type { Io } from "../files/io.ts";
+import { readInputText } from "../input/load-scenario.ts";
+
+export interface ConnectionOptions {
+  readonly timeout: number;
+  readonly tls?: true;
+  /** The path of the CA certificate, in PEM format. Setting `ca`, `cert` or `key` turns on TLS. */
+  readonly ca?: string;
+  readonly cert?: string;
+  readonly key?: string;
+}
+
+export interface StatusInput {
+  readonly targets: readonly Target[];
+  /** The ensemble's members, from the first zoo.cfg that the user passed. Undefined if the user passed no zoo.cfg. */
+  readonly configured: Membership | undefined;
+  readonly send: Send;
+  readonly network: Network;
+}
+
+/** The maximum number of server addresses that `status` accepts. Each address needs up to five file descriptors. */
+export const maxTargets = 100;
+
+/**
+ * Parses the arguments of `status` into server addresses, and creates the network client.
+ *
+ * @throws InputError for a malformed address or an unusable file, before any server is contacted
+ */
+export async function openStatusInput(
+  args: readonly string[],
+  options: ConnectionOptions,
+  io: Io,
+): Promise<StatusInput> {
+  const tls = [options.tls, options.ca, options.cert, options.key].some((option) => option !== undefined);
+  const byAddress = new Map<string, Target>();
+  const faults: LocatedError[] = [];
+  let configured: Membership | undefined;
+  for (const argument of args) {
+    try {
+      const found = isConfigFile(argument, io)
+        ? await (await import("./read-zoo-cfg.ts")).readStatusConfig(argument, tls, io)
+        : { targets: parseTargets(argument, tls), membership: undefined };
+      configured ??= found.membership;
+      for (const target of found.targets)
+        byAddress.set(target.address, { ...byAddress.get(target.address), ...target });
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      faults.push(...error.faults);
+    }
+  }
+  const targets = [...byAddress.values()];
+  for (const { address } of targets.filter((target) => tls && !target.tls)) {
+    faults.push({ path: "--tls", fault: ["expected", ["written", "https://"], ["written", quote(address)]] });
+  }
+  if (faults.length > 0) throw new InputError(faults);
+  if (targets.length === 0) throw new InputError([{ fault: ["noAddress"] }]);
+  if (targets.length > maxTargets) throw new InputError([{ fault: ["tooManyAddresses", targets.length, maxTargets] }]);
+
+  const network = await io.openNetwork();
+  const send = await network.createClient({ timeoutMs: options.timeout, pem: await readPemFiles(options, io) });
+  if (typeof send === "string") throw new InputError([{ fault: ["unusableKey", send] }]);
+  return { targets, configured, send, network };
+}
+
+/**
+ * Returns true for a configuration file, and false for a server address. A name such as `zoo.cfg` counts as a file even
+ * if it is missing, so it is never looked up in DNS.
+ */
+function isConfigFile(argument: string, io: Io): boolean {
+  if (argument.includes("://")) return false;
+  if (/^-$|^[./~]|^[^@]*\.(?:cfg|conf|properties|dynamic(?:\.\w+)?)$/i.test(argument)) return true;
+  try {
+    const kind = io.find(argument);
+    // `zk1` can be both a folder and a host name. Treat it as a folder only if it has a slash, as in `zk1/`.
+    return kind === "file" || (kind === "directory" && /[/\\]/.test(argument));
+  } catch {
+    return false;
+  }
+}
+
+async function readPemFiles({ ca, cert, key }: ConnectionOptions, io: Io): Promise<ClientOptions["pem"]> {
+  if (key !== undefined && cert === undefined) throw new InputError([{ fault: ["keyWithoutCert"] }]);
+  const read = async (file: string, label: string) => {
+    const text = await readInputText(file, io);
+    if (text.includes(`${label}-----`)) return text;
+    throw new InputError([{ file, fault: ["notPem", label] }]);
+  };
+  return {
+    ...(ca !== undefined && { ca: await read(ca, "CERTIFICATE") }),
+    // Without `--key`, read the private key from the certificate file.
+    ...(cert !== undefined && { cert: await read(cert, "CERTIFICATE"), key: await read(key ?? cert, "PRIVATE KEY") }),
+  };
+}

@@ -1,7 +1,0 @@
-import { createNodeIo } from "./node/files-and-streams.ts";
-import { main } from "./parse-and-run-command.ts";
-
-// Run the program. This uses `then` because the bundle is CommonJS, which has no top-level await.
-main(process.argv.slice(2), createNodeIo()).then((code) => {
-  process.exitCode = code;
-});

@@ -1,0 +1,102 @@
+import { Command } from "commander";
+import manifest from "../../package.json" with { type: "json" };
+import type { Platform, Sink } from "../app/files/io.ts";
+import type { Language } from "../messages/languages.ts";
+import type { CommandDefinition } from "./command.ts";
+import { completionCommand } from "./commands/completion.ts";
+import { helpCommand } from "./commands/help.ts";
+import { createContext } from "./context.ts";
+import { languageFromArgv } from "./options/language-option.ts";
+import { checkOptionCombinations } from "./options/option-combinations.ts";
+import { inferFormatFromFileName } from "./options/output-format.ts";
+import { protectInputs } from "./terminal/prevent-overwriting-inputs.ts";
+import { reportError } from "./terminal/report-error.ts";
+import { createHelpConfiguration, groupCommands } from "./usage/help-format.ts";
+import { moveCommandFirst, resolveOptionAliases } from "./usage/normalize-argv.ts";
+import { addCommandSuggestion } from "./usage/suggest-command.ts";
+
+type AnyCommand = CommandDefinition<unknown, object>;
+
+/** The commands, in the order of the help. Each is loaded only when it is needed. */
+export const commands: Record<string, () => Promise<AnyCommand>> = {
+  simulate: async () => (await import("./commands/simulate.ts")).simulateCommand,
+  explain: async () => (await import("./commands/explain.ts")).explainCommand,
+  learn: async () => (await import("./commands/learn.ts")).learnCommand,
+  quiz: async () => (await import("./commands/quiz.ts")).quizCommand,
+  rules: async () => (await import("./commands/rules.ts")).rulesCommand,
+  scenarios: async () => (await import("./commands/scenarios.ts")).scenariosCommand,
+  compare: async () => (await import("./commands/compare.ts")).compareCommand,
+  check: async () => (await import("./commands/check.ts")).checkCommand,
+  lab: async () => (await import("./commands/lab.ts")).labCommand,
+  diagnose: async () => (await import("./commands/diagnose.ts")).diagnoseCommand,
+  status: async () => (await import("./commands/status.ts")).statusCommand,
+  trace: async () => (await import("./commands/trace.ts")).traceCommand,
+  table: async () => (await import("./commands/table.ts")).tableCommand,
+  schema: async () => (await import("./commands/schema.ts")).schemaCommand,
+};
+
+/**
+ * Returns the commands to load. If the first argument is a key of `commands`, only that command is loaded. `--version`
+ * needs none. Otherwise all are loaded, for example for `--help`.
+ */
+function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)[] {
+  if (name === "--version" || name === "-V") return [];
+  const asked = Object.hasOwn(commands, name) ? commands[name] : undefined;
+  return asked ? [asked] : Object.values(commands);
+}
+
+const nullSink: Sink = { write: () => {}, isTTY: false, columns: undefined };
+
+/**
+ * Runs the program and returns its exit code (see `exitCode`).
+ *
+ * @param args the arguments, without the interpreter and the script
+ * @param platform provides the standard streams, the files and the environment variables
+ */
+export async function main(args: readonly string[], platform: Platform): Promise<number> {
+  const { argv, isQuiet, env } = moveCommandFirst(args);
+  const io = protectInputs({
+    ...platform,
+    env: { ...platform.env, ...env },
+    notes: isQuiet ? nullSink : platform.stderr,
+  });
+  let code = 0;
+  const program = new Command("zk-elect")
+    .version(manifest.version, "-V, --version")
+    .option("-q, --quiet")
+    .option("--no-pager")
+    .helpCommand(false);
+  program.hook("preAction", (_, command) => inferFormatFromFileName(command));
+  for (const load of commandsOf(argv)) {
+    const { define, defaultFormat, run } = await load();
+    const command = define().action(async (argument: unknown, options: { lang?: Language }) => {
+      const context = createContext(io, options.lang);
+      if (defaultFormat && command.getOptionValueSource("format") === "default") {
+        command.setOptionValueWithSource("format", defaultFormat(argument, options, context), "default");
+      }
+      checkOptionCombinations(command, context.notify);
+      code = await run(argument, command.opts(), context, command);
+    });
+    program.addCommand(command);
+  }
+  program.addCommand(helpCommand(program, io));
+  program.addCommand(completionCommand(program, io));
+  groupCommands(program);
+  for (const command of [program, ...program.commands]) {
+    command.configureHelp(createHelpConfiguration(command, () => languageFromArgv(argv, io.env)));
+    command.exitOverride().configureOutput({
+      writeOut: (text) => io.stdout.write(text),
+      writeErr: (text) => io.stderr.write(text),
+      // Do not let Commander print errors. It throws them, and `reportError` prints them.
+      outputError: () => {},
+      getOutHelpWidth: () => io.stdout.columns ?? 80,
+    });
+  }
+  try {
+    if (argv.length === 0) program.outputHelp();
+    else await program.parseAsync(resolveOptionAliases(argv, program), { from: "user" });
+    return code;
+  } catch (error) {
+    return reportError(await addCommandSuggestion(error, argv, io), io, languageFromArgv(argv, io.env));
+  }
+}

@@ -1,0 +1,123 @@
+/**
+ * Sends the requests of `status` over TCP, TLS and HTTP. The TLS and HTTP modules load slowly, so they load on demand.
+ */
+import { connect, isIP, type Socket } from "node:net";
+import type { SecureContext } from "node:tls";
+import type { ClientOptions, Network, Reply, Request, Send } from "../../status/network.ts";
+
+/** The maximum size of a server's response, in bytes. A large real response (`mntr`) is typically about 20 KB. */
+export const maxResponseBytes = 1 << 20;
+
+export const nodeNetwork: Network = {
+  createClient,
+  sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+  timestamp,
+};
+
+async function createClient({ timeoutMs, pem }: ClientOptions): Promise<Send | string> {
+  let secureContext: SecureContext | undefined;
+  try {
+    if (Object.keys(pem).length > 0) secureContext = (await import("node:tls")).createSecureContext(pem);
+  } catch (error) {
+    return errorCodeOf(error);
+  }
+  return (request) => send(request, timeoutMs, secureContext);
+}
+
+async function send(request: Request, timeoutMs: number, secureContext: SecureContext | undefined): Promise<Reply> {
+  const { host, port } = request;
+  const tls = request.tls ? await import("node:tls") : undefined;
+  const http = "path" in request ? await import("node:http") : undefined;
+  const socket = tls
+    ? tls.connect({ host, port, ...(secureContext && { secureContext }), ...(!isIP(host) && { servername: host }) })
+    : connect({ host, port });
+  return new Promise((resolve) => {
+    const exchange = new Exchange(socket, request.tls, timeoutMs, resolve);
+    if ("word" in request) {
+      socket.on("data", (chunk) => exchange.add(chunk));
+      socket.on("end", () => exchange.end());
+      socket.on("error", (error) => exchange.fail(error));
+      // Send the four-letter command without a newline. The server reads only four bytes, and an extra byte can cause a
+      // connection reset.
+      socket.write(request.word);
+      return;
+    }
+    const options = { host, port, path: request.path, auth: request.credentials, createConnection: () => socket };
+    http
+      ?.get(options, (response) => {
+        response.on("data", (chunk) => exchange.add(chunk));
+        response.on("end", () => exchange.end(response.statusCode));
+        response.on("error", () => exchange.finish({ failure: "incomplete" }));
+      })
+      .on("error", (error) => exchange.fail(error));
+  });
+}
+
+/**
+ * Reads one response from a server, with a timeout and a size limit. A failure is classified by the phase in which it
+ * occurs: connecting, TLS handshake or reading.
+ */
+class Exchange {
+  #phase: "connecting" | "handshake" | "open" = "connecting";
+  #bytes = 0;
+  readonly #chunks: Buffer[] = [];
+  /** Closes the connection and reports the reply. Only the first call has an effect. */
+  readonly finish: (reply: Reply) => void;
+
+  constructor(socket: Socket, isTls: boolean, timeoutMs: number, resolve: (reply: Reply) => void) {
+    const timer = setTimeout(() => this.#timeOut(), timeoutMs);
+    this.finish = (reply) => {
+      clearTimeout(timer);
+      socket.destroy();
+      resolve(reply);
+    };
+    socket.once("connect", () => {
+      this.#phase = isTls ? "handshake" : "open";
+    });
+    socket.once("secureConnect", () => {
+      this.#phase = "open";
+    });
+  }
+
+  add(chunk: Buffer): void {
+    this.#bytes += chunk.length;
+    if (this.#bytes > maxResponseBytes) this.finish({ failure: "too-long" });
+    else this.#chunks.push(chunk);
+  }
+
+  end(httpStatus?: number): void {
+    const text = Buffer.concat(this.#chunks).toString();
+    if (httpStatus !== undefined) this.finish({ text, httpStatus });
+    else this.finish(text === "" ? { failure: "closed" } : { text });
+  }
+
+  fail(error: unknown): void {
+    const code = errorCodeOf(error);
+    if (this.#phase === "connecting") this.finish({ failure: "connect", code });
+    // TLS errors can also occur after the handshake. For example, TLS 1.3 rejects a client certificate only then.
+    else if (this.#phase === "handshake" || code.startsWith("ERR_SSL_")) this.finish({ failure: "tls", code });
+    // The codes of Node's HTTP parser start with HPE.
+    else if (code.startsWith("HPE_")) this.finish({ failure: "malformed" });
+    else this.end();
+  }
+
+  #timeOut(): void {
+    if (this.#phase === "connecting") this.finish({ failure: "connect", code: "ETIMEDOUT" });
+    else this.finish({ failure: this.#bytes > 0 ? "incomplete" : "silent" });
+  }
+}
+
+/**
+ * Returns an error's code, such as ECONNREFUSED. The error's message is not safe to print: it can quote the TLS
+ * certificate, whose text the remote server controls.
+ */
+function errorCodeOf(error: unknown): string {
+  return String((error as NodeJS.ErrnoException).code ?? "ERROR");
+}
+
+function timestamp(): string {
+  const now = new Date();
+  const offsetMs = -now.getTimezoneOffset() * 60_000;
+  const local = new Date(now.getTime() + offsetMs).toISOString().slice(0, 19);
+  return `${local}${offsetMs < 0 ? "-" : "+"}${new Date(Math.abs(offsetMs)).toISOString().slice(11, 16)}`;
+}

@@ -1,0 +1,128 @@
+/** Finds hosts where a ZooKeeper port is closed, or is open only on an address that other servers cannot reach. */
+
+import type { PortListing } from "../evidence/hosts/listening-ports.ts";
+import { type Facts, findingFromFiles } from "../facts/facts.ts";
+import {
+  clientPorts,
+  electionPorts,
+  isHostServing,
+  isOneHost,
+  peerPorts,
+  serversOnHost,
+  unidentifiedHosts,
+} from "../facts/hosts.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import { mayBeRefused } from "../parse/java-errors.ts";
+import { loopbackListener } from "../parse/localhost-addresses.ts";
+import { ipv4Of } from "../parse/socket-address.ts";
+
+export function checkListeningPorts(facts: Facts): Finding[] {
+  const { listings } = facts.machines;
+  const isSeveral = facts.members.sids.length > 1 || new Set(listings.map(({ host }) => host)).size > 1;
+  const reported = listings.flatMap((listing): Finding[] => {
+    const { host, listeners, coversPort, evidence } = listing;
+    const sids = serversOnHost(host, facts);
+    const hosts = unidentifiedHosts([{ host, sids }]);
+    // There is nothing to check if ZooKeeper works on this host. Also skip a host that zoo.cfg does not list as a
+    // member of the ensemble.
+    if (
+      isHostServing(host, sids, facts) ||
+      (sids.length === 0 && facts.configs.some(({ servers }) => servers.size > 0))
+    )
+      return [];
+    const elections = electionPorts(sids, facts);
+    const electionListeners = listeners.filter(({ port }) => elections.includes(port));
+    const local = electionListeners.filter(({ address }) => loopbackListener.test(address));
+    if (
+      local.length > 0 &&
+      local.length === electionListeners.length &&
+      !isOneHost(facts) &&
+      !hostsSeveralServers(listing, elections)
+    ) {
+      const addresses = local.map(({ address, port }) => `${address}:${port}`);
+      return [
+        findingFromFiles(
+          "error",
+          sids,
+          local.map((one) => one.evidence),
+          { kind: "loopback", addresses },
+        ),
+      ];
+    }
+    const expectedAddresses =
+      electionListeners.length > 0 ? findExternalAddresses(listing, electionListeners, sids, facts) : [];
+    if (expectedAddresses.length > 0) {
+      const addresses = electionListeners.map(({ address, port }) => `${address}:${port}`);
+      const lines = electionListeners.map((one) => one.evidence);
+      return [findingFromFiles("error", sids, lines, { kind: "loopback", addresses, reached: expectedAddresses })];
+    }
+    const clients = clientPorts(sids, facts);
+    const isUp = listeners.some(({ port }) => clients.includes(port));
+    const closedPorts = (isUp ? elections : clients).filter(
+      (port) => coversPort(port) && !listeners.some((one) => one.port === port),
+    );
+    if (electionListeners.length > 0 || closedPorts.length === 0 || (isUp && !isSeveral)) return [];
+    const lines = isUp ? rowsAt(listing, clients) : [evidence];
+    return [findingFromFiles("error", sids, lines, { kind: "not-listening", hosts, ports: closedPorts, isUp })];
+  });
+  return reported;
+}
+
+const anyAddress = /^(?:0\.0\.0\.0|\*|\[?::\]?)$/;
+
+/**
+ * Detects a server whose election port is bound to an IP address that its peers cannot reach or do not use. Returns the
+ * addresses that it should listen on instead, or [] if there is no such problem.
+ */
+function findExternalAddresses(
+  { host }: PortListing,
+  electionListeners: PortListing["listeners"],
+  sids: readonly number[],
+  { machines, logs }: Facts,
+): string[] {
+  const listenAddresses = electionListeners.map(({ address }) => address.replace(/^\[?::ffff:|\]$/g, ""));
+  if (listenAddresses.some((place) => anyAddress.test(place))) return [];
+  const interfaces = machines.addresses.filter((one) => one.host === host && one.name === host);
+  const nonLoopbackAddresses = interfaces.filter(({ isOnLoopback }) => !isOnLoopback).map(({ address }) => address);
+  if (
+    nonLoopbackAddresses.length > 0 &&
+    listenAddresses.every((place) => interfaces.some((one) => one.isOnLoopback && one.address === place))
+  )
+    return [...new Set(nonLoopbackAddresses)];
+  const triedAddresses = logs.flatMap(({ unreachable }) =>
+    [...unreachable].flatMap(([sid, { address, cause }]) =>
+      mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
+    ),
+  );
+  // The other servers failed to connect to `triedAddresses`. Check that these addresses really belong to this host,
+  // because only then could the server listen on them.
+  const hostHasAddresses = triedAddresses.every((address) => nonLoopbackAddresses.includes(address));
+  return hostHasAddresses && !triedAddresses.some((address) => listenAddresses.includes(address))
+    ? [...new Set(triedAddresses)]
+    : [];
+}
+
+/** Guesses whether a host runs several ZooKeeper servers, from similar ports such as 3888 and 3889 on localhost. */
+function hostsSeveralServers({ listeners }: PortListing, [first = 0]: readonly number[]): boolean {
+  const isNear = (port: number) => port !== first && (Math.abs(port - first) < 10 || port % 10_000 === first % 10_000);
+  return listeners.some(({ port, address }) => isNear(port) && loopbackListener.test(address));
+}
+
+function rowsAt({ listeners }: PortListing, ports: readonly number[]): Evidence[] {
+  return listeners.filter(({ port }) => ports.includes(port)).map(({ evidence }) => evidence);
+}
+
+/**
+ * Finds the leader's host by comparing `netstat` output from several hosts, because only a leader listens on the quorum
+ * port. Returns null if the leader is unclear.
+ */
+export function findLeaderByOpenPort(facts: Facts): string | null {
+  const { listings } = facts.machines;
+  const open = listings.filter(({ host, listeners }) => {
+    const elections = electionPorts(serversOnHost(host, facts), facts);
+    const ports = peerPorts(serversOnHost(host, facts), facts).filter((port) => !elections.includes(port));
+    return listeners.some(({ port }) => ports.includes(port));
+  });
+  const [first, ...more] = new Set(open.map(({ host }) => host));
+  return listings.length > 1 && more.length === 0 && first ? first : null;
+}

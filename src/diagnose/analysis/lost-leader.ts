@@ -1,0 +1,138 @@
+/** Finds cases where a leader and its followers lost contact after an election. */
+
+import type { Support } from "../../trace/cluster/quorum.ts";
+import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
+import { determineLeadership } from "../facts/leadership.ts";
+import type { Finding } from "../model/finding.ts";
+import type { Occurrence } from "../model/repeated-log-message.ts";
+import { isKnownSid } from "../model/unknown-sid.ts";
+import { parseSyncedSids } from "../parse/java-errors.ts";
+
+/**
+ * Returns how many servers a quorum needs. If the configuration has `group.N` lines, returns how many groups it needs.
+ * Returns 0 if the servers have voting weights that the input does not show.
+ */
+export function quorumSize({ members }: Facts): number {
+  const { need, guessed } = members.supportOf([]);
+  return guessed === "weights" ? 0 : need;
+}
+
+/**
+ * Reports leaders and followers that lost contact, with these kinds of finding:
+ * - `partition`: the leader lost its quorum but kept some followers.
+ * - `leader-silent`: a follower timed out while waiting for its leader.
+ * - `quorum-lost`: a leader lost its quorum.
+ */
+export function findLeaderLosses(facts: Facts): Finding[] {
+  const need = quorumSize(facts);
+  const { logs, members } = facts;
+  const lost = logs.flatMap(({ sid, roles }) => (roles.quorumLost ? [{ sid, ...roles.quorumLost }] : []));
+  const silent = logs.flatMap(({ sid, roles }): SilentLeader[] =>
+    roles.leaderTimeouts ? [inferLeader({ sid, ...roles.leaderTimeouts }, lost)] : [],
+  );
+  const partitions = lost.flatMap((one) => {
+    const syncedSids = parseSyncedSids(one.reason) ?? [];
+    const lostFollowers = silent.filter(({ leader }) => leader === one.sid);
+    const isNear = lostFollowers.every(
+      ({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < partitionWindowMs,
+    );
+    // If the leader lost all its followers, the cause may be a pause of the leader's process, not the network. So
+    // report a partition only if the leader kept at least one follower.
+    const isPartition =
+      isKnownSid(one.sid) && syncedSids.some((sid) => sid !== one.sid) && lostFollowers.length > 0 && isNear;
+    return isPartition && lostFollowers.every(({ sid }) => !syncedSids.includes(sid))
+      ? [{ one, kept: syncedSids, left: lostFollowers }]
+      : [];
+  });
+  const inPartitions = new Set<unknown>(partitions.flatMap(({ one, left: lostFollowers }) => [one, ...lostFollowers]));
+  return [
+    ...partitions.map(({ one, kept: syncedSids, left: lostFollowers }) => {
+      const others = sidsOf(lostFollowers);
+      const groups = [syncedSids, others];
+      const halved = groups.map((group) => members.supportOf(group)).every(lacksQuorum);
+      const isLasting = halved && determineLeadership(facts).leader === null;
+      const detail = { kind: "partition", leader: one.sid, groups, halved } as const;
+      return findingFromLogs(
+        isLasting ? "error" : "warning",
+        [...syncedSids, ...others],
+        [one, ...lostFollowers],
+        detail,
+      );
+    }),
+    ...toLeaderSilentFinding(
+      silent.filter((one) => !inPartitions.has(one)),
+      lost,
+      facts,
+    ),
+    ...lost
+      .filter((one) => !inPartitions.has(one))
+      .map((one) => {
+        const detail = { kind: "quorum-lost", synced: parseSyncedSids(one.reason), need, late: one.late } as const;
+        return findingFromLogs("warning", [one.sid], [one], detail);
+      }),
+  ];
+}
+
+function lacksQuorum({ have, need, guessed }: Support): boolean {
+  return have < need && !guessed;
+}
+
+interface LostQuorum extends Occurrence {
+  readonly sid: number;
+  readonly reason: string;
+}
+
+interface SilentLeader extends Occurrence {
+  readonly sid: number;
+  readonly leader: number | null;
+}
+
+function isNear({ last }: Occurrence, other: Occurrence): boolean {
+  return Math.abs((last.ms ?? 0) - (other.last.ms ?? 0)) < partitionWindowMs;
+}
+
+/**
+ * A follower can log that its leader timed out, without naming the leader. This fills in the leader's id if exactly one
+ * other server logged the loss of its quorum at about the same time.
+ */
+function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLeader {
+  const [only, ...others] = lost.filter(
+    (other) => isKnownSid(other.sid) && other.sid !== one.sid && isNear(one, other),
+  );
+  return one.leader === null && only && others.length === 0 ? { ...one, leader: only.sid } : one;
+}
+
+/** A `syncLimit` of at most this many ticks is so short that even healthy followers may time out. */
+const shortSyncLimit = 2;
+
+function toLeaderSilentFinding(
+  silent: readonly SilentLeader[],
+  lost: readonly LostQuorum[],
+  { configs }: Facts,
+): Finding[] {
+  if (silent.length === 0) return [];
+  const sids = silent.map(({ sid }) => sid);
+  const leader = commonLeaderOf(silent);
+  const isObserved = silent.every(({ last }) => /^Exception when observing/.test(last.text));
+  const own = lost.filter((one) => one.sid === leader && silent.some((other) => isNear(one, other)));
+  const lostAllFollowers = own.some(({ reason }) => parseSyncedSids(reason)?.every((sid) => sid === leader));
+  const ticks = configs.flatMap(({ settings }) => settings.get("syncLimit") ?? []).map(({ value }) => Number(value))[0];
+  const finding = findingFromLogs("warning", sids, [...silent, ...(lostAllFollowers ? own : [])], {
+    kind: "leader-silent",
+    leader,
+    ...(isObserved && { observed: true as const }),
+    ...(lostAllFollowers && { alone: true as const }),
+    ...(ticks !== undefined && ticks > 0 && ticks <= shortSyncLimit && { ticks }),
+  });
+  // `count` is how often the problem occurred. When a leader loses all followers, each of them logs the same outage.
+  // Adding up their counts would count that outage several times, so take the highest.
+  return [lostAllFollowers ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
+}
+
+/** Returns the leader that the items agree on, or null if they name no leader or several leaders. */
+export function commonLeaderOf(all: readonly { readonly leader: number | null }[]): number | null {
+  const leaders = new Set(all.flatMap(({ leader }) => leader ?? []));
+  const [leader = null] = leaders;
+  return leaders.size === 1 ? leader : null;
+}

@@ -1,0 +1,139 @@
+/**
+ * Checks that a StatefulSet, its Service and the `server.N` lines match. If they do not match, the pods do not get the
+ * expected DNS names.
+ */
+
+import type { Service, StatefulSet } from "../../formats/containers/kubernetes-workloads.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import type { ConfigFile, ConfigServer } from "../evidence/config/zoo-cfg.ts";
+import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
+import { type Facts, findingFromFiles } from "../facts/facts.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import type { FindingOf } from "../model/read-finding-fields.ts";
+import { evidenceAt } from "../model/repeated-log-message.ts";
+
+type Unnamed = FindingOf<"pods-unnamed">;
+
+export function checkStatefulSets({ objects, configs }: Facts): Finding[] {
+  const servers = configs.flatMap((config) => [...config.servers.values()]);
+  const services = objects.flatMap((of) => of.services.map((service) => ({ service, of })));
+  return objects.flatMap((of) =>
+    of.sets.flatMap((set): Finding[] => {
+      const named = servers.filter((server) => serviceNameIn(server, set) !== undefined);
+      const own = lineAt(of, set.line);
+      const unlistedIdFindings = findUnlistedPodIds(set, servers, of);
+      if (unlistedIdFindings.length > 0) return unlistedIdFindings;
+      const [first, ...others] = named.filter((server) => serviceNameIn(server, set) !== set.service);
+      if (first && set.service !== "") {
+        const detail = { why: "service", wanted: serviceNameIn(first, set) ?? "", has: set.service } as const;
+        return [toUnnamedFinding(set, [first, ...others], [first.evidence, own], detail)];
+      }
+      const given = services.find(({ service }) => belongsTo(service, set));
+      const labels = Object.entries(given?.service.selector?.all ?? {});
+      const [key, value] = labels.find(([key, value]) => set.labels.all[key] !== value) ?? [];
+      if (given?.service.selector && key !== undefined) {
+        const lines = [
+          findLabelLine(given.of, key, given.service.selector.line),
+          findLabelLine(of, key, set.labels.line),
+        ];
+        const pods = set.labels.all[key];
+        const has = pods === undefined ? "" : `${key}: ${pods}`;
+        return [toUnnamedFinding(set, named, lines, { why: "selector", wanted: `${key}: ${value}`, has })];
+      }
+      if (!given || given.service.isHeadless || named.length === 0) return [];
+      return [
+        toUnnamedFinding(set, named, [lineAt(given.of, given.service.line), own], {
+          why: "address",
+          wanted: "",
+          has: "",
+        }),
+      ];
+    }),
+  );
+}
+
+/** Maximum number of pods that are checked, in case a manifest has a huge replica count. */
+const maxPods = 100;
+
+/** Finds pods whose start script gives them a server id that is not in the server list. */
+function findUnlistedPodIds(
+  { name, pods, numbered }: StatefulSet,
+  servers: readonly ConfigServer[],
+  manifest: ManifestFile,
+): Finding[] {
+  const own = servers.flatMap((server) => {
+    const [, set, number] = /^(.+)-(\d{1,4})$/.exec(server.endpoints[0]?.host.split(".")[0] ?? "") ?? [];
+    return set === name ? [{ server, from: server.id - Number(number) }] : [];
+  });
+  const [wanted, ...others] = new Set(own.map(({ from }) => from));
+  if (!numbered || wanted === undefined || others.length > 0) return [];
+  const listed = sortUnique(new Set(own.map(({ server }) => server.id)));
+  const all = Array.from({ length: Math.min(pods.count, maxPods) }, (_, at) => at + pods.start + numbered.from);
+  const ids = all.filter((id) => !listed.includes(id));
+  const [id] = ids;
+  if (id === undefined) return [];
+  const { from, line } = numbered;
+  const lines = [
+    lineAt(manifest, from === wanted ? pods.line : line),
+    ...own.slice(0, 1).map(({ server }) => server.evidence),
+  ];
+  const detail = {
+    kind: "not-in-list",
+    id,
+    ids,
+    listed,
+    pods: { set: name, count: pods.count, from, wanted },
+  } as const;
+  return [findingFromFiles("error", ids, lines, detail)];
+}
+
+/**
+ * Builds a finding that says: the host names in these `server.N` lines will not resolve, because Kubernetes does not
+ * give the pods those DNS names.
+ */
+function toUnnamedFinding(
+  { name, service }: StatefulSet,
+  servers: readonly ConfigServer[],
+  lines: readonly Evidence[],
+  detail: Pick<Unnamed, "why" | "wanted" | "has">,
+): Finding {
+  const ids = sortUnique(new Set(servers.map(({ id }) => id)));
+  const hosts = [...new Set(servers.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
+  return findingFromFiles("error", [], lines, { kind: "pods-unnamed", set: name, service, ids, hosts, ...detail });
+}
+
+function lineAt({ file, lines }: ManifestFile, line: number): Evidence {
+  return evidenceAt(file, line - 1, lines[line - 1]);
+}
+
+/** Returns the manifest line that sets the label `key`, searching from line number `from`. */
+function findLabelLine(manifest: ManifestFile, key: string, from: number): Evidence {
+  const isLabel = (line: string) => line.replace(/["']/g, "").trim().startsWith(`${key}:`);
+  const at = manifest.lines.slice(from - 1).findIndex(isLabel);
+  return lineAt(manifest, from + Math.max(at, 0));
+}
+
+/**
+ * Returns the names of the Kubernetes manifest files for which the pods' DNS names can be checked. The check needs a
+ * StatefulSet in the file, and its Service anywhere in the input. Files that were already read as ZooKeeper
+ * configuration are left out.
+ */
+export function findCheckableManifests(objects: readonly ManifestFile[], configs: readonly ConfigFile[]): Set<string> {
+  const services = objects.flatMap((one) => one.services);
+  const checkable = objects.filter(({ sets }) => sets.some((set) => services.some((one) => belongsTo(one, set))));
+  const files = checkable.map(({ file }) => file);
+  return new Set(files.filter((file) => !configs.some(({ firstSetting }) => firstSetting.file === file)));
+}
+
+function belongsTo({ name, namespace }: Service, set: StatefulSet): boolean {
+  return name === set.service && (namespace ?? set.namespace) === (set.namespace ?? namespace);
+}
+
+/**
+ * Returns the Service in the host name of a pod, such as "zk-hs" in "zk-0.zk-hs.infra.svc". Returns undefined if the
+ * pod is not from this StatefulSet.
+ */
+function serviceNameIn({ endpoints }: ConfigServer, { name }: StatefulSet): string | undefined {
+  const [pod = "", service] = endpoints[0]?.host.split(".") ?? [];
+  return pod.replace(/-\d+$/, "") === name && /-\d+$/.test(pod) ? service : undefined;
+}

@@ -1,0 +1,208 @@
+/** Finds running servers that do not receive each other's votes. */
+
+import { defaultTiming } from "../../scenario/model/defaults.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { groupBy } from "../../trace/query/group-by.ts";
+import { findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
+import {
+  type LookingPeriod,
+  longerPeriod,
+  longestSendGapMs,
+  longestSilence,
+  lookingDurationMs,
+} from "../evidence/server-log/looking-time.ts";
+import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import type { TimeSpan } from "../evidence/server-log/uptime-tracker.ts";
+import { isServerGone } from "../facts/down-at-end.ts";
+import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
+import { lastLogs } from "../facts/last-logs.ts";
+import { determineLeadership } from "../facts/leadership.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import type { FindingOf } from "../model/read-finding-fields.ts";
+import type { Occurrence } from "../model/repeated-log-message.ts";
+
+/**
+ * A server that closes its election connection to a peer this many times has a problem. Closing it once is normal: a
+ * server drops any connection that it opened to a higher id, and waits for that peer to connect back.
+ */
+export const minDropped = 3;
+
+/**
+ * Returns true if a server closed its election connection to a peer abnormally often. Three times is always abnormal.
+ * Twice is abnormal if the two were at least `graceMs` apart.
+ */
+function isDroppedRepeatedly(dropped: Occurrence | undefined): dropped is Occurrence {
+  if (!dropped) return false;
+  const apartMs = (dropped.last.ms ?? 0) - (dropped.first.ms ?? 0);
+  return dropped.count >= minDropped || (dropped.count > 1 && apartMs >= graceMs);
+}
+
+/** Finds running peers whose votes did not reach a server. Checks the longest period that each server spent LOOKING. */
+export function findSilentPeers(facts: Facts): Finding[] {
+  const pairs = findSilentPairs(facts);
+  const each = groupBy(pairs, (one) => `${one.kind} ${one.sids[0]} ${"mutual" in one && one.mutual}`).map(mergePeers);
+  return [...findPartition(pairs, facts), ...each];
+}
+
+/** Reports a partition if the servers form two groups that receive votes only from within their own group. */
+function findPartition(pairs: readonly Silence[], facts: Facts): Finding[] {
+  const mutual = pairs.filter((one) => one.kind === "one-way" && one.mutual);
+  const isSilent = (a: number, b: number) => mutual.some(({ sids }) => sids.includes(a) && sids.includes(b));
+  const sides: number[][] = [];
+  for (const sid of sortUnique(mutual.flatMap(({ sids }) => sids))) {
+    const own = sides.filter((side) => side.some((other) => !isSilent(sid, other)));
+    for (const side of own) sides.splice(sides.indexOf(side), 1);
+    sides.push([...own.flat(), sid]);
+  }
+  if (sides.length !== 2 || sides.some((side) => side.length < 2)) return [];
+  const halved = sides.map((side) => facts.members.supportOf(side)).every((one) => one.have < one.need && !one.guessed);
+  const seen = mutual.flatMap(({ evidence }) => evidence.slice(0, 1).map(singleOccurrence));
+  return [findingFromLogs("error", sides.flat(), seen, { kind: "partition", leader: null, groups: sides, halved })];
+}
+
+/**
+ * Merges findings such as "S1 gets no votes from S2" and "S1 gets no votes from S3" into one finding with two peers.
+ */
+function mergePeers(group: readonly [Silence, ...Silence[]]): Silence {
+  const [first] = group;
+  if (group.length === 1) return first;
+  const peers = sortUnique(group.flatMap((one) => one.peers));
+  const sids = [...new Set(group.flatMap((one) => one.sids))];
+  const evidence = group.flatMap((one) => one.evidence.slice(0, 1));
+  const count = group.reduce((sum, one) => sum + one.count, 0);
+  const rest = first.evidence.slice(1);
+  return { ...first, sids, peers, count, evidence: [...new Set([...evidence, ...rest])].slice(0, 4) };
+}
+
+type Silence = FindingOf<"one-way" | "wildcard-address">;
+
+function findSilentPairs(facts: Facts): Silence[] {
+  const pairs = facts.logs.flatMap((log) => {
+    const looking = longerPeriod(log.longestLooking, log.looking);
+    if (!looking || looking.hasUnknownSender || lookingDurationMs(looking) < graceMs) return [];
+    // Look for missing votes only from voting members, because a log never shows votes from observers.
+    return facts.members.participants.flatMap((peer) => {
+      const silence = findSilence(peer, log, looking, facts);
+      return silence ? [{ log, looking, peer, silence }] : [];
+    });
+  });
+  const reported = new Set<string>();
+  return pairs.flatMap(({ log, looking, peer, silence }): Silence[] => {
+    const mutual = pairs.some((other) => other.log.sid === peer && other.peer === log.sid);
+    // If two servers receive no votes from each other, report the pair only once.
+    if (mutual && reported.has(`${peer} ${log.sid}`)) return [];
+    reported.add(`${log.sid} ${peer}`);
+    const seen = looking.timeouts ?? singleOccurrence(looking.since);
+    const dropped = looking.droppedConnections.get(peer);
+    if (isDroppedRepeatedly(dropped) && !isKnownBlocked(peer, log.sid, facts)) {
+      const own = findWildcardLines(log.sid, facts);
+      const detail = { kind: "wildcard-address", peer, peers: [peer], proven: own.length > 0 } as const;
+      return [
+        {
+          ...findingFromLogs("error", [log.sid], [dropped, ...own.map(singleOccurrence)], detail),
+          count: dropped.count,
+        },
+      ];
+    }
+    if (isKnownBlocked(peer, log.sid, facts)) return [];
+    const sids = mutual ? [log.sid, peer] : [log.sid];
+    const detail = {
+      kind: "one-way",
+      peer,
+      peers: [peer],
+      mutual,
+      silentMs: looking.firstVoteMs.has(peer) ? silence.to - silence.from : null,
+      isHeard: isHeardBy(peer, log.sid, silence, facts),
+      longestWaitMs: looking.longestWaitMs,
+    } as const;
+    // Use the last "Notification time out" log line as the evidence, because it shows the longest wait.
+    return [{ ...findingFromLogs("error", sids, [seen], detail), evidence: [seen.last] }];
+  });
+}
+
+/** Returns the longest period in which a running peer sent no vote to a LOOKING server, if it is abnormally long. */
+function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts: Facts): TimeSpan | undefined {
+  const silence = longestSilence(looking, peer);
+  const { from, to } = silence;
+  // True if connections to the peer were repeatedly opened and dropped. The peer is then assumed to be running.
+  const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.unreachable.has(peer);
+  if (peer === log.sid || to - from < graceMs) return undefined;
+  if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
+  // True if the server was still waiting for the peer's first vote. Such a wait is always reported. A gap after the
+  // first vote may be normal, because the peer waits before it resends.
+  const isBeforeFirstVote = (looking.firstVoteMs.get(peer) ?? to) >= to;
+  // How long the peer may normally go without sending a vote. A LOOKING peer resends on its own timeout. A peer that
+  // has a leader only answers our votes, so our own timeout matters too.
+  const waitMs = Math.max(
+    longestRetryMs(peer, facts),
+    looking.peersThatHadLeader.has(peer) ? looking.longestWaitMs : 0,
+  );
+  return isBeforeFirstVote || to - from > waitMs + graceMs / 10 ? silence : undefined;
+}
+
+/**
+ * Estimates the longest time that server `sid` waits before resending its vote, in ms. Without a log from that server,
+ * returns ZooKeeper's upper limit (`maxNotificationInterval`).
+ */
+function longestRetryMs(sid: number, { logs }: Facts): number {
+  const own = logs.filter((log) => log.sid === sid);
+  // Estimate the wait between votes as twice the longest logged timeout, because ZooKeeper doubles it each time.
+  const waits = own.flatMap(({ longestLooking, looking }) =>
+    [longestLooking, looking].map((one) =>
+      one ? Math.max(longestSendGapMs(one), one.timeouts ? 2 * one.longestWaitMs : lookingDurationMs(one)) : 0,
+    ),
+  );
+  return own.length === 0 ? defaultTiming.maxNotificationInterval : Math.max(...waits);
+}
+
+function wasRunningDuring({ from, to }: TimeSpan, peer: number, log: ServerLog, facts: Facts): boolean {
+  const { logs } = facts;
+  const own = lastLogs(logs).find(({ sid }) => sid === peer);
+  const presences = logs.filter(({ sid }) => sid === peer).map(({ uptime }) => uptime);
+  const isUp = (first: number, last: number) =>
+    presences
+      .reduce(
+        (left, presence) => left.flatMap((one) => presence.uptimeWithin(one)),
+        [{ from: Math.max(first, from), to: Math.min(last, to) }],
+      )
+      .some((one) => one.to - one.from >= graceMs);
+  const serves = isServing(peer, facts);
+  return logs.some((other) => {
+    if (other.sid === peer) {
+      return isUp(other.first.ms ?? 0, serves && other === own ? Math.max(other.until, to) : other.until);
+    }
+    const heard = other.sid === log.sid ? undefined : other.heard.get(peer);
+    return heard !== undefined && isUp(heard.first, heard.last);
+  });
+}
+
+/** Returns whether a server leads or follows with a quorum when the logs end. */
+export function isServing(sid: number, facts: Facts): boolean {
+  const { leader, following, isSeen } = determineLeadership(facts);
+  return isSeen && (sid === leader || following.includes(sid)) && !isServerGone(sid, facts);
+}
+
+/**
+ * Returns whether `peer` probably received votes from the server `sid` during a time span. Only the times of the first
+ * and last vote are compared with the span.
+ */
+function isHeardBy(peer: number, sid: number, { from, to }: TimeSpan, { logs }: Facts): boolean {
+  return logs.some((log) => {
+    const heard = log.sid === peer ? log.heard.get(sid) : undefined;
+    return heard !== undefined && heard.first < to && heard.last > from;
+  });
+}
+
+/** Returns whether the log of `peer` shows that it cannot connect to the server `sid`. */
+function isKnownBlocked(peer: number, sid: number, { logs }: Facts): boolean {
+  return logs.some((log) => log.sid === peer && log.unreachable.has(sid));
+}
+
+/** Returns the configuration lines that give a server 0.0.0.0 as its own address. */
+function findWildcardLines(sid: number, { configs, myids }: Facts): Evidence[] {
+  return configs.flatMap((config) => {
+    const own = config.servers.get(sid);
+    if (!own || findConfigOwner(config, myids, configs) !== sid) return [];
+    return own.endpoints.every(({ host }) => isWildcard(host)) ? [own.evidence] : [];
+  });
+}

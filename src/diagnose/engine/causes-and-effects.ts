@@ -1,0 +1,86 @@
+/**
+ * Separates root causes from their symptoms. The report shows only the causes, because a symptom needs no fix of its
+ * own.
+ */
+
+import type { Finding } from "../model/finding.ts";
+import { includesAll, includesAny } from "../model/read-finding-fields.ts";
+import type { AnyRule, RuleSet } from "./look-up-rules.ts";
+import { findRootCauses } from "./root-causes.ts";
+import type { Cause, CauseCondition, CauseContext } from "./rule.ts";
+import { reportOrder } from "./sort-findings.ts";
+
+export interface LinkedFindings {
+  readonly causes: readonly Finding[];
+  /** The findings that are only symptoms of the reported ones. */
+  readonly explained: readonly Finding[];
+}
+
+/**
+ * Splits findings into those to report, and those to omit because another finding explains them.
+ *
+ * @param leader the server that leads at the end of the logs, if any
+ */
+export function separateCausesFromEffects(
+  findings: readonly Finding[],
+  leader: number | null,
+  rules: RuleSet,
+): LinkedFindings {
+  const followsFrom = (effect: Finding, candidates: readonly Finding[]) => {
+    const others = candidates.filter((other) => other !== effect && other.severity !== "note");
+    return hasCause(effect, others, leader, rules);
+  };
+  const roots = findRootCauses(findings, followsFrom, reportOrder(findings, rules));
+  return { causes: findings.filter((one) => roots.has(one)), explained: findings.filter((one) => !roots.has(one)) };
+}
+
+function hasCause(effect: Finding, candidates: readonly Finding[], leader: number | null, rules: RuleSet): boolean {
+  const { causedBy = [], ignoresAsCause } = rules.of(effect);
+  const others = candidates.filter((other) => !ignoresAsCause?.(effect, other));
+  const errors = others.filter(({ severity, kind }) => severity === "error" && kind !== "no-quorum");
+  const context: CauseContext = {
+    others,
+    leader,
+    cutOff: new Set(errors.flatMap((error) => rules.cutOff(error))),
+    hasTag: rules.hasTag,
+    involves: (finding, sids) => includesAny(rules.involved(finding), sids),
+    absent: rules.absent,
+    isExplained: (other) =>
+      hasCause(
+        other,
+        others.filter((rest) => rest !== other),
+        leader,
+        rules,
+      ),
+  };
+  const explainsEffect = (cause: Finding) =>
+    rules
+      .of(cause)
+      .explains?.some(({ kinds, when }) => kinds.includes(effect.kind) && (when?.(effect, cause, context) ?? true));
+  return others.some(explainsEffect) || causedBy.some((cause) => causeApplies(cause, effect, context, rules));
+}
+
+/**
+ * Checks one entry of a rule's `causedBy` list. Returns true if the diagnosis contains such a cause for the finding
+ * `effect`.
+ */
+function causeApplies(cause: Cause<Finding>, effect: Finding, context: CauseContext, rules: RuleSet): boolean {
+  // Each callback expects one particular kind of finding, and this cast hides that. It is safe because `isCandidateFor`
+  // below filters out all other kinds first.
+  const { errorsOnly, when, forAll, covers } = cause as CauseCondition<Finding, Finding>;
+  const matches = context.others.filter(
+    (other) =>
+      isCandidateFor(cause, rules.of(other)) &&
+      (!errorsOnly || other.severity === "error") &&
+      (when?.(effect, other, context) ?? true),
+  );
+  if (!forAll) return matches.length > 0;
+  const wanted = forAll(effect);
+  const covered = matches.flatMap((match) => covers?.(effect, match, context) ?? match.sids);
+  return wanted.length > 0 && includesAll(covered, wanted);
+}
+
+function isCandidateFor(cause: Cause<Finding>, { kind, tags = [] }: AnyRule): boolean {
+  if (cause.kind !== undefined) return cause.kind === kind;
+  return cause.anyOf === "all" || includesAny(cause.anyOf, [kind, ...tags]);
+}

@@ -1,0 +1,32 @@
+/** Reads the path of the configuration that a server loads at startup. */
+
+import { type ImageVariables, variablesOfImage } from "../../../formats/containers/find-image.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
+
+export interface LoadedConfigPath {
+  readonly path: string;
+  /**
+   * The environment variables of the Docker image that generated the configuration file, or undefined if no known image
+   * did.
+   */
+  readonly image: ImageVariables | undefined;
+  readonly evidence: Evidence;
+}
+
+/** Matches the startup message that names the configuration file (QuorumPeerConfig.parse). */
+const readingMessage = /Reading configuration from: (\S+)/;
+
+/** Returns the configuration file that the server loaded at its last start, as a list of at most one entry. */
+export function readLoadedConfigPaths(document: Document): LoadedConfigPath[] {
+  const { lines } = document;
+  const at = lines.findLastIndex((line) => readingMessage.test(line));
+  const path = readingMessage.exec(lines[at] ?? "")?.[1]?.replace(/[^/]+\/\.\.\//g, "");
+  return path === undefined ? [] : [{ path, image: imageOf(path, document.text), evidence: document.evidenceAt(at) }];
+}
+
+function imageOf(path: string, text: string): ImageVariables | undefined {
+  if (path === "/conf/zoo.cfg") return variablesOfImage("zookeeper");
+  if (path.startsWith("/opt/bitnami/")) return variablesOfImage("bitnami/zookeeper");
+  return /^===> (?:Configuring|Launching)/m.test(text) ? variablesOfImage("cp-zookeeper") : undefined;
+}

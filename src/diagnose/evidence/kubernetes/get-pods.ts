@@ -1,0 +1,83 @@
+/** Reads the output of `kubectl get pods`: which pods form an ensemble, and how many of them are ready. */
+
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { PodEnsemble } from "../../model/finding-types/process-problems.ts";
+import { workloadOf } from "../pasted-text/container-names.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
+import { parsePodRow } from "./pod-row.ts";
+
+export interface ListedPod {
+  readonly namespace: string;
+  readonly name: string;
+  /**
+   * How many pods in this pod's ensemble are ready. Null if the `kubectl` output is filtered or lists only this pod.
+   */
+  readonly ensemble: PodEnsemble | null;
+}
+
+/** Matches pod states that are only temporary, such as Pending or Terminating. */
+const transientState =
+  /^(?:Pending|ContainerCreating|PodInitializing|Init:\d|Terminating|ErrImagePull|ImagePullBackOff|Completed)/;
+/** Captures the namespace in `kubectl -n NAMESPACE`, whose output has no namespace column. */
+const namespaceOption = /\b(?:kubectl|oc)\b.* (?:-n|--namespace)[ =]?([\w-]+)/;
+/**
+ * Matches a kubectl or oc command that is piped to grep or awk, so its output may lack some of the servers. Does not
+ * match if the filter contains "zoo" or "zk".
+ */
+const filteredCommand = /\b(?:kubectl|oc)\b.*\| *(?:grep|awk)\b(?!.*(?:zoo|zk))/i;
+
+/**
+ * `kubectl get pods -w` prints a new row whenever a pod changes. This is the maximum number of older rows that are kept
+ * for each pod.
+ */
+const maxRowsPerPod = 20;
+
+/**
+ * Returns the line indexes of outdated rows in `kubectl get pods -w`, which prints a new row whenever a pod changes. A
+ * row is outdated in two cases:
+ * - It shows a temporary state such as Pending, and the pod is listed again.
+ * - A later row of the pod has a lower restart count, so the pod was replaced.
+ */
+export function findOutdatedRows(document: Document): Set<number> {
+  const outdated = new Set<number>();
+  const rows = new Map<string, { at: number; state: string; restarts: number }[]>();
+  for (const [at, line] of document.lines.entries()) {
+    if (/\b(?:kubectl|oc)\b/.test(line)) rows.clear();
+    const row = parsePodRow(line);
+    if (!row) continue;
+    const { state, restarts } = row;
+    const key = `${row.namespace}/${row.name}`;
+    const before = rows.get(key) ?? [];
+    for (const one of before) if (transientState.test(one.state) || restarts < one.restarts) outdated.add(one.at);
+    const current = before.filter((one) => !outdated.has(one.at)).slice(-maxRowsPerPod);
+    rows.set(key, [...current, { at, state, restarts }]);
+  }
+  return outdated;
+}
+
+/** Returns the ZooKeeper pods in the output of `kubectl get pods`, by line index. */
+export function readPodLists(document: Document): Map<number, ListedPod> {
+  const rows: { at: number; namespace: string; name: string; isReady: boolean; isWhole: boolean }[] = [];
+  let namespace = "";
+  let isWhole = true;
+  for (const [at, line] of document.lines.entries()) {
+    if (/\b(?:kubectl|oc)\b/.test(line))
+      [namespace, isWhole] = [namespaceOption.exec(line)?.[1] ?? "", !filteredCommand.test(line)];
+    const row = parsePodRow(line);
+    if (!row?.isServer) continue;
+    rows.push({ at, namespace: row.namespace ?? namespace, name: row.name, isReady: row.isReady, isWhole });
+  }
+  const ensembles = groupBy(rows, (one) => `${one.namespace}/${workloadOf(one.name)}`);
+  return new Map(
+    ensembles.flatMap((group) => {
+      // If a pod is listed twice, use its last row.
+      const last = new Map(group.map((one) => [one.name, one]));
+      const ready = [...last.values()].filter((one) => one.isReady).length;
+      const isKnown = last.size > 1 && group.every((one) => one.isWhole);
+      return group.map(({ at, namespace, name }): [number, ListedPod] => [
+        at,
+        { namespace, name, ensemble: isKnown ? { namespace, ready, of: last.size } : null },
+      ]);
+    }),
+  );
+}

@@ -1,0 +1,34 @@
+/**
+ * Finds shell errors in environment files that a start script loads with `source`. After such an error, Bash still
+ * starts the server, but the file's settings are missing.
+ */
+
+import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
+import type { Evidence } from "../../model/finding.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
+
+export interface EnvScriptError {
+  readonly path: string;
+  readonly reason: string;
+  readonly evidence: Evidence;
+}
+
+const shellError =
+  /(?:^|[\s|])((?:\/|\.\.?\/)?[^\s:|]*(?:\.env|env\.sh|\/etc\/(?:default|sysconfig)\/[^\s:]+|profile|\.bashrc)): line \d+: (\S.*)$/;
+/**
+ * Matches the messages that zkServer.sh or the server prints while starting. If a shell error appears above such a
+ * message, the start continued despite the error.
+ */
+const startContinues =
+  /JMX enabled by default|^.{0,80}Using config: |Starting zookeeper \.\.\.(?!.*FAILED)|Reading configuration from: /;
+
+export function readEnvScriptErrors(document: Document): EnvScriptError[] {
+  if (!/env|profile|bashrc|\/etc\//.test(document.text)) return [];
+  const { lines } = document;
+  const last = lines.findLastIndex((line) => startContinues.test(line));
+  return lines.slice(0, Math.max(last, 0)).flatMap((line, at) => {
+    const [, path, reason = ""] = shellError.exec(translateOsMessages(line)) ?? [];
+    const evidence = document.evidenceAt(at);
+    return path === undefined ? [] : [{ path, reason, evidence }];
+  });
+}

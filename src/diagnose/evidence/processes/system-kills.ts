@@ -1,0 +1,242 @@
+/**
+ * Finds out why a server was killed or never started. The server cannot log this itself, so the reason comes from the
+ * output of Kubernetes, Docker, systemd or the kernel.
+ */
+
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { type ExitCode, exitCodes, type Killer } from "../../model/finding-types/process-problems.ts";
+import { findOutdatedRows, type ListedPod, readPodLists } from "../kubernetes/get-pods.ts";
+import {
+  areDeploymentsZeroBased,
+  isZooKeeperWorkload,
+  noWorkload,
+  parseDockerInspectName,
+  parseWorkloadHeading,
+  podRowPrefix,
+  readPodNames,
+  type WorkloadName,
+  workloadNamedInLine,
+} from "../pasted-text/container-names.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
+
+export interface SystemKill {
+  readonly by: Killer;
+  /**
+   * The server id that the name of the pod or container suggests, such as 1 for the pod "zk-0". Undefined if the name
+   * suggests none.
+   */
+  readonly sid: number | undefined;
+  /** The name of the pod or container, or "" if it is not shown. */
+  readonly name: string;
+  /** The number of restarts, or null if it is not shown. */
+  readonly restarts: number | null;
+  /** The process's exit code, or null if it is not one of the known `exitCodes`. */
+  readonly code: ExitCode | null;
+  /** The name of the service, if systemd reports the exit. */
+  readonly unit?: string;
+  readonly evidence: Evidence;
+  /** The last line that the container printed before it exited, if the text contains it. */
+  readonly said?: Evidence | undefined;
+  /** The pod's entry in the output of `kubectl get pods`, if there is one. */
+  readonly pod?: ListedPod | undefined;
+}
+
+/** Matches a container's line in the output of `docker compose up`, such as "zoo1  | …", except stack frames. */
+const containerOutput = /^([\w.-]+) +\| (?!\s*at |\s*\.\.\. \d)(?=.*\S)/;
+
+/**
+ * Builds a regex source that matches a recent exit in the output of Docker, Kubernetes, systemd or Supervisor. `codes`
+ * lists the exit codes, as in "126|127".
+ */
+const exitCodePattern = (codes: string) =>
+  `exited with code (?:${codes})\\b|Exited \\((?:${codes})\\) .*(?:second|minute|hour)s? ago|Restarting \\((?:${codes})\\) |` +
+  `^\\s*Exit Code: +(?:${codes})\\b|"ExitCode": ?(?:${codes})\\b|^(?=.* Exit (?:${codes})\\s*$)\\S*(?:zoo|zk)|` +
+  `exited: \\S*(?:zoo|zk)\\S* \\(exit status (?:${codes})\\b|(?:zoo|zk)\\S*\\.service: Main process exited, code=exited, status=(?:${codes})\\b`;
+
+const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
+  [
+    "memory",
+    /\bOOMKilled(?!"? ?: ?false)|(?:[Oo]ut of memory|oom).*Kill(?:ed)? process \d+ \(java\)|result 'oom-kill'|by the OOM killer/,
+  ],
+  // Exit codes 134 and 139 mean SIGABRT and SIGSEGV, because a shell adds 128 to the number of a signal.
+  [
+    "crashed",
+    new RegExp(
+      `${exitCodePattern("134|139")}|(?:zoo|zk)\\S*\\.service: Main process exited, code=(?:dumped|killed), status=(?:6|11)/|` +
+        "terminated by SIG(?:ABRT|SEGV)|^qemu\\S*: uncaught target signal",
+    ),
+  ],
+  ["probe", /Liveness probe failed|failed liveness probe/],
+  ["evicted", /The node was low on resource|^(?:pod\/)?\S+ +\d+\/\d+ +Evicted\b|\bReason: +Evicted\b/],
+  ["node", /^(?:pod\/)?\S+ +\d+\/\d+ +(?:Unknown|NodeLost)\b|\bNodeNotReady\b.*pod/],
+  ["unit", /(?:zoo|zk|ExecStart).*status=2\d\d\/[A-Z]+/],
+  [
+    "signal",
+    /code=killed, status=9\b|exited with code 137\b|Exited \(137\)(?! \d+ (?:week|month|year)s? ago)|^\s*Exit Code: +137\b|"ExitCode": ?137\b|^(?=.* Exit 137\s*$)\S*(?:zoo|zk)/,
+  ],
+  // Exit code 143 means that the container received SIGTERM. If `kubectl describe` shows this code, the usual reason is
+  // a failed liveness probe.
+  ["probe", /^\s*Exit Code: +143\b/],
+  // Matches the detailed error for a Docker image that cannot be pulled. This pattern comes before the one for
+  // "ImagePullBackOff", so that the report quotes the more helpful line.
+  [
+    "image",
+    /Failed to pull image|trying and failing to pull image|manifest (?:for \S+ not found|unknown)|pull access denied/,
+  ],
+  ["image", /\b(?:ImagePullBackOff|ErrImagePull|InvalidImageName)\b/],
+  ["volume", /\b(?:FailedAttachVolume|FailedMount)\b|Multi-Attach error/],
+  ["setup", /\b(?:CreateContainerConfigError|CreateContainerError|RunContainerError)\b/],
+  // A pod that is still being created after ten minutes is waiting for something, such as a volume or a ConfigMap.
+  ["setup", /^(?:pod\/)?\S+ +0\/\d+ +(?:ContainerCreating|PodInitializing|Init:\d+\/\d+) +0 +(?:\d\d+m|\d+[hd])/],
+  ["forbidden", /\bFailedCreate\b.*\bpods? .*/i],
+  ["pending", /\bFailedScheduling\b|nodes are available: /],
+  // Matches a row of `kubectl get pvc` for a pod that has no storage, such as "data-zk-1 Pending".
+  [
+    "pending",
+    /^(?:persistentvolumeclaim\/)?(?=\S{0,100}(?:zoo|zk))[a-z\d][a-z\d.-]{0,200}-\d{1,4} +(?:Pending|Lost)\b(?!.* \d{1,2}s\b)/,
+  ],
+  // Matches a pending pod, unless it is less than 20 seconds old.
+  ["pending", /^(?:pod\/)?\S+ +0\/\d+ +Pending\b(?! +\d+ +1?\ds\b)/],
+  // Matches Docker's or Podman's warning that an image was built for a different CPU architecture.
+  [
+    "emulated",
+    /^(?:\W*\S*(?:zoo|zk)\S* |\W*WARNING:? )?\W*(?:The requested )?image(?:'s)? platform \(\S+\) does not match the (?:detected host|expected) platform/i,
+  ],
+  ["uncalled", new RegExp(exitCodePattern("126|127"))],
+  ["stopped", /exited with code (?:130|143)\b/],
+  // Matches a pod that keeps crashing, in the output of `kubectl get pods`.
+  ["itself", /^(?:pod\/)?\S+ +(\d+)\/(?!\1 )\d+ +(?:(?:Init:)?(?:CrashLoopBackOff|Error)|Running +(?:[5-9]|\d{2,}))\b/],
+  // Matches a failed container in `docker ps -a`. Exit codes 0, 130 and 143 are treated as a normal stop, not as a
+  // failure.
+  ["itself", /\bExited \((?!0\)|130\)|143\))\d+\) .*(?:second|minute|hour)s? ago/],
+  ["itself", /^(?=.* Exit (?!0|130|143)\d+\s*$)\S*(?:zoo|zk)/],
+  ["itself", /\bRestarting \([1-9]\d*\) |exited with code [1-9]|exited: \S*(?:zookeeper|zk)\S* \(exit status [1-9]/],
+  // Matches systemd's report of a failed server. Exit codes 130 and 143 mean that the server was stopped on purpose, so
+  // they are not failures.
+  ["itself", /(?:zoo|zk)\S*\.service: Main process exited, code=exited, status=(?!143|130)[1-9]/],
+  ["itself", /gave up: \S*(?:zoo|zk)\S* entered FATAL state|^\S*(?:zoo|zk)\S* +(?:FATAL|BACKOFF) +Exited too quickly/],
+  ["itself", /^\s*Active: failed \(Result: exit-code\)/],
+  ["itself", /^\s*(?:Reason: +CrashLoopBackOff|Exit Code: +[1-9]\d*)\b|\bBack-off restarting failed container\b/],
+  ["stopped", /^\s*Active: inactive \(dead\)|systemd\[\d+\]: Stopped .*(?:zoo ?keeper|\bzk)/i],
+  ["stopped", /\bExited \((?:0|130|143)\) .*(?:second|minute|hour|day|week|month)s? ago/],
+];
+
+const zooKeeperName = /zoo|zk/i;
+/** Matches the line in which `systemctl status` names the unit. */
+const unitHeading = /^[^\w\s]? ?([\w@.-]+)\.service(?: - |$)/;
+const systemdLine = /^\s*Active: |systemd\[\d+\]|\.service\b/;
+const startedAgain = /systemd\[\d+\]: Started .*(?:zoo ?keeper|\bzk)/i;
+/** Matches an INFO, WARN, DEBUG or TRACE line of ZooKeeper's own log. */
+const serverLogLine = / - (?:INFO|WARN|DEBUG|TRACE) +\[/;
+/** Maximum length of a line that is checked. System messages are shorter, and the patterns are slow on long lines. */
+const maxLineLength = 4000;
+
+/**
+ * Minimum number of restarts at which a container's last exit code is reported. If a container rarely restarts, its
+ * last exit may be months old and unrelated to the current problem.
+ */
+const minRestartsToReport = 5;
+
+interface Line {
+  readonly at: number;
+  readonly line: string;
+  readonly restartCountText?: string | undefined;
+}
+
+/**
+ * Yields the lines of a pasted text, without outdated "Exit Code" lines of `kubectl describe`.
+ *
+ * kubectl shows a container's last exit even if it was months ago. A container that is failing now restarts often. So
+ * an exit counts as outdated if the container's "Restart Count" is low.
+ */
+function* linesWithRestartCounts(document: Document): Generator<Line> {
+  let exit: Line | undefined;
+  for (const [at, line] of document.lines.entries()) {
+    if (line === "" || line.length > maxLineLength) continue;
+    const restartCountText = /^\s*Restart Count: +(\d+)/.exec(line)?.[1];
+    if (/^\s*Exit Code: /.test(line)) exit = { at, line };
+    else
+      yield exit && Number(restartCountText) >= minRestartsToReport
+        ? { ...exit, restartCountText }
+        : { at, line, restartCountText };
+    if (restartCountText) exit = undefined;
+  }
+  // The last "Exit Code" line was held back to wait for the container's "Restart Count" line. If the pasted text ends
+  // before that line, yield the exit code anyway.
+  if (exit) yield exit;
+}
+
+function parseExitCode(line: string): ExitCode | undefined {
+  const code = /\b(?:exited with code |Exited \(|Restarting \(|Exit Code: +|exit status |status=|Exit )(\d+)/.exec(
+    line,
+  )?.[1];
+  return exitCodes.find((one) => one === Number(code));
+}
+
+/**
+ * Finds why processes ended, in the output of kubectl, docker, journalctl and dmesg. Returns the most informative
+ * reason for each process.
+ */
+export function readSystemKills(document: Document): SystemKill[] {
+  const kills = new Map<string, SystemKill & { readonly rank: number }>();
+  const restarts = new Map<string, number>();
+  let current: WorkloadName = noWorkload;
+  let unit = "zookeeper";
+  const lastOutputLines = new Map<string, Evidence>();
+  const codes = new Map<string, ExitCode>();
+  const isFromZero = areDeploymentsZeroBased(document.text);
+  const listed = readPodLists(document);
+  const outdated = findOutdatedRows(document);
+  // Find the pod names that occur in more than one Kubernetes namespace.
+  const sharedNames = groupBy([...listed.values()], ({ name }) => name).filter(
+    (group) => new Set(group.map(({ namespace }) => namespace)).size > 1,
+  );
+  // If any pod has "zoo" or "zk" in its name, other pods such as "pinot-server-0" are assumed not to run ZooKeeper.
+  const hasZooKeeperPods = readPodNames(document.text).some((pod) => zooKeeperName.test(pod));
+  const isShared = (name: string) => sharedNames.some(([one]) => one.name === name);
+  for (const { at, line: raw, restartCountText } of linesWithRestartCounts(document)) {
+    if (outdated.has(at)) continue;
+    const line = raw.replace(podRowPrefix, "");
+    const evidence = document.evidenceAt(at);
+    const container = containerOutput.exec(line)?.[1];
+    if (container !== undefined) lastOutputLines.set(container, evidence);
+    if (serverLogLine.test(line)) continue;
+    unit = unitHeading.exec(line.trim())?.[1] ?? unit;
+    if (/^\s*Active: /.test(line) && !/zoo|zk|exhibitor/i.test(unit)) continue;
+    if (startedAgain.test(line)) for (const [key, { by }] of kills) if (by === "stopped") kills.delete(key);
+    current = parseWorkloadHeading(line, isFromZero) ?? current;
+    const inspected = parseDockerInspectName(line);
+    const before = inspected && kills.get("");
+    if (before) {
+      // `docker inspect` prints a container's exit code before its name, so the exit was stored without a name. Now
+      // that the name is known, store the exit under it.
+      kills.delete("");
+      if (inspected.sid !== undefined) kills.set(inspected.name, { ...before, ...inspected });
+    }
+    const { name, sid, count } = workloadNamedInLine(line, isFromZero) ?? inspected ?? current;
+    const pod = listed.get(at);
+    const place = pod && isShared(name) ? `${pod.namespace}/${name}` : name;
+    const restartCount = restartCountText ?? count;
+    if (restartCount) restarts.set(place, Number(restartCount));
+    const code = parseExitCode(line);
+    if (code !== undefined) codes.set(place, code);
+    const rank = exitReasonPatterns.findIndex(([, pattern]) => pattern.test(line));
+    const by = exitReasonPatterns[rank]?.[0];
+    // Only one result is kept per key. A container can have both an exit reason and a warning that its image is for
+    // another CPU. Give the warning a separate key, so that both are kept.
+    const key = by === "emulated" ? `${place} ${by}` : place;
+    if (!by || rank >= (kills.get(key)?.rank ?? exitReasonPatterns.length)) continue;
+    // Skip pods and containers that are not ZooKeeper servers.
+    if (name !== "" && sid === undefined && !isZooKeeperWorkload(name)) continue;
+    if (pod && hasZooKeeperPods && !zooKeeperName.test(name)) continue;
+    const service = systemdLine.test(line) && { unit: /([\w@.-]+)\.service\b/.exec(line)?.[1] ?? unit };
+    const known = pod ?? kills.get(key)?.pod ?? [...listed.values()].find((one) => one.name === name);
+    const found = { by, sid, name, restarts: null, code: null, ...service };
+    kills.set(key, { ...found, evidence, rank, said: lastOutputLines.get(name), pod: known });
+  }
+  return [...kills].map(([key, { rank, ...kill }]) => {
+    const place = kill.by === "emulated" ? kill.name : key;
+    return { ...kill, restarts: restarts.get(place) ?? null, code: codes.get(place) ?? null };
+  });
+}

@@ -1,0 +1,260 @@
+/**
+ * Reads a server's responses to `srvr`, `stat`, `mntr`, `ruok` and AdminServer requests, from a file or a terminal
+ * session.
+ */
+
+import { parseServerMode, parseStatusFields, type StatusFields } from "../../../formats/server-status-response.ts";
+import { areNamesZeroBased, sidFromName } from "../../../logs/identity/sid-from-name.ts";
+import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
+import { splitLines } from "../../../text/line-and-column.ts";
+import { hexZxid } from "../../../zxid.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { stripPort } from "../../parse/socket-address.ts";
+import type { ConfigFile } from "../config/zoo-cfg.ts";
+import { type CommandTarget, commandPort, commandTarget } from "../pasted-text/command-host.ts";
+import { assignLoopHosts } from "../pasted-text/for-loops.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
+import type { ServerLog } from "../server-log/server-log-summary.ts";
+import { selectLatestResponses } from "./latest-responses.ts";
+import { isStatusListLine, readStatusList, type Status } from "./solr-and-exhibitor.ts";
+import { emptyStatusDetails, type StatusMode, type StatusResponse } from "./status-response-type.ts";
+import { findMissingResponses, type MissingResponse } from "./unanswered-status-commands.ts";
+
+const responseStart = /^(?:Zookeeper version: |zk_version\s|\s*\{)/;
+
+/** Error messages of zkServer.sh, netcat and other tools, each with the server state that it implies. */
+const toolMessages: readonly (readonly [StatusMode, RegExp])[] = [
+  ["not-serving", /^Error contacting service\. ?It is probably not running/],
+  [
+    "unreachable",
+    /^(?:Ncat|nc|telnet|\(UNKNOWN\)|[\w.-]+ \[[\d.]+\] \d+ ).*(?:Connection refused|timed out|No route to host)/i,
+  ],
+  // The errors of Docker and Kubernetes for a command in a container that is not running.
+  [
+    "unreachable",
+    /^service "[^"]+" is not running|^(?:ERROR: )?No container found for |^Error response from daemon: [Cc]ontainer \S+ is not running|^error: unable to upgrade connection: container not found|^Error from server \(BadRequest\): pod \S+ does not have a host/,
+  ],
+];
+
+const asciiOnly = /^[\t -~]*$/;
+
+function parseMode(line: string): StatusMode | undefined {
+  // A response that a user retyped may contain full-width (Chinese) punctuation, so normalize it.
+  const normalized = (asciiOnly.test(line) ? line : translateOsMessages(line.normalize("NFKC"))).trimStart();
+  return parseServerMode(normalized) ?? toolMessages.find(([, pattern]) => pattern.test(normalized))?.[0];
+}
+
+/**
+ * Matches a host name in front of a response, as in `zk1: …`, `zk1 => …` or `zk1 …`. In the last form, the name must
+ * contain a digit or a dot.
+ */
+const hostPrefix = /^\s*(?:([\w.-]+) *(?::|=>|->) *|(?=\S*[\d.])(\w[\w.-]+)\s+)(\S.*)$/;
+
+/** Splits off the host that pdsh or a shell loop prints before each line, as in `zk1: Mode: follower`. */
+function splitHostPrefix(line: string): { readonly host: string | undefined; readonly text: string } {
+  const [, marked, bare, text = ""] = parseMode(line) ? [] : (hostPrefix.exec(line) ?? []);
+  const host = marked ?? bare;
+  return parseMode(text) || responseStart.test(text) ? { host, text } : { host: undefined, text: line };
+}
+
+/** Returns whether any line is part of a status response. */
+export function hasStatusResponses(lines: readonly string[]): boolean {
+  return lines.some((line) => parseMode(splitHostPrefix(line).text) !== undefined || isStatusListLine(line));
+}
+
+/** Matches the errors that a shell or a server prints if the server does not start. */
+const startupFailure =
+  /\b\w+Exception\b|already running as process|FAILED TO START|main class|加载主类|: line \d+: |: (?:No such file or directory|Permission denied|command not found)/;
+
+/**
+ * Returns whether a text contains responses to commands such as `srvr`, and has neither log lines nor startup errors.
+ */
+export function looksLikeStatusOutput(text: string): boolean {
+  return (
+    hasStatusResponses(splitLines(text)) &&
+    !/\b(?:INFO|WARN|ERROR)\b/.test(text) &&
+    !startupFailure.test(translateOsMessages(text))
+  );
+}
+
+/** Returns the responses to commands such as `srvr` in a pasted text, each with the server that sent it, if known. */
+export function readStatusResponses(document: Document): StatusResponse[] {
+  const statuses = readStatusList(document.text);
+  if (statuses.length > 0) return statuses.map((status) => toListedResponse(document, status));
+  const blocks: ResponseBuilder[] = [];
+  let target: CommandTarget = { host: "", isPod: false };
+  let port: number | undefined;
+  let config = "";
+  let block: ResponseBuilder | undefined;
+  let previousLine = "";
+  const section = new ServerSection();
+  const { lines } = document;
+  const loopHostByLine = assignLoopHosts(lines, (line) => parseMode(line) !== undefined);
+  for (const [at, whole] of lines.entries()) {
+    const { host: prefixHost, text: line } = splitHostPrefix(whole);
+    const host = prefixHost ?? loopHostByLine.get(at);
+    const mode = parseMode(line);
+    // The server that a command or heading on this terminal line refers to.
+    const targetInLine =
+      mode === undefined
+        ? commandTarget(/^[-=]{3,}$/.test(previousLine) ? `${previousLine} ${line}` : line)
+        : undefined;
+    previousLine = line;
+    const next = host === undefined ? targetInLine : host === target.host ? undefined : { host, isPod: false };
+    if (next) [target, port, config] = [next, undefined, ""];
+    port = commandPort(line) ?? port;
+    config = /^Using config: (\S+)/.exec(line)?.[1] ?? config;
+    section.note(target.host, config, at + 1);
+    if (next || responseStart.test(line) || (mode && block?.mode)) block = undefined;
+    if (!block) {
+      block = new ResponseBuilder(target);
+      blocks.push(block);
+    }
+    if (mode) block.config = config;
+    block.add(line, mode, port, section.since, document.evidenceAt(at));
+  }
+  const answers = [
+    ...blocks.flatMap((one) => one.answer ?? []),
+    ...findMissingResponses(lines).map((one) => toUnreachableResponse(document, one)),
+  ];
+  return selectLatestResponses(answers.sort((a, b) => a.evidence.line - b.evidence.line)).filter(
+    (one) => !isServedAfter(one, lines),
+  );
+}
+
+/** Builds an "unreachable" status for a command that got no reply from the server. */
+function toUnreachableResponse(document: Document, { host, isPod, port, line }: MissingResponse): StatusResponse {
+  const evidence = document.evidenceAt(line - 1);
+  return { ...emptyStatusDetails, sid: sidFromName(host, isPod), host, port, mode: "unreachable", evidence };
+}
+
+/**
+ * Returns whether a failed status check of localhost is outdated. It is outdated if a later line of the terminal
+ * session shows a client connecting to localhost successfully.
+ */
+function isServedAfter({ mode, host, evidence }: StatusResponse, lines: readonly string[]): boolean {
+  if ((mode !== "not-serving" && mode !== "unreachable") || host !== "") return false;
+  const below = lines.slice(evidence.line);
+  return below.some((line) => /Session establishment complete on server (?:localhost|127\.0\.0\.1)\b/.test(line));
+}
+
+/** Converts one server's entry on the status page of Solr or Exhibitor to a `StatusResponse`. */
+function toListedResponse(document: Document, { host, mode }: Status): StatusResponse {
+  const at = document.lines.findIndex(
+    (line) => /"host(?:name)?" ?:/.test(line) && (line.includes(`"${host}"`) || line.includes(`"${host}:`)),
+  );
+  const evidence = document.evidenceAt(at);
+  return { ...emptyStatusDetails, sid: sidFromName(host, false), host, mode, evidence };
+}
+
+/**
+ * Tracks where the output of the current server begins in a terminal session. A new host or a new zoo.cfg path means a
+ * new server.
+ */
+class ServerSection {
+  since = 1;
+  #host = "";
+  #config = "";
+
+  note(host: string, config: string, line: number): void {
+    const isOther = host !== this.#host || (config !== "" && this.#config !== "" && config !== this.#config);
+    if (isOther) [this.since, this.#config] = [line, ""];
+    this.#host = host;
+    this.#config = config || this.#config;
+  }
+}
+
+/** Builds a `StatusResponse` from the lines that a server printed for one command, such as `srvr`. */
+class ResponseBuilder {
+  mode: StatusMode | undefined;
+  config = "";
+  #port: number | undefined;
+  #since = 1;
+  readonly #target: CommandTarget;
+  #evidence: Evidence | undefined;
+  #nodes: StatusResponse["nodes"] = null;
+  readonly #fields: StatusFields = {};
+
+  constructor(asked: CommandTarget) {
+    this.#target = asked;
+  }
+
+  add(line: string, mode: StatusMode | undefined, port: number | undefined, since: number, evidence: Evidence): void {
+    if (mode) [this.mode, this.#port, this.#since, this.#evidence] = [mode, port, since, evidence];
+    const fields = parseStatusFields(line);
+    if (fields.nodes !== undefined) this.#nodes = { count: fields.nodes, evidence };
+    Object.assign(this.#fields, fields);
+  }
+
+  get answer(): StatusResponse | undefined {
+    const { host, isPod } = this.#target;
+    if (!this.mode || !this.#evidence) return undefined;
+    const { zxid, synced, voters, leader, refusedCommand } = this.#fields;
+    return {
+      sid: host === "" ? undefined : sidFromName(host, isPod),
+      host,
+      port: this.#port ?? null,
+      config: this.config,
+      mode: this.mode,
+      zxid: zxid === undefined ? null : hexZxid(zxid),
+      nodes: this.#nodes,
+      synced: synced ?? null,
+      voters: voters ?? null,
+      leader: leader ?? null,
+      command: refusedCommand ?? null,
+      evidence: this.#evidence,
+      since: this.#since,
+    };
+  }
+}
+
+/** Sets the `sid` of each response, from the hosts in configurations and logs, or from a name such as zk1. */
+export function assignResponsesToServers(
+  answers: readonly StatusResponse[],
+  configs: readonly ConfigFile[],
+  logs: readonly ServerLog[] = [],
+): StatusResponse[] {
+  const servers = configs.flatMap((config) => [...config.servers.values()]);
+  const knownHosts = [
+    ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
+    ...logs.flatMap(({ hosts }) => Array.from(hosts, ([id, place]) => ({ id, host: stripPort(place) }))),
+  ];
+  /**
+   * Returns the id of the server that runs on `host`. A short name such as zk-0 also matches zk-0.zk-hs.default.svc.
+   */
+  const sidOfHost = (host: string) =>
+    host === ""
+      ? undefined
+      : (knownHosts.find((one) => one.host === host) ?? knownHosts.find((one) => one.host.startsWith(`${host}.`)))?.id;
+  const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
+  // True if host names are numbered from 0, so that host zk-0 runs server 1.
+  const areHostsZeroBased =
+    (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
+    logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
+  return answers.map((answer) => {
+    const { host, evidence, sid } = answer;
+    // True if the server id was simply copied from the host name, such as 0 from "zk-0". If the hosts are numbered from
+    // 0, the real id is one higher.
+    const isSidFromHostName = sid !== undefined && sid === sidFromName(host, false);
+    const queriedHost = host === "" ? hostInName(evidence.file, new Set(knownHosts.map((one) => one.host))) : host;
+    const guessedSid = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);
+    return { ...answer, sid: sidOfHost(queriedHost) ?? guessedSid ?? sidFromName(evidence.file, isFromZero) };
+  });
+}
+
+/**
+ * Returns the host that a file is named after, as in 10.0.0.3.txt. Returns "" unless exactly one of `hosts` matches.
+ */
+function hostInName(file: string, hosts: ReadonlySet<string>): string {
+  const name = file.split(/[/\\]/).at(-1) ?? "";
+  const isPart = (host: string) => {
+    const at = host === "" ? -1 : name.indexOf(host);
+    return (
+      at >= 0 &&
+      !/(?:[a-z\d]|\d\.)$/i.test(name.slice(0, at)) &&
+      !/^(?:[a-z\d]|\.\d)/i.test(name.slice(at + host.length))
+    );
+  };
+  const [found = "", ...others] = [...hosts].filter(isPart);
+  return others.length === 0 ? found : "";
+}

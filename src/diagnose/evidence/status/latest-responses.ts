@@ -1,0 +1,91 @@
+/**
+ * Drops outdated responses to status commands such as `srvr`. A terminal session can show a server both before and
+ * after a restart.
+ */
+import { sidFromName } from "../../../logs/identity/sid-from-name.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import type { StatusMode, StatusResponse } from "./status-response-type.ts";
+
+/** The status responses that do not say whether a server leads or follows. */
+const modesWithoutRole: ReadonlySet<StatusMode> = new Set(["alive", "refused"]);
+
+/**
+ * Removes outdated responses to status commands such as `srvr`. A response is outdated if a later one contradicts it.
+ * Servers that share a host are told apart by their port or the path of their zoo.cfg.
+ */
+export function selectLatestResponses(answers: readonly StatusResponse[]): StatusResponse[] {
+  const received = answers.filter(({ mode }) => mode !== "unreachable");
+  const current = new Map(
+    groupBy(received, ({ host }) => host)
+      .flatMap((group) => latestPerServer(group))
+      .map((answer) => [answer.evidence, answer]),
+  );
+  return answers.flatMap((answer, at) => {
+    if (answer.mode === "leader" && isDeposed(answer, at, answers)) return [];
+    if (answer.mode !== "unreachable") return current.get(answer.evidence) ?? [];
+    return answers.slice(at).some((later) => respondsLater(answer, later)) ? [] : [answer];
+  });
+}
+
+/**
+ * Returns whether a "Mode: leader" response is outdated, because another server later changed from follower to leader.
+ */
+function isDeposed(answer: StatusResponse, at: number, answers: readonly StatusResponse[]): boolean {
+  return answers.slice(at).some((later, offset) => {
+    if (later.mode !== "leader" || isSameServer(later, answer) || !isIdentified(later)) return false;
+    const before = answers.slice(0, at + offset);
+    return before.some((one) => one.mode === "follower" && isSameServer(one, later));
+  });
+}
+
+function isSameServer(one: StatusResponse, other: StatusResponse): boolean {
+  return one.host === other.host && one.config === other.config;
+}
+
+/**
+ * Returns whether the sender of a status response is known. A host name identifies the sender, and so does a
+ * configuration path such as zk2/zoo.cfg.
+ */
+function isIdentified({ host, config }: StatusResponse): boolean {
+  return host !== "" || sidFromName(config, false) !== undefined;
+}
+
+/** Returns whether a server that was unreachable answered a later status command on the same host and port. */
+function respondsLater({ host, port }: StatusResponse, later: StatusResponse): boolean {
+  return host !== "" && later.host === host && later.port === port && later.mode !== "unreachable";
+}
+
+/**
+ * Returns the latest status responses of each server on one host. Servers are told apart by their configuration path or
+ * port.
+ */
+function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
+  const [keyOf] = [({ config }: StatusResponse) => config, ({ port }: StatusResponse) => String(port ?? "")].filter(
+    (placeOf) => new Set(answers.map(placeOf).filter(Boolean)).size > 1,
+  );
+  if (!keyOf) return dropOutdated(answers);
+  return groupBy(answers, keyOf).flatMap((group) =>
+    dropOutdated(group).map((answer) => identifyOnSharedHost(answer, keyOf(answer))),
+  );
+}
+
+/**
+ * Keeps only the status responses that agree with a server's latest mode. Example: "follower" is dropped if "leader"
+ * comes later. Responses with an unknown sender may come from different servers, so in that case all are kept.
+ */
+function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
+  if (!answers.every(isIdentified)) return [...answers];
+  const last = answers.findLast(({ mode }) => !modesWithoutRole.has(mode));
+  return answers.filter(({ mode }) => modesWithoutRole.has(mode) || mode === last?.mode);
+}
+
+/**
+ * Distinguishes servers that run on the same host. Appends the port or the zoo.cfg path to the response's `host`, and
+ * takes its `sid` from that path.
+ */
+function identifyOnSharedHost(answer: StatusResponse, configOrPort: string): StatusResponse {
+  const sid = sidFromName(answer.config, false);
+  const host =
+    answer.host === "" || configOrPort === "" ? answer.host : `${answer.host}:${answer.port ?? configOrPort}`;
+  return { ...answer, sid, host };
+}

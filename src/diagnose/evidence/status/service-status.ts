@@ -1,0 +1,61 @@
+/** Reads running servers from `kubectl get pods`, `docker ps` and `systemctl status`. */
+
+import { sidFromName } from "../../../logs/identity/sid-from-name.ts";
+import { type PodRow, parsePodRow } from "../kubernetes/pod-row.ts";
+import { areDeploymentsZeroBased } from "../pasted-text/container-names.ts";
+import type { Document } from "../pasted-text/split-into-lines.ts";
+import { parseRunningContainer } from "../processes/process-lists.ts";
+import { emptyStatusDetails, type StatusResponse } from "./status-response-type.ts";
+
+/** Matches the age of a pod that is less than two minutes old, and so is not expected to be ready yet. */
+const startupAge = /^(?:\d+s|1m(?:\d+s)?)$/;
+/** A Kubernetes pod that is still not ready after this many restarts is in a crash loop. */
+const crashLoopRestarts = 5;
+/** Matches the first line of `systemctl status`. */
+const unitHeading = /^\W*([\w@.-]+)\.service - /;
+const activeLine = /^\s*Active: active \(running\)/;
+
+interface Process {
+  readonly host: string;
+  readonly sid: number | undefined;
+  readonly isReady: boolean;
+}
+
+/**
+ * Returns the servers that kubectl, docker or systemctl show as running. If a server is listed several times, its last
+ * line wins.
+ */
+export function readWorkloadStatus(document: Document): StatusResponse[] {
+  const found = new Map<string, StatusResponse>();
+  const isFromZero = areDeploymentsZeroBased(document.text);
+  let service = "";
+  for (const [at, raw] of document.lines.entries()) {
+    service = unitHeading.exec(raw)?.[1] ?? service;
+    const row = parsePodRow(raw, isFromZero);
+    // With `kubectl get pods -w`, a later row can show that the pod has stopped.
+    if (row && row.state !== "Running") found.delete(row.name);
+    const process = activeLine.test(raw) ? serviceOf(service) : row ? podOf(row) : containerOf(raw);
+    if (!process) continue;
+    const { host, sid, isReady } = process;
+    const evidence = document.evidenceAt(at);
+    found.set(host, { ...emptyStatusDetails, sid, host, mode: isReady ? "running" : "unready", evidence });
+  }
+  return [...found.values()];
+}
+
+function serviceOf(name: string): Process | undefined {
+  return /zoo|zk/i.test(name) ? { host: "", sid: undefined, isReady: true } : undefined;
+}
+
+function podOf({ name, sid, isServer, state, restarts, age, ...row }: PodRow): Process | undefined {
+  const isReady = row.isReady || startupAge.test(age);
+  const isSteady = isReady || restarts < crashLoopRestarts;
+  return isServer && state === "Running" && isSteady ? { host: name, sid, isReady } : undefined;
+}
+
+function containerOf(line: string): Process | undefined {
+  const name = parseRunningContainer(line);
+  return name === undefined
+    ? undefined
+    : { host: name, sid: sidFromName(name, false), isReady: !line.includes("(unhealthy)") };
+}

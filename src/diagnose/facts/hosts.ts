@@ -1,0 +1,110 @@
+/** Maps the hosts in terminal output to servers and their ports. */
+
+import { sidFromName } from "../../logs/identity/sid-from-name.ts";
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import type { ConfigServer } from "../evidence/config/zoo-cfg.ts";
+import type { StatusResponse } from "../evidence/status/status-response-type.ts";
+import { portOf, stripPort } from "../parse/socket-address.ts";
+import type { Facts } from "./facts.ts";
+import { determineLeadership } from "./leadership.ts";
+
+/** The largest number in a host name, such as the 3 in "zk3", that is assumed to be a server id. */
+const maxSidInName = 9;
+
+/** Returns the servers on a host, from configurations or logs, or else from the host's name. */
+export function serversOnHost(host: string, facts: Facts): number[] {
+  const { configs, members } = facts;
+  const listed = serversListedOnHost(host, facts);
+  if (listed.length > 0 || host === "") return listed;
+  const named = sidFromName(host, false);
+  // True if the number in the host name may be used as the server id. The number must be small, as in zk3 but not
+  // node102. Also, no configuration may have `server.N` lines.
+  const isLikely = named !== undefined && named <= maxSidInName && configs.every(({ servers }) => servers.size === 0);
+  return named !== undefined && (isLikely || members.has(named)) ? [named] : [];
+}
+
+/**
+ * Returns the ids of the servers that a configuration or a log places on `host`. Does not guess an id from a host name
+ * such as "zk3".
+ */
+export function serversListedOnHost(host: string, { configs, logs }: Facts): number[] {
+  if (host === "") return [];
+  const listed = configs.flatMap(({ servers }) => [...servers.values()].filter((one) => isAt(one, host)));
+  if (listed.length > 0) return sortUnique(new Set(listed.map(({ id }) => id)));
+  const called = logs.flatMap((log) => [
+    ...[...log.hosts].filter(([, place]) => stripPort(place) === host),
+    ...[...log.unreachable].filter(([, { address }]) => stripPort(address).split("/").includes(host)),
+  ]);
+  return sortUnique(new Set(called.map(([sid]) => sid)));
+}
+
+function isAt({ endpoints }: ConfigServer, host: string): boolean {
+  return endpoints.some((one) => one.host === host);
+}
+
+/**
+ * Finds custom election ports by looking at the addresses that servers failed to connect to. Returns an empty list if
+ * the default port, 3888, is among them.
+ *
+ * @param sids the servers whose ports are wanted, or an empty list for all servers
+ */
+function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): number[] {
+  const called = logs.flatMap(({ unreachable }) =>
+    [...unreachable].flatMap(([sid, { address }]) => (sids.length === 0 || sids.includes(sid) ? [address] : [])),
+  );
+  const ports = called.map((address) => Number(portOf(address) ?? 3888));
+  return ports.includes(3888) ? [] : sortUnique(new Set(ports));
+}
+
+/** Returns the quorum and election ports of these servers, from the configuration, the logs or the defaults. */
+export function peerPorts(sids: readonly number[], facts: Facts): number[] {
+  const { configs } = facts;
+  const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));
+  const ports = servers.flatMap(({ endpoints }) =>
+    endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]),
+  );
+  const called = ports.length > 0 ? ports : portsFromFailedConnections(sids, facts);
+  return called.length > 0 ? sortUnique(new Set(called)) : [2888, 3888];
+}
+
+export function electionPorts(sids: readonly number[], facts: Facts): number[] {
+  const { configs } = facts;
+  const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));
+  const ports = servers.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort));
+  const called = ports.length > 0 ? ports : portsFromFailedConnections(sids, facts);
+  return called.length > 0 ? sortUnique(new Set(called)) : [3888];
+}
+
+export function clientPorts(sids: readonly number[], { configs }: Facts): number[] {
+  const inLines = configs
+    .flatMap(({ servers }) => [...servers.values()])
+    .flatMap(({ id, clientPort }) => (sids.includes(id) && clientPort !== null ? [clientPort] : []));
+  const set = configs.flatMap(({ settings }) => Number(settings.get("clientPort")?.value ?? Number.NaN));
+  const ports = [...inLines, ...set].filter((port) => Number.isInteger(port));
+  return ports.length > 0 ? sortUnique(new Set(ports)) : [2181];
+}
+
+/** Returns whether the configurations put all members on the same host. */
+export function isOneHost({ configs }: Facts): boolean {
+  const hosts = configs.map(
+    ({ servers }) => new Set([...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host))),
+  );
+  return hosts.some(({ size }) => size > 0) && hosts.every(({ size }) => size <= 1);
+}
+
+/** Returns whether a status response or a log shows that the host's server leads or follows. */
+export function isHostServing(host: string, sids: readonly number[], facts: Facts): boolean {
+  const { leader, following, isSeen } = determineLeadership(facts);
+  const isOwn = (one: StatusResponse) =>
+    (host !== "" && one.host === host) || (one.sid !== undefined && sids.includes(one.sid));
+  return (
+    (isSeen && sids.some((sid) => sid === leader || following.includes(sid))) ||
+    facts.answers.some((one) => isOwn(one) && /^(?:leader|follower|observer)$/.test(one.mode))
+  );
+}
+
+export function unidentifiedHosts(
+  all: readonly { readonly host: string; readonly sids: readonly number[] }[],
+): string[] {
+  return [...new Set(all.flatMap(({ host, sids }) => (sids.length === 0 && host !== "" ? [host] : [])))];
+}

@@ -1,0 +1,20 @@
+import { groupBy } from "../../trace/query/group-by.ts";
+import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+
+/**
+ * Returns the most recent log of each server. Ignores the log of a duplicate process that exited because its port was
+ * in use.
+ */
+export function lastLogs(logs: readonly ServerLog[]): ServerLog[] {
+  return groupBy(logs, ({ sid }) => String(sid)).map((group) => {
+    const own = group.filter((log) => !isSecondProcess(log));
+    return (own.length > 0 ? own : group).reduce((last, log) => (log.until >= last.until ? log : last));
+  });
+}
+
+const inUse = /Address already in use/;
+
+/** Returns whether a log comes from a duplicate process that exited because its port was in use. */
+export function isSecondProcess({ exit, lastErrors }: ServerLog): boolean {
+  return exit !== undefined && lastErrors.some(({ errorLine, reason }) => inUse.test(`${errorLine.text} ${reason}`));
+}

@@ -1,0 +1,168 @@
+/** Stores the configurations, myid files and deployment files of one ensemble. */
+
+import type { ComposeServer } from "../../formats/containers/compose-servers.ts";
+import { selectCertainSettings, type Unevaluated } from "../../formats/containers/docker-entrypoint-config.ts";
+import type { KubernetesWorkloads } from "../../formats/containers/kubernetes-workloads.ts";
+import { splitLines } from "../../text/line-and-column.ts";
+import { type NamedText, SourceText } from "../evidence/config/config-line-numbers.ts";
+import { type Container, containerOf } from "../evidence/config/container-definitions.ts";
+import { type MyidFile, readMyidFile } from "../evidence/config/myid-file.ts";
+import {
+  type ConfigFile,
+  membersOf,
+  parseConfig,
+  readConfigFile,
+  selectActiveConfigs,
+} from "../evidence/config/zoo-cfg.ts";
+import type { DataFile } from "../evidence/data-dir/data-files.ts";
+import { type EpochFile, readEpochFile } from "../evidence/data-dir/epoch-files.ts";
+import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
+import type { EmbeddedFile } from "../evidence/pasted-text/embedded-config-files.ts";
+import { findLatestMemberList } from "../facts/membership.ts";
+import type { Member } from "../model/ensemble-member.ts";
+import { type EnsembleRecords, selectEnsembleConfigs } from "./match-configs.ts";
+
+export class ConfigStore {
+  readonly configs: ConfigFile[] = [];
+  readonly myids: MyidFile[] = [];
+  readonly containers: Container[] = [];
+  readonly objects: ManifestFile[] = [];
+  readonly epochs: EpochFile[] = [];
+  readonly dataFiles: DataFile[] = [];
+
+  addConfig(file: string, text: string): void {
+    this.configs.push(readConfigFile(file, text));
+  }
+
+  /**
+   * Adds a configuration that was found inside a longer text. It is named `FILE:LINE`, because the text may contain
+   * several.
+   */
+  addEmbeddedConfig(file: string, { text, line, shown }: EmbeddedFile): void {
+    const { host = "" } = shown ?? {};
+    const label = `${file}:${line}${host === "" ? "" : ` (${host})`}`;
+    this.configs.push({ ...readConfigFile(file, text), file: label, shown });
+  }
+
+  /** Drops the configurations that belong to other ensembles. */
+  dropOtherEnsembles(records: EnsembleRecords): void {
+    this.configs.splice(0, this.configs.length, ...selectEnsembleConfigs(this.configs, records));
+  }
+
+  addMyid(file: string, text: string): void {
+    this.myids.push(readMyidFile(file, text));
+  }
+
+  /**
+   * Stores a myid file that was found in a pasted terminal session. The report calls it `FILE (HOST)`, or `FILE:LINE`
+   * if the host is unknown.
+   */
+  addEmbeddedMyid(file: string, { text, line, host = "" }: EmbeddedFile): void {
+    const label = host === "" ? `${file}:${line}` : `${file} (${host})`;
+    this.myids.push({ ...readMyidFile(label, text), host, evidence: { file, line, at: null, ms: null, text } });
+  }
+
+  /**
+   * Adds the servers of a Docker Compose file.
+   *
+   * @param origin a unique name for the Compose file, because one text may contain the files of several hosts
+   */
+  addContainers(main: NamedText, servers: readonly ComposeServer[], origin = main.file, override?: NamedText): void {
+    // Do not add the same pair of Compose file and override file twice.
+    if (override && this.containers.some((one) => one.origin === origin)) return;
+    const source = new SourceText(main, override);
+    for (const server of servers) {
+      this.containers.push(containerOf(server, source, origin));
+      if (server.settings.length === 0) continue;
+      const config = containerConfig(server, source, origin);
+      this.configs.push(config);
+      const { myid, setup, scaled, copies, name } = server;
+      if (!myid || hasUnusedId(server, servers)) continue;
+      const own = { ...readMyidFile(config.file, myid.text), evidence: source.quote(myid.line), setup, scaled };
+      this.myids.push(own);
+      // All replicas of a Docker Compose service get the same server id. Store a second myid file to stand for the
+      // other replicas, so that the duplicate id is detected.
+      if (copies > 1 && countServerLines(server) > 1) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
+    }
+  }
+
+  /**
+   * Stores the StatefulSets and Services of a Kubernetes manifest. The ZooKeeper settings of each StatefulSet are also
+   * stored as if they were a zoo.cfg.
+   */
+  addKubernetesWorkloads(file: string, text: string, objects: KubernetesWorkloads): void {
+    this.objects.push({ ...objects, file, lines: splitLines(text) });
+    if (this.configs.some(({ origin, file: other }) => (origin ?? other) === file)) return;
+    for (const { name, settings } of objects.sets.filter((set) => set.settings.length > 0)) {
+      const config = parseConfig(`${file} (${name})`, new SourceText({ file, text }), settings);
+      this.configs.push({ ...config, origin: file, isPartial: true });
+    }
+  }
+
+  addAll(other: ConfigStore): void {
+    this.configs.push(...other.configs);
+    this.myids.push(...other.myids);
+    this.containers.push(...other.containers);
+    this.objects.push(...other.objects);
+    this.epochs.push(...other.epochs);
+    this.dataFiles.push(...other.dataFiles);
+  }
+
+  /** The variables, scripts and mounted files that containers use but that are missing from the input of `diagnose`. */
+  get unchecked(): Unevaluated[] {
+    const hasPlainConfig = this.configs.some(({ origin }) => origin === undefined);
+    const all = [...this.containers, ...this.objects.flatMap(({ sets }) => sets)]
+      .flatMap(({ unevaluated }) => unevaluated)
+      .filter(({ kind }) => kind !== "config" || !hasPlainConfig);
+    return [...new Map(all.map((one) => [`${one.kind} ${one.name}`, one])).values()];
+  }
+
+  addEpoch(file: string, text: string): void {
+    this.epochs.push(readEpochFile(file, text));
+  }
+
+  addDataFile(data: DataFile): void {
+    this.dataFiles.push(data);
+  }
+
+  /** The ensemble's members, from the newest member list in the configuration files read so far. */
+  get configuredMembers(): Member[] {
+    const list = findLatestMemberList(this.configs);
+    return list ? membersOf(list) : [];
+  }
+
+  /** The server ids in outdated dynamic configuration files. */
+  get formerMembers(): Set<number> {
+    const current = new Set(selectActiveConfigs(this.configs));
+    return new Set(this.configs.flatMap((one) => (current.has(one) ? [] : [...one.servers.keys()])));
+  }
+}
+
+function containerConfig(server: ComposeServer, source: SourceText, origin: string): ConfigFile {
+  const { name, neighbours, published, forwarded, version, profiles, onOtherNetworks = [] } = server;
+  const line = server.settings[0]?.line ?? 1;
+  // A container has no name if `docker run` was called without --name.
+  const label = name === "" ? `${origin}:${line}` : `${origin} (${name})`;
+  return {
+    ...parseConfig(label, source, selectCertainSettings(server)),
+    ...{ origin, neighbours, published, forwarded },
+    isOpen: server.isOpen === true,
+    isPartial: server.unevaluated.length > 0,
+    container: { name, evidence: source.quote(line), profiles, onOtherNetworks },
+    image: version && { version: version.text, evidence: source.quote(version.line) },
+    ignored: server.ignored.map((one) => ({ ...one, evidence: source.quote(one.line) })),
+  };
+}
+
+function countServerLines({ settings }: ComposeServer): number {
+  return settings.filter(({ key }) => key.startsWith("server.")).length;
+}
+
+/**
+ * Returns whether a standalone container has the same id as another container. The duplicate is harmless, because a
+ * standalone server ignores its id.
+ */
+function hasUnusedId(server: ComposeServer, all: readonly ComposeServer[]): boolean {
+  const isStandalone = countServerLines(server) === 0 && !server.isOpen && server.unevaluated.length === 0;
+  return isStandalone && all.some((other) => other !== server && other.myid?.text === server.myid?.text);
+}

@@ -1,0 +1,132 @@
+/** Decides whether the ensemble is healthy, has problems, or cannot be judged from the input. */
+
+import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { findLeaderByOpenPort } from "../analysis/closed-ports.ts";
+import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/parsers.ts";
+import { maxFragmentLines } from "../evidence/server-log/detect-partial-log.ts";
+import type { TailBuffer } from "../evidence/server-log/log-end.ts";
+import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import { currentResponses } from "../facts/current-responses.ts";
+import { isServerGone } from "../facts/down-at-end.ts";
+import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
+import { lastLogs } from "../facts/last-logs.ts";
+import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
+import type { Finding } from "../model/finding.ts";
+
+/**
+ * Decides whether the ensemble is healthy. That needs two things: no problem was found, and the input shows a leader
+ * with a quorum. No leader is needed for a standalone server, or if the input has only configurations.
+ *
+ * @param logsWithoutElections the server logs that have no election messages
+ */
+export function decideVerdict(
+  facts: Facts,
+  findings: readonly Finding[],
+  service: Leadership,
+  logsWithoutElections: readonly TailBuffer[],
+): Verdict {
+  if (findings.some(({ severity }) => severity !== "note")) return { kind: "problems" };
+  const { logs, answers, tallies } = facts;
+  // A client's log shows a problem in the past, and a status response shows only how a server is now. So without server
+  // logs, we cannot say whether the servers caused the client's problem.
+  const hasClientProblem = facts.clients.some(({ trouble }) => trouble !== "none");
+  if (logs.length === 0 && (hasClientProblem || (facts.clients.length > 0 && answers.length === 0)))
+    return { kind: "undecided", doubt: { why: "client" } };
+  const hasNoServerOutput = logs.length + answers.length + logsWithoutElections.length + facts.lives.length === 0;
+  const [supervised] = facts.supervised;
+  if (hasNoServerOutput && supervised) {
+    const serves = facts.supervised.some(({ event }) => event === "serves");
+    return { kind: "undecided", doubt: { why: "supervisor", by: supervised.by, serves } };
+  }
+  const hasOnlyUnitsAndConfigs = facts.configs.length > 0 && hasOnlyServiceUnits(facts.machines);
+  const hostOutputCount = hasOnlyUnitsAndConfigs ? 0 : sourceFilesOf(facts.machines).size;
+  if (hasNoServerOutput && (hostOutputCount + facts.kills.length > 0 || hasNoServerEvidence(facts)))
+    return { kind: "undecided", doubt: { why: "machines", leader: findLeaderByOpenPort(facts) } };
+  const hasData =
+    facts.epochs.length + facts.dataFiles.length > 0 || (facts.configs.length === 0 && facts.myids.length > 0);
+  if (hasNoServerOutput && hasData) return { kind: "undecided", doubt: { why: "data" } };
+  const hasOnlyConfigs = hasNoServerOutput;
+  const isStandalone = tallies.of("stand-alone").length > 0 || answers.some(({ mode }) => mode === "standalone");
+  if (findings.some(({ kind }) => kind === "other-times")) return { kind: "undecided", doubt: { why: "times" } };
+  const hasCurrentResponses = logs.length > 0 && currentResponses(facts).length > 0;
+  if (!hasCurrentResponses && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
+  if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
+    return { kind: "undecided", doubt: { why: "starting" } };
+  // A log that ends in LOOKING can mean that the server is still joining, or that it died during the election. This
+  // check recognizes a server that died.
+  const isKnownDown = ({ sid, exit, until }: ServerLog) =>
+    isServerGone(sid, facts) && (exit !== undefined || facts.endMs - until >= graceMs);
+  const stillLooking = lastLogs(logs).filter(
+    (log) => log.looking && service.missing.includes(log.sid) && !isKnownDown(log),
+  );
+  if (service.isSeen && !hasCurrentResponses && stillLooking.length > 0)
+    return { kind: "undecided", doubt: { why: "joining", sids: sidsOf(stillLooking) } };
+  const awaited = findServersNotYetStarted(lastLogs(logs), service);
+  if (service.isSeen && !hasCurrentResponses && awaited.length > 0)
+    return { kind: "undecided", doubt: { why: "awaited", sids: awaited } };
+  // A status response of "Mode: leader" shows a healthy ensemble, because a server reports that mode only while it has
+  // a quorum.
+  const hasLeaderResponse = (logs.length === 0 || hasCurrentResponses) && answers.some(({ mode }) => mode === "leader");
+  if (service.isSeen || hasLeaderResponse || hasOnlyConfigs || isStandalone) return { kind: "healthy" };
+  if (logsWithoutElections.length + facts.lives.length > 0 && logs.length === 0)
+    return { kind: "undecided", doubt: doubtWithoutElections(logsWithoutElections) };
+  return { kind: "undecided", doubt: doubtOf(facts, service) };
+}
+
+/**
+ * Returns the unreachable servers that may simply not have started yet. Applies only if all logs are equally short
+ * and show a server's startup, as after `head`. Such logs end too early to show a peer that starts later.
+ */
+function findServersNotYetStarted(current: readonly ServerLog[], { unlogged }: Leadership): readonly number[] {
+  const [length, ...lengths] = new Set(current.map((log) => log.length));
+  const isCut = current.length > 1 && lengths.length === 0 && length !== undefined && length <= maxFragmentLines;
+  if (!isCut || !current.every(({ start }) => start)) return [];
+  return unlogged.filter((sid) => current.some(({ unreachable }) => unreachable.has(sid)));
+}
+
+/** Matches the first output of QuorumPeerMain or zkServer.sh. */
+const startupOutput = /Reading configuration from: |JMX enabled by default/;
+
+/** Matches the warnings of log4j and SLF4J about a missing logging configuration. */
+const noLoggerWarning = /No appenders could be found for logger|SLF4J: (?:Failed to load class|No SLF4J providers)/;
+
+/** Matches the message that a client logs when it gets a session. */
+const sessionEstablished = /Session establishment complete on server /;
+
+function doubtWithoutElections(quiet: readonly TailBuffer[]): Doubt {
+  if (quiet.some(({ text }) => noLoggerWarning.test(text))) return { why: "no-log" };
+  if (quiet.some(({ text }) => sessionEstablished.test(text))) return { why: "served" };
+  if (quiet.length > 0 && quiet.every(({ text }) => startupOutput.test(text))) return { why: "starting" };
+  const lines = new Set(quiet.map(({ linesPerContainer }) => linesPerContainer));
+  const [count] = lines;
+  const isFew =
+    quiet.length > 0 &&
+    quiet.every(({ linesPerContainer: each }) => each !== undefined && (each ?? 0) <= maxFragmentLines);
+  return isFew ? { why: "few-lines", lines: lines.size === 1 ? (count ?? null) : null } : { why: "no-states" };
+}
+
+function doubtOf({ logs }: Facts, { leader, following }: Leadership): Doubt {
+  if (logs.length === 0) return { why: "answers" };
+  if (leader !== null) return { why: "one-view", leader };
+  const current = lastLogs(logs);
+  // Find the logs that are too short to judge. They have only a few lines, and show neither the server's state nor its
+  // start.
+  const shortLogs = current.filter(
+    ({ state, start, length, hasInfoLines }) =>
+      state === undefined && !start && hasInfoLines && length !== undefined && length <= maxFragmentLines,
+  );
+  const [first] = shortLogs;
+  if (first && shortLogs.length === current.length) {
+    const haveSameLength = shortLogs.every(({ length }) => length === first.length);
+    return { why: "few-lines", lines: haveSameLength ? (first.length ?? null) : null };
+  }
+  const isStillSynchronising = ({ state, roles, logsState }: ServerLog) =>
+    logsState && (state === "LEADING" || state === "FOLLOWING") && !roles.isSynchronised;
+  if (current.some((log) => log.looking !== undefined || isStillSynchronising(log))) return { why: "election" };
+  if (current.every(({ start, state, exit }) => start && state === undefined && !exit)) return { why: "starting" };
+  if (following.length > 0) {
+    const [followed] = current.flatMap(({ sid, roles }) => (following.includes(sid) ? (roles.leader ?? []) : []));
+    return { why: "one-view", leader: followed ?? null };
+  }
+  return { why: "no-states" };
+}

@@ -1,0 +1,66 @@
+/** Formats values for error messages: short, on one line, and without control characters or secrets. */
+import { maskSecrets } from "../text/mask-secrets.ts";
+import type { SidSummary } from "./error-codes.ts";
+import type { MessagePart } from "./message-parts.ts";
+
+const maxQuotedLength = 60;
+const maxShownSids = 20;
+
+/** Describes a value for an error message. A list or an object is described by its type, not its content. */
+export function describeValue(value: unknown): MessagePart {
+  if (value === null || value === undefined) return ["nothing"];
+  if (Array.isArray(value)) return value.length === 0 ? ["emptyList"] : ["list"];
+  if (typeof value === "object") return ["object"];
+  return ["written", formatScalar(value)];
+}
+
+export function formatScalar(value: unknown): string {
+  return typeof value === "string" ? quote(value) : shorten(String(value));
+}
+
+/** Quotes a string as JSON does, shortening it if it is very long. */
+export function quote(text: string): string {
+  return escapeControlCharacters(JSON.stringify(shorten(text)));
+}
+
+/** Escapes as `\uXXXX` every character that could move the cursor, break the line or reverse the text direction. */
+export function escapeControlCharacters(text: string): string {
+  return text.replace(
+    /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/gu,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+}
+
+const terminalControl = /[\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/;
+const allTerminalControls = new RegExp(terminalControl, "g");
+
+/** Escapes the characters above U+001F that can control a terminal. JSON.stringify leaves them unescaped. */
+export function escapeJsonForTerminal(json: string): string {
+  return terminalControl.test(json) ? json.replace(allTerminalControls, (char) => escapeControlCharacters(char)) : json;
+}
+
+function shorten(written: string): string {
+  const text = maskSecrets(written);
+  return text.length > maxQuotedLength ? `${text.slice(0, maxQuotedLength)}…` : text;
+}
+
+/** Shortens sorted server ids for a message: to a range if they are consecutive, otherwise to the first few. */
+export function summarizeSids(sids: readonly number[]): SidSummary {
+  const [first, last] = [sids[0], sids.at(-1)];
+  if (first !== undefined && last !== undefined && sids.length > 2 && last - first === sids.length - 1) {
+    return { from: first, to: last };
+  }
+  return { first: sids.slice(0, maxShownSids), more: sids.length > maxShownSids };
+}
+
+/**
+ * Removes `type` and `version` from a JSON document. Some commands, such as `rules --json`, leave them out to stay
+ * compatible with zk-elect 0.1.
+ */
+export function omitTypeAndVersion<T extends { readonly type: string; readonly version: number }>({
+  type,
+  version,
+  ...rest
+}: T) {
+  return rest;
+}

@@ -1,0 +1,336 @@
+/**
+ * Real ZooKeeper servers on loopback, for `zk-elect lab` and for test/real.
+ *
+ *     const ensemble = await Ensemble.create({ members: 3 });
+ *     try {
+ *       await ensemble.start([1, 2, 3]);
+ *       const leader = await ensemble.settle();
+ *     } finally {
+ *       await ensemble.dispose();
+ *     }
+ */
+import { randomBytes } from "node:crypto";
+import * as fs from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { canReach, findSettledLeader, isBeforeBroadcast, type Partition } from "../detect-stable-ensemble.ts";
+import { LabError, LabTimeout } from "../error-types.ts";
+import type { Member, Ticks } from "../server-config.ts";
+import { buildMemberLines, buildServerSettings, labTicks, loggingFiles } from "../server-config.ts";
+import { registerCleanup } from "./clean-up.ts";
+import { findInstallation, type Installation } from "./installation.ts";
+import { type Hold, Proxies } from "./proxies.ts";
+import { type PortBlock, reservePorts } from "./reserve-free-ports.ts";
+import { LabServer } from "./server-process.ts";
+import { Writer } from "./zookeeper-client.ts";
+
+export interface EnsembleOptions {
+  /** A list of servers, or their number: 3 means the voting servers 1, 2 and 3. */
+  readonly members: number | readonly Member[];
+  readonly ticks?: Ticks;
+  /** Whether to connect the servers through proxies, which are needed to simulate partitions and delay traffic. */
+  readonly proxied?: boolean;
+  /** Returns extra lines for a server's zoo.cfg. They override the defaults from `buildServerSettings`. */
+  readonly settings?: (server: LabServer) => readonly string[];
+  readonly jvmOptions?: readonly string[];
+  /** Jars to add to the class path. For example, the AdminServer needs a servlet jar on Debian. */
+  readonly extraJars?: readonly string[];
+  /** A new or empty folder for the servers' files, which is kept afterwards. Default: a temporary folder. */
+  readonly keep?: string | undefined;
+  /** The folder of a ZooKeeper release. */
+  readonly zookeeper?: string | undefined;
+  /** The environment in which to look for Java and ZooKeeper. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
+  /** Called many times a second while waiting for the ZooKeeper servers. Use it to show progress, for example. */
+  readonly onWait?: () => void;
+}
+
+const pollEveryMs = 25;
+/** Extra waiting time on top of ZooKeeper's own timeouts, in ms. JVMs can start very slowly on a busy machine. */
+const extraTimeoutMs = 90_000;
+/**
+ * How long to wait before concluding that the real servers have elected no leader, in ms. Votes may still be on their
+ * way.
+ */
+const voteExchangeMs = 300;
+
+export class Ensemble {
+  readonly folder: string;
+  readonly servers: readonly LabServer[];
+  readonly #members: readonly Member[];
+  readonly #options: EnsembleOptions;
+  readonly #installation: Installation;
+  readonly #ports: PortBlock;
+  readonly #proxies: Proxies | undefined;
+  readonly #unregister: () => void;
+  #partition: Partition;
+  #endPartition = () => {};
+  #disposed: Promise<void> | undefined;
+
+  /**
+   * Creates a folder and a configuration for each real ZooKeeper server, without starting any.
+   *
+   * @throws LabError if Java or ZooKeeper is not installed, or if `options.keep` names a folder that is not empty
+   */
+  static async create(options: EnsembleOptions): Promise<Ensemble> {
+    const { members: given, keep, zookeeper, env = process.env, extraJars = [] } = options;
+    const participant = (_: unknown, index: number): Member => ({ sid: index + 1, role: "participant" });
+    const members = typeof given === "number" ? Array.from({ length: given }, participant) : given;
+    const { java, classPath } = findInstallation(zookeeper, env);
+    if (keep !== undefined && fs.existsSync(keep) && fs.readdirSync(keep).length > 0) {
+      throw new LabError({ path: "--keep", kind: "folder-not-empty", folder: keep });
+    }
+    const installation = { java, classPath: [...classPath, ...extraJars] };
+    const ensemble = new Ensemble(members, options, installation, await reservePorts(members.length));
+    try {
+      ensemble.#createFiles();
+    } catch (error) {
+      await ensemble.dispose();
+      throw error;
+    }
+    return ensemble;
+  }
+
+  private constructor(members: readonly Member[], options: EnsembleOptions, found: Installation, ports: PortBlock) {
+    this.#members = members;
+    this.#options = options;
+    this.#installation = found;
+    this.#ports = ports;
+    this.folder = resolve(options.keep ?? join(tmpdir(), `zk-elect-lab-${randomBytes(8).toString("hex")}`));
+    this.servers = members.map(({ sid }, index) => new LabServer(sid, this.folder, ports.portsOf(index)));
+    this.#proxies = options.proxied
+      ? new Proxies(new Map(this.servers.map(({ sid, ports }) => [sid, ports])))
+      : undefined;
+    this.#unregister = registerCleanup({ dispose: () => this.dispose(), disposeNow: () => this.#disposeNow() });
+  }
+
+  #createFiles(): void {
+    // Create this folder without `recursive: true`. With that option, Node.js loops forever on a path under /proc.
+    if (this.#options.keep === undefined) fs.mkdirSync(this.folder, { mode: 0o700 });
+    else if (!fs.existsSync(this.folder)) fs.mkdirSync(this.folder);
+    for (const [name, text] of Object.entries(loggingFiles)) fs.writeFileSync(join(this.folder, name), text);
+    for (const { sid, dataDir } of this.servers) {
+      fs.mkdirSync(dataDir, { recursive: true });
+      fs.writeFileSync(join(dataDir, "myid"), `${sid}\n`);
+      this.configure(sid);
+    }
+  }
+
+  get connectString(): string {
+    return this.servers.map(({ address }) => address).join(",");
+  }
+
+  server(sid: number): LabServer {
+    const server = this.servers.find((each) => each.sid === sid);
+    if (!server) throw new RangeError(`the ensemble has no server ${sid}`);
+    return server;
+  }
+
+  /** Returns the `server`, `group` and `weight` lines for the zoo.cfg of server `ownerSid`. */
+  memberLines(ownerSid: number): string[] {
+    return buildMemberLines(this.#members, (sid) => {
+      const { ports } = this.server(sid);
+      return this.#proxies && sid !== ownerSid ? { ...ports, ...ports.proxy } : ports;
+    });
+  }
+
+  /** Rewrites a server's zoo.cfg with `lines` as its member list. An empty list makes the server standalone. */
+  configure(sid: number, lines: readonly string[] = this.memberLines(sid)): void {
+    const server = this.server(sid);
+    const own = buildServerSettings(server.ports, this.#options.ticks ?? labTicks);
+    const all = [...own, ...lines, ...(this.#options.settings?.(server) ?? [])];
+    fs.writeFileSync(server.configFile, `${all.join("\n")}\n`);
+  }
+
+  /**
+   * Starts servers without waiting for an election. Use it for a standalone server, or one that is expected to exit.
+   */
+  async launch(sids: readonly number[]): Promise<void> {
+    this.#checkNotDisposed();
+    const opened = await Promise.all(sids.map((sid) => this.#proxies?.open(sid)));
+    if (opened.includes(false)) throw new LabError({ kind: "no-ports" });
+    this.#checkNotDisposed();
+    for (const sid of sids) this.server(sid).launch(this.#installation, this.#options.jvmOptions ?? []);
+  }
+
+  /**
+   * Starts the given ZooKeeper servers and waits until each has begun an election. With the ensemble option `proxied`,
+   * their votes are delayed until all of their JVMs are up.
+   */
+  async start(sids: readonly number[]): Promise<void> {
+    const release = this.#proxies?.hold((_, from, to) => sids.includes(from) || sids.includes(to));
+    try {
+      await this.launch(sids);
+      await this.#waitWhileAllRun("the start", () => sids.every((sid) => this.server(sid).readStatus().state));
+    } finally {
+      release?.();
+    }
+  }
+
+  /** Crashes servers with SIGKILL, and waits until they are gone. Their undelivered messages are lost. */
+  async kill(sids: readonly number[]): Promise<void> {
+    // Pause all these servers first, so that none of them can react to the crash of another.
+    this.pause(sids);
+    for (const sid of sids) this.#proxies?.crash(sid);
+    await Promise.all(sids.map((sid) => this.server(sid).kill()));
+  }
+
+  /** Freezes servers with SIGSTOP. Their connections stay open. */
+  pause(sids: readonly number[]): void {
+    for (const sid of sids) this.server(sid).pause();
+  }
+
+  resume(sids: readonly number[]): void {
+    for (const sid of sids) this.server(sid).resume();
+  }
+
+  /** Splits the network: only servers in the same group can reach each other. Replaces any earlier partition. */
+  partition(groups: readonly (readonly number[])[]): void {
+    const endPrevious = this.#endPartition;
+    this.#partition = groups;
+    this.#endPartition = this.hold((_, from, to) => !canReach(groups, from, to));
+    endPrevious();
+  }
+
+  heal(): void {
+    this.#partition = undefined;
+    this.#endPartition();
+  }
+
+  /**
+   * Holds back the network traffic between servers that matches the predicate `hold`. Returns a function that releases
+   * the traffic.
+   */
+  hold(hold: Hold): () => void {
+    if (!this.#proxies) throw new Error("holding back traffic needs an ensemble with the option `proxied`");
+    return this.#proxies.hold(hold);
+  }
+
+  /**
+   * Sends `count` writes to the current ZooKeeper leader and waits until they are committed. Each write uses one zxid.
+   * Does nothing if there is no leader.
+   *
+   * @param reach if given, the method does not wait for the commit. It returns once the leader and these servers have
+   *   logged the writes. Other servers still receive the writes, unless you block their traffic with `hold()`.
+   */
+  async write(count: number, reach?: readonly number[]): Promise<void> {
+    const status = this.#readStatuses().find(({ state }) => state === "LEADING");
+    if (!status || count === 0) return;
+    const leader = this.server(status.sid);
+    // Get the leader's current zxid with the `srvr` command. Reading its transaction log is not enough: right after an
+    // election, the last logged zxid is from the previous epoch.
+    const zxidMatch = await this.waitFor("the leader's zxid", async () =>
+      /^Zxid: (\w+)/m.exec(await leader.sendCommand("srvr")),
+    );
+    const [committed, logged] = [BigInt(zxidMatch[1] ?? 0), leader.readLastLoggedZxid()];
+    const last = (logged > committed ? logged : committed) + BigInt(count);
+    const receivers = [leader.sid, ...status.learners.filter((sid) => reach?.includes(sid) ?? true)];
+    const isLogged = () => receivers.every((sid) => this.server(sid).readLastLoggedZxid() >= last);
+    const writer = new Writer(leader.ports.client, count);
+    try {
+      await this.#waitWhileAllRun("the writes", () => (reach !== undefined || writer.isAnswered) && isLogged());
+    } finally {
+      writer.close();
+    }
+  }
+
+  /**
+   * Waits until the election is over: the leader and its followers serve clients, and all other servers are LOOKING.
+   *
+   * @returns the leader's sid, or null if no server can reach a quorum
+   */
+  async settle(): Promise<number | null> {
+    const findLeader = () => findSettledLeader(this.#members, this.#readStatuses(), this.#partition);
+    const { leader } = await this.#waitWhileAllRun("the election", async () => {
+      const leader = findLeader();
+      if (leader === undefined) return undefined;
+      if (leader === null) await this.sleep(voteExchangeMs);
+      else if (!(await this.#areServing([leader, ...this.server(leader).readStatus().learners]))) return undefined;
+      return findLeader() === leader && { leader };
+    });
+    return leader;
+  }
+
+  /**
+   * Calls `check` until it returns a truthy value, and returns that value.
+   *
+   * @param what completes the error message "timed out while waiting for …"
+   * @throws LabTimeout if the time runs out. The limit is 90 s + 2 × tickTime × (initLimit + syncLimit).
+   */
+  async waitFor<T>(what: string, check: () => T | Promise<T>): Promise<Truthy<T>> {
+    const { tickTime, initLimit, syncLimit } = this.#options.ticks ?? labTicks;
+    const deadline = performance.now() + extraTimeoutMs + 2 * tickTime * (initLimit + syncLimit);
+    while (performance.now() < deadline) {
+      this.#checkNotDisposed();
+      const found = await check();
+      if (found) return found as Truthy<T>;
+      await this.sleep(pollEveryMs);
+    }
+    throw new LabTimeout(`timed out while waiting for ${what}`);
+  }
+
+  /** Waits for `ms`, which may be Infinity. Throws if `dispose` is called in the meantime. */
+  async sleep(ms: number): Promise<void> {
+    for (const end = performance.now() + ms; performance.now() < end; ) {
+      this.#options.onWait?.();
+      await sleep(Math.min(end - performance.now(), 200));
+      this.#checkNotDisposed();
+    }
+  }
+
+  /**
+   * Kills all ZooKeeper servers and closes their ports. Also deletes their files, unless the ensemble was created with
+   * the `keep` option. Calling it twice is safe.
+   */
+  dispose(): Promise<void> {
+    this.#disposed ??= (async () => {
+      try {
+        await this.kill(this.servers.map(({ sid }) => sid));
+        this.#disposeNow();
+      } finally {
+        this.#unregister();
+      }
+    })();
+    return this.#disposed;
+  }
+
+  #disposeNow(): void {
+    for (const server of this.servers) void server.kill();
+    this.#proxies?.close();
+    this.#ports.release();
+    if (this.#options.keep === undefined) fs.rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  #checkNotDisposed(): void {
+    if (this.#disposed) throw new Error("the ensemble has been disposed");
+  }
+
+  #readStatuses() {
+    return this.servers.filter(({ condition }) => condition === "running").map((server) => server.readStatus());
+  }
+
+  /**
+   * Returns true if these servers serve clients, according to both `srvr` and their logs. The logs can lag a little.
+   */
+  async #areServing(sids: readonly number[]): Promise<boolean> {
+    if (sids.some((sid) => isBeforeBroadcast(this.server(sid).readLog("latest")))) return false;
+    for (const sid of sids) {
+      if (!/^Mode: (?:leader|follower|observer)$/m.test(await this.server(sid).sendCommand("srvr"))) return false;
+    }
+    return true;
+  }
+
+  /** Like `waitFor`, but throws a LabError as soon as a server exits by itself. */
+  #waitWhileAllRun<T>(what: string, check: () => T | Promise<T>): Promise<Truthy<T>> {
+    return this.waitFor(what, () => {
+      const exited = this.servers.find(({ condition }) => condition === "exited");
+      if (!exited) return check();
+      const lines = exited.readLog("latest").trim().split("\n");
+      const line = lines.findLast((each) => /^(?:Caused by: |Error|[\w.]+(?:Exception|Error)\b)/.test(each));
+      throw new LabError({ kind: "server-exited", sid: exited.sid, logLine: line ?? lines.at(-1) ?? "" });
+    });
+  }
+}
+
+type Truthy<T> = Exclude<T, false | null | undefined>;

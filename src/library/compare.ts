@@ -1,0 +1,65 @@
+import { comparableProtocolNames } from "../app/protocols/protocol-names.ts";
+import {
+  type ComparedProtocol,
+  compareProtocols as compareSystems,
+  formatComparison,
+  loadComparedProtocols,
+  maxRuns,
+} from "../app/run/compare-protocols.ts";
+import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
+import { pathToLocation } from "../errors/field-path.ts";
+import { InputError } from "../errors/input-error.ts";
+import { serializeCluster } from "../scenario/normalize/to-json.ts";
+import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario-argument-types.ts";
+import { createStyle } from "./text-output-options.ts";
+import { type TextOptions, validateFormat } from "./validate-options.ts";
+
+const formats = ["text", "markdown", "csv", "json"] as const;
+
+/** Options for comparing protocols. The fields declared here are named after the options of `zk-elect compare`. */
+export interface CompareOptions extends TextOptions, Pick<ScenarioOptions, "set"> {
+  readonly format?: (typeof formats)[number];
+  /** The protocols to compare. Default: every protocol that can run the scenario. */
+  readonly protocols?: string | readonly string[];
+  /** The number of runs per protocol, with consecutive seeds. */
+  readonly runs?: number;
+}
+
+/**
+ * Runs the same cluster and failure under several protocols, and returns the output of `zk-elect compare`.
+ *
+ * @throws InputError for an invalid scenario or option, or if a protocol named in the options cannot run the scenario
+ */
+export async function compare(scenario: Scenario, options: CompareOptions = {}): Promise<string> {
+  const { protocols, runs } = options;
+  const format = validateFormat(options.format ?? "text", formats);
+  const style = createStyle(options);
+  const names = protocols === undefined ? comparableProtocolNames : parseProtocols(protocols);
+  if (runs !== undefined) checkRuns(runs);
+  const cluster = resolveCluster(scenario, options);
+  const description = { data: serializeCluster(cluster), faults: [], place: pathToLocation };
+  const systems: ComparedProtocol[] = await loadComparedProtocols(
+    names,
+    cluster,
+    description,
+    new Set(protocols && names),
+    () => {},
+  );
+  const comparison = compareSystems(systems, cluster, runs);
+  return formatComparison(comparison, systems, format === "text" ? "table" : format, () => style);
+}
+
+function parseProtocols(protocols: string | readonly string[]): readonly string[] {
+  const names = [protocols].flat().flatMap((name) => String(name).split(","));
+  const unknown = names.filter((name) => !comparableProtocolNames.includes(name));
+  if (names.length === 0) throw new InputError([{ path: "protocols", fault: ["emptyFile"] }]);
+  if (unknown.length === 0) return names;
+  const faults = unknown.map((name) => unknownNameErrorCode("protocol", name, comparableProtocolNames));
+  throw new InputError(faults.map((fault) => ({ path: "protocols", fault })));
+}
+
+function checkRuns(runs: number): void {
+  if (Number.isInteger(runs) && runs >= 1 && runs <= maxRuns) return;
+  const fault = ["expected", ["integer", 1, maxRuns], ["written", String(runs)]] as const;
+  throw new InputError([{ path: "runs", fault: [...fault] }]);
+}

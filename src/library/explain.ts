@@ -1,0 +1,110 @@
+import { clusterToArguments } from "../app/input/to-command-line.ts";
+import { loadProtocol } from "../app/protocols/load-protocol.ts";
+import type { Source } from "../app/run/explain-trace.ts";
+import { createTables, explain as explainSource } from "../app/run/explain-trace.ts";
+import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario-argument-types.ts";
+import { type Run, run } from "./simulate.ts";
+import { createStyle } from "./text-output-options.ts";
+import { type TextOptions, validateFormat } from "./validate-options.ts";
+
+const tableFormats = ["text", "markdown", "csv", "svg", "mermaid"] as const;
+const explainFormats = ["text", "markdown", "json", "document"] as const;
+
+/**
+ * Options for rendering an election as tables from code. The fields declared here are named after the command-line
+ * options of `zk-elect table`.
+ */
+export interface TableOptions extends TextOptions, ScenarioOptions {
+  readonly format?: (typeof tableFormats)[number];
+  readonly messages?: boolean;
+  readonly full?: boolean;
+  readonly step?: number;
+  readonly rounds?: { readonly from: number; readonly to: number };
+  readonly server?: readonly number[];
+  readonly phases?: boolean;
+}
+
+/** Options for explaining an election. The fields declared here are named after the options of `zk-elect explain`. */
+export interface ExplainOptions extends TextOptions, ScenarioOptions {
+  readonly format?: (typeof explainFormats)[number];
+  readonly whyNot?: number;
+  readonly whatIf?: string;
+  readonly server?: number | readonly number[];
+  readonly round?: number | { readonly from: number; readonly to: number };
+  readonly brief?: boolean;
+  readonly full?: boolean;
+  readonly step?: number;
+  readonly source?: boolean;
+}
+
+/** The input of `table` and `explain`: a scenario, or a trace of a simulation or of real logs. */
+export type Subject = Scenario | Run;
+
+/**
+ * Renders an election as a table with one column per server, as `zk-elect simulate` and `zk-elect table` print it.
+ *
+ * @throws InputError for an invalid scenario or option
+ */
+export async function table(subject: Subject, options: TableOptions = {}): Promise<string> {
+  const format = validateFormat(options.format ?? "text", tableFormats);
+  const style = createStyle(options);
+  const { header, events, result } = isRun(subject) ? subject : await run(subject, options);
+  const system = await loadProtocol(header.protocol);
+  const { rounds, server, step } = options;
+  const wanted = {
+    format: format === "text" ? ("table" as const) : format,
+    ...{ rounds, server, step },
+    messages: flag(options.messages),
+    full: flag(options.full),
+    phases: flag(options.phases),
+  };
+  const tables = await createTables(system, wanted, () => style);
+  for (const line of [header, ...events]) tables.add(line);
+  return tables.add(result) ?? "";
+}
+
+/**
+ * Explains why an election ended as it did, like `zk-elect explain`.
+ *
+ * @returns the explanation as text, or as a JSON string with `format: "json"`
+ * @throws InputError for an invalid scenario or option
+ */
+export async function explain(subject: Subject, options: ExplainOptions = {}): Promise<string> {
+  const format = validateFormat(options.format ?? "text", explainFormats);
+  const style = createStyle(options);
+  const { whyNot, whatIf, server, round, step } = options;
+  const wanted = {
+    ...{ format, whyNot, whatIf, step },
+    server: typeof server === "number" ? [server] : server,
+    round: typeof round === "number" ? { from: round, to: round } : round,
+    brief: flag(options.brief),
+    full: flag(options.full),
+    source: flag(options.source),
+  };
+  const { text } = await explainSource(sourceOf(subject, options), wanted, {
+    style: () => style,
+    argumentsFor: clusterToArguments,
+    reportTruncatedTrace: () => {},
+  });
+  return text;
+}
+
+function sourceOf(subject: Subject, options: ScenarioOptions): Source {
+  if (!isRun(subject)) return { kind: "cluster", cluster: resolveCluster(subject, options) };
+  const { header, events, result } = subject;
+  const lines = [header, ...events, result].map((line, at) => ({ line, place: at + 1 }));
+  return { kind: "trace", name: "trace", protocol: header.protocol, lines: singleBatch(lines) };
+}
+
+async function* singleBatch<T>(batch: T): AsyncGenerator<T> {
+  yield batch;
+}
+
+function isRun(subject: Subject): subject is Run {
+  return typeof subject === "object" && subject !== null && "events" in subject && "header" in subject;
+}
+
+/** Converts false to undefined, which is the value of a command-line flag that was not given. */
+function flag(wanted: boolean | undefined): true | undefined {
+  return wanted ? true : undefined;
+}

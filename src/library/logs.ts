@@ -1,0 +1,84 @@
+import { diagnose as diagnoseFiles, formatDiagnosis } from "../app/diagnose/diagnose.ts";
+import { checkElectionsFound, createElectionFilter, traceElections } from "../app/logs/elections.ts";
+import { openLogs } from "../app/logs/identify-logs.ts";
+import { InputError } from "../errors/input-error.ts";
+import type { Zone } from "../logs/time/time-zone.ts";
+import type { TraceEvent, TraceLine } from "../trace/format/events.ts";
+import { type Files, isStream, openFile } from "./in-memory-files.ts";
+import type { Run } from "./simulate.ts";
+import { createStyle } from "./text-output-options.ts";
+import { type TextOptions, validateFormat } from "./validate-options.ts";
+
+/** The options of `zk-elect trace`. */
+export interface TraceLogsOptions {
+  /** Include every election in the logs. Default: the last election, and any that is still in progress. */
+  readonly all?: boolean;
+  /** Include only the election with this number, starting at 1. */
+  readonly election?: number;
+  /**
+   * The time zone for timestamps without one: a name such as "Asia/Shanghai", or an offset from UTC in ms. Default:
+   * UTC.
+   */
+  readonly zone?: Zone;
+}
+
+/**
+ * Converts the elections in server logs to a trace, which can be passed to `explain` and `table`.
+ *
+ * @throws InputError if no file is a server log, or if the requested election does not exist
+ */
+export async function traceLogs(files: Files, { all, election, zone = 0 }: TraceLogsOptions = {}): Promise<Run> {
+  checkFiles(files);
+  const known = { members: [], timing: {}, zone };
+  const sources = Object.keys(files).map((file) => openFile(file, files, () => {}));
+  const logs = await openLogs(sources, known, { warn: () => {} });
+  if (logs.logged.size === 0 || logs.standaloneRecords.length > 0) {
+    throw new InputError(logs.known.files.map((file) => ({ file, fault: ["notServerLog"] })));
+  }
+  const lines: TraceLine[] = [];
+  await traceElections(
+    logs,
+    all ? "all" : createElectionFilter({ election }, zone),
+    (line) => lines.push(line),
+    (found, total) => checkElectionsFound(found, total, { election }),
+  );
+  const [header, ...events] = lines;
+  const result = events.pop();
+  if (header?.type !== "trace" || result?.type !== "result") throw new Error("a trace without header or result");
+  return { header, events: events as TraceEvent[], result };
+}
+
+const diagnoseFormats = ["text", "markdown", "json", "github"] as const;
+
+/** The options of `zk-elect diagnose`. */
+export interface DiagnoseOptions extends TextOptions {
+  readonly format?: (typeof diagnoseFormats)[number];
+  readonly zone?: Zone;
+}
+
+/**
+ * Diagnoses an ensemble from its logs, configurations and myid files, and returns the output of `zk-elect diagnose`.
+ *
+ * @throws InputError if no file has anything to diagnose
+ */
+export async function diagnose(files: Files, options: DiagnoseOptions = {}): Promise<string> {
+  const { zone = 0 } = options;
+  const format = validateFormat(options.format ?? "text", diagnoseFormats);
+  const style = createStyle(options);
+  checkFiles(files);
+  const notes = { warn: () => {}, skew: () => {} };
+  const { diagnosis } = await diagnoseFiles(
+    Object.keys(files),
+    (file, warn) => openFile(file, files, warn),
+    zone,
+    notes,
+    {
+      hasStream: Object.values(files).some(isStream),
+    },
+  );
+  return formatDiagnosis(diagnosis, format, () => style);
+}
+
+function checkFiles(files: Files): void {
+  if (Object.keys(files ?? {}).length === 0) throw new InputError([{ path: "files", fault: ["emptyFile"] }]);
+}

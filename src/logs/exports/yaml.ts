@@ -1,0 +1,102 @@
+/**
+ * Converts logs exported as YAML (`gcloud logging read`, `aws logs --output yaml`) into one line of JSON per record.
+ */
+
+import { jsonMessageOf } from "../layout/json-log-lines.ts";
+import { type ExportedRecords, recordToLine } from "./json.ts";
+
+const key = /^( *)((?:- +)*)(?:'([^']*)'|"([^"]*)"|([A-Za-z@_][^\s:'"{}[\]]*)):(?: +(.*))?$/;
+const textKey = /^ *(?:- +)?["']?(?:textPayload|message|@message|MESSAGE|log|line|text|msg|body)["']?: +\S/m;
+const timeKey = /^ *(?:- +)?["']?(?:@?timestamp|time|ts|eventTime|receiveTimestamp)["']?: +["']?\d/im;
+
+/**
+ * Returns true if a file starts like a log in YAML: it begins with a field, and has a message field and a time field.
+ */
+export function isYamlExport(head: string): boolean {
+  const begin = /^(?:\xef\xbb\xbf)?\s*(?:---\s*\n\s*)?([^\n]*)/.exec(head)?.[1] ?? "";
+  return key.test(begin.replace(/\r$/, "")) && textKey.test(head) && timeKey.test(head);
+}
+
+export function parseYamlExport(text: string): ExportedRecords | undefined {
+  const lines = text.replace(/^\ufeff/, "").split(/\r?\n/);
+  const records: Record<string, string>[] = [];
+  const numbers: number[] = [];
+  let fields: Record<string, string> = {};
+  let messageLine = 1;
+  const finish = () => {
+    if (jsonMessageOf(fields) !== undefined) {
+      records.push(fields);
+      numbers.push(messageLine);
+    }
+    fields = {};
+  };
+  // The YAML keys that enclose the current line, with their indentation.
+  const path: { readonly indent: number; readonly name: string }[] = [];
+  let recordIndent = Number.POSITIVE_INFINITY;
+  for (let at = 0; at < lines.length; ) {
+    const line = lines[at] ?? "";
+    const match = key.exec(line);
+    if (/^---/.test(line)) {
+      finish();
+      recordIndent = Number.POSITIVE_INFINITY;
+    }
+    at++;
+    if (!match) continue;
+    const [, spaces = "", dashes = "", single, double, bare, value = ""] = match;
+    if (dashes !== "" && spaces.length <= recordIndent) {
+      finish();
+      recordIndent = spaces.length;
+    }
+    const indent = spaces.length + dashes.length;
+    while (path.length > 0 && (path.at(-1)?.indent ?? 0) >= indent) path.pop();
+    const name = single ?? double ?? bare ?? "";
+    path.push({ indent, name });
+    if (value === "" && key.test(lines[at] ?? "")) continue;
+    const from = at;
+    const more: string[] = [];
+    // A YAML value continues on the following lines while they are empty or indented more than its key.
+    while (at < lines.length && (/^\s*$/.test(lines[at] ?? "") || indentOf(lines[at] ?? "") > indent)) {
+      more.push(lines[at++] ?? "");
+    }
+    while (more.length > 0 && more.at(-1) === "") more.pop();
+    if (textKey.test(line)) messageLine = from;
+    fields[path.map((one) => one.name).join(".")] = parseScalar(value, more);
+  }
+  finish();
+  return records.length > 0 ? { lines: records.map(recordToLine), numbers } : undefined;
+}
+
+function indentOf(line: string): number {
+  return line.search(/\S|$/);
+}
+
+/** Parses a YAML scalar from its first line and its continuation lines. */
+function parseScalar(begin: string, more: readonly string[]): string {
+  if (/^[|>][-+\d]*$/.test(begin)) {
+    const indent = Math.min(...more.filter((line) => /\S/.test(line)).map(indentOf));
+    const lines = more.map((line) => line.slice(indent));
+    return begin.startsWith("|") ? lines.join("\n") : joinFoldedLines(lines);
+  }
+  const text = joinFoldedLines([begin, ...more.map((line) => line.trim())]);
+  if (text.startsWith("'")) return text.slice(1).replace(/'\s*$/, "").replaceAll("''", "'");
+  if (!text.startsWith('"')) return text;
+  try {
+    return String(JSON.parse(text.replace(/\\ /g, " ").trim()));
+  } catch {
+    return text.slice(1).replace(/"\s*$/, "");
+  }
+}
+
+/**
+ * Joins the lines of a multi-line YAML string with spaces. An empty line becomes a line break. A line that ends in a
+ * backslash is joined without a space.
+ */
+function joinFoldedLines(lines: readonly string[]): string {
+  let text = lines[0] ?? "";
+  for (const line of lines.slice(1)) {
+    if (line === "") text += "\n";
+    else if (text.endsWith("\\")) text = text.slice(0, -1) + line;
+    else text += text.endsWith("\n") ? line : ` ${line}`;
+  }
+  return text;
+}

@@ -1,0 +1,340 @@
+/** Determines which server wrote each line of a log. */
+
+import { parseSid } from "../layout/known-log-layouts.ts";
+import type { Line } from "../model/parsed-line.ts";
+import type { Zone } from "../time/time-zone.ts";
+import { YearAndZoneResolver } from "../time/year-and-zone.ts";
+import { serverLabelFromName, sidFromName } from "./sid-from-name.ts";
+
+/**
+ * The maximum number of servers in one log file. It guards against mistaking ordinary text for thousands of server
+ * names.
+ */
+export const maxServersPerLog = 1000;
+
+/** A log line's timestamp: as written (`at`), in ms since 1970 (`ms`), and its resolution in ms (`tickMs`). */
+export interface LineTime {
+  readonly at: string;
+  readonly ms: number;
+  readonly tickMs: number;
+}
+
+/** The known facts about one server that wrote lines in a log file. */
+export interface LoggingServer {
+  /**
+   * A number that marks all log records of this server. Undefined while it is unclear whether this is a new server, or
+   * one that appeared earlier in the file.
+   */
+  stream: number | undefined;
+  readonly clock: YearAndZoneResolver;
+  /** The server's id, or undefined until a line reveals it. */
+  sid: number | undefined;
+  /** The time of this server's last log line that had a timestamp. */
+  last: LineTime | undefined;
+  /** True if this server's log messages start with a header, such as a log level, thread or class. */
+  hasHeaders: boolean;
+  /** The latest timestamp seen so far in this server's log lines, in ms since 1970. */
+  latestMs: number;
+  /** The sids that this server failed to connect to, which therefore cannot be its own sid. */
+  readonly unreachableSids: Set<number>;
+  /**
+   * The first few log lines of this server. If one of these lines appears again later, the file contains the same log
+   * twice.
+   */
+  readonly firstLines: Set<string>;
+  /**
+   * A file can contain the same log twice. While the second copy is read, lines up to this time (ms since 1970) are
+   * skipped.
+   */
+  duplicateUntilMs: number;
+  /** The server whose log comes just before this server's log in the same file. */
+  readonly previousServer: LoggingServer | undefined;
+  /**
+   * True if this is certainly a different server from `previousServer`, and not a restart of it. The proof is that
+   * their logs overlap in time.
+   */
+  readonly differsFromPrevious: boolean;
+  /** If two objects turn out to describe the same server, this points to the one that is kept. */
+  duplicateOf: LoggingServer | undefined;
+}
+
+/**
+ * The servers that wrote the log lines with one prefix, such as "zk1 |" in Docker Compose output. Usually that is one
+ * server, but concatenated logs without a prefix put several servers under the prefix "".
+ */
+interface PrefixGroup {
+  readonly prefix: string;
+  readonly pod: boolean;
+  readonly servers: LoggingServer[];
+  current: LoggingServer;
+  /**
+   * One file can contain the logs of several servers, one after another. Wherever a new log seems to start, an entry is
+   * added here. It is removed when a line reveals the server's id.
+   */
+  serversWithoutSid: LoggingServer[];
+}
+
+/** Matches a log message in which a server states its own id, such as "My id = 1", "3 (myid)" or "EXISTING_ID=3". */
+const ownIdMessage =
+  /\b(?:my ?id ?[=:] {0,2}|Detected Zookeeper ID |EXISTING_ID=)(\d{1,16})\b|\b(\d{1,16}) (?:\(myid\)|is accepting connections now)/i;
+/**
+ * Keywords of the log lines that help to identify which server wrote a log.
+ * Do not add one that is shorter than the keywords in `logs/patterns/`. The search moves through a file in steps, and
+ * the shortest keyword limits the step size.
+ */
+export const idKeywords: readonly string[] = [
+  "my id = ",
+  ". myId: ",
+  " --> sid:",
+  "Close of session 0x",
+  "Detected Zookeeper ID ",
+  "EXISTING_ID=",
+  "Writing myid: ",
+  "Reading configuration from: ",
+];
+/** The first message that a server logs, before it knows its id (QuorumPeerConfig.parse). */
+const firstMessage = "Reading configuration from: ";
+/**
+ * A log's time may jump back by up to this many ms, because threads log slightly out of order. A larger jump has
+ * another cause, such as a clock change or two logs joined in one file.
+ */
+export const maxClockJitterMs = 1000;
+/** Matches the heading that `head` and `tail` print before each file: "==> zk1/zookeeper.log <==". */
+const fileHeading = /^==> (\S.*) <==$/;
+/** Keywords that find lines such as `==> zookeeper.log <==`, which `head` and `tail` print before each file. */
+export const fileHeadingKeywords: readonly string[] = [".log <==", ".out <==", ".log.1 <=="];
+
+/** Tracks the servers that write to one log, and attributes each line to one of them. */
+export class ServerAttribution {
+  private readonly groups = new Map<string, PrefixGroup>();
+  private count = 0;
+  private placeholder: LoggingServer | undefined;
+  /** The file name from the latest `==> name <==` line, which `head` and `tail` print before each file. */
+  private heading = "";
+  private readonly nextStream: () => number;
+  private readonly zone: Zone;
+  private readonly year: number;
+
+  constructor(nextStream: () => number, zone: Zone, year: number) {
+    this.nextStream = nextStream;
+    this.zone = zone;
+    this.year = year;
+  }
+
+  /**
+   * Returns the server that wrote a log line. A line without a server id belongs to the same server as the previous
+   * line with that prefix (such as "zk1 |").
+   */
+  serverOfLine(line: Line): LoggingServer {
+    const group = this.groupOf(line);
+    const sid = line.myid ?? idIn(line.message) ?? idOfThread(`${line.thread} ${line.message}`);
+    if (sid === undefined && group.current.sid === undefined) recordFailedConnection(group.current, line.message);
+    if (sid === undefined || group.current.sid === sid) return group.current;
+    if (group.current.sid === undefined) {
+      this.name(group, sid);
+      return group.current;
+    }
+    const known = group.servers.find((server) => server.sid === sid);
+    if (!known && this.count >= maxServersPerLog) return group.current;
+    group.current = known ?? this.add(sid);
+    if (!known) group.servers.push(group.current);
+    return group.current;
+  }
+
+  /**
+   * Checks whether a line may be the start of another server's log, in a file of concatenated logs. The signs are a
+   * process start or a jump back in time.
+   *
+   * @returns a new server object without an id if a new log may start here, and otherwise `server`
+   */
+  detectNewLog(server: LoggingServer, line: Line, ms: number | undefined): LoggingServer {
+    if (line.myid !== undefined) return server;
+    const backMs = ms === undefined ? 0 : server.latestMs - ms;
+    const isProcessStart = line.message.startsWith(firstMessage);
+    const differsFromPrevious = isProcessStart && backMs > 0;
+    if (!differsFromPrevious && !(server.sid !== undefined && (isProcessStart || backMs > maxClockJitterMs)))
+      return server;
+    if (this.count >= maxServersPerLog) return server;
+    const group = this.groupOf(line);
+    const latestMs = backMs > 0 ? Number.NEGATIVE_INFINITY : server.latestMs;
+    group.current = {
+      ...server,
+      stream: undefined,
+      sid: undefined,
+      unreachableSids: new Set(),
+      duplicateOf: undefined,
+      latestMs,
+      previousServer: server,
+      differsFromPrevious,
+    };
+    group.serversWithoutSid.push(group.current);
+    return group.current;
+  }
+
+  /** Returns a placeholder server for log lines that cannot be attributed to any real one. */
+  placeholderServer(): LoggingServer {
+    if (!this.placeholder) {
+      this.placeholder = this.add(undefined);
+      this.groups.set("\n", {
+        prefix: "",
+        pod: false,
+        servers: [this.placeholder],
+        current: this.placeholder,
+        serversWithoutSid: [],
+      });
+    }
+    return this.placeholder;
+  }
+
+  /**
+   * Records that the latest log lines were written by server `sid`. If that server was seen earlier in the file, merges
+   * the two entries for it.
+   */
+  private name(group: PrefixGroup, sid: number): void {
+    const { current } = group;
+    const known = group.servers.find((server) => server.sid === sid);
+    group.serversWithoutSid = group.serversWithoutSid.filter((one) => one !== current);
+    if (known) this.mergeServers(group, current, known);
+    else {
+      current.sid = sid;
+      if (current.stream !== undefined) return;
+      this.registerServer(group, current);
+    }
+  }
+
+  private registerServer(group: PrefixGroup, server: LoggingServer): void {
+    this.count++;
+    server.stream = this.nextStream();
+    group.servers.push(server);
+  }
+
+  private mergeServers(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
+    server.duplicateOf = known;
+    known.last = server.last;
+    // `server` and `known` are the same server, and each has a latest timestamp. Normally, keep the higher one. But if
+    // the lines of `server` directly follow those of `known`, trust `server`: the clock may have been set back.
+    known.latestMs = known === server.previousServer ? server.latestMs : Math.max(known.latestMs, server.latestMs);
+    known.duplicateUntilMs = Math.max(known.duplicateUntilMs, server.duplicateUntilMs);
+    if (group.current === server) group.current = known;
+  }
+
+  /**
+   * Decides who wrote the parts of a log file that never reveal a server id. Each part goes to the server of the
+   * preceding part, unless the log proves that wrong.
+   */
+  assignUnidentifiedLines(): void {
+    for (const group of this.groups.values()) this.assignUnidentifiedLinesIn(group);
+    const all = [...this.groups.values()]
+      .flatMap(({ servers }) => servers)
+      .filter((server) => server !== this.placeholder);
+    // If the log has only one known server, attribute all unidentified lines to that server.
+    if (this.placeholder && all.length === 1) this.placeholder.duplicateOf = all[0];
+  }
+
+  private assignUnidentifiedLinesIn(group: PrefixGroup): void {
+    for (const server of group.serversWithoutSid) {
+      const before = server.previousServer?.duplicateOf ?? server.previousServer;
+      const isSame =
+        !server.differsFromPrevious && before && !(before.sid !== undefined && server.unreachableSids.has(before.sid));
+      if (isSame) this.mergeServers(group, server, before);
+      else this.registerServer(group, server);
+    }
+    group.serversWithoutSid = [];
+  }
+
+  /**
+   * Guesses an id for each server whose log does not state one. The guess comes from the file name, or from a line
+   * prefix such as "zk2 |".
+   *
+   * @param isFromZero true if file names are numbered from 0, so that zk-0.log belongs to server 1
+   * @param pods the names of Kubernetes pods, which are always numbered from 0
+   * @param fallbackSid the id to use if a name gives no usable id
+   * @param serversWithMessages the servers that logged a known ZooKeeper message. Only these get a guess.
+   * @returns the file name or prefix used for each server, and the id guessed from it (undefined if none)
+   */
+  guessMissingSids(
+    file: string,
+    isFromZero: boolean,
+    pods: ReadonlySet<string>,
+    fallbackSid: number | undefined,
+    serversWithMessages: ReadonlySet<LoggingServer>,
+  ): { name: string; sid: number | undefined }[] {
+    const resolved = [];
+    // Log lines can start with a container name. If one such name is numbered 0, as in "zk-0", assume that all the
+    // names count from 0. Then zk-0 is server 1.
+    const arePrefixesZeroBased = [...this.groups.values()].some(
+      ({ prefix }) => prefix !== "" && sidFromName(prefix, false) === 0,
+    );
+    const all = [...this.groups.values()].flatMap((group) => group.servers.map((server) => ({ ...group, server })));
+    for (const { prefix, pod, servers, server: current } of all) {
+      if (current.sid !== undefined || !serversWithMessages.has(current)) continue;
+      const name = prefix === "" ? file : prefix;
+      const isPod = pods.has(serverLabelFromName(name) ?? "");
+      const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || arePrefixesZeroBased));
+      // A server does not connect to itself. So if the log named "zk-1" shows failed connections to sid 1, the names
+      // probably count from 0, and its own sid is 2.
+      const isOffByOne =
+        shown !== undefined && current.unreachableSids.has(shown) && !current.unreachableSids.has(shown + 1);
+      const isPeerSid = shown !== undefined && current.unreachableSids.has(shown);
+      const sid = isOffByOne ? shown + 1 : isPeerSid ? undefined : shown;
+      // Discard the guessed id if another server with the same line prefix already has that id.
+      const isFree = !servers.some((server) => server.sid === sid);
+      current.sid = isFree ? (sid ?? fallbackSid) : fallbackSid;
+      resolved.push({ name, sid: isFree ? sid : undefined });
+    }
+    return resolved;
+  }
+
+  private groupOf({ prefix: shown, pod, message }: Line): PrefixGroup {
+    if (shown === "") this.heading = fileHeading.exec(message)?.[1] ?? this.heading;
+    const prefix = shown === "" ? this.heading : shown;
+    const known = this.groups.get(prefix);
+    if (known) return known;
+    if (this.count >= maxServersPerLog) return [...this.groups.values()].at(-1) as PrefixGroup;
+    const current = this.add(undefined);
+    const isPod = pod || prefix.startsWith("pod/");
+    const group = { prefix, pod: isPod, servers: [current], current, serversWithoutSid: [] };
+    this.groups.set(prefix, group);
+    return group;
+  }
+
+  private add(sid: number | undefined): LoggingServer {
+    this.count++;
+    const clock = new YearAndZoneResolver(this.zone, this.year);
+    return {
+      stream: this.nextStream(),
+      clock,
+      sid,
+      last: undefined,
+      hasHeaders: false,
+      latestMs: Number.NEGATIVE_INFINITY,
+      unreachableSids: new Set(),
+      firstLines: new Set(),
+      duplicateUntilMs: Number.NEGATIVE_INFINITY,
+      previousServer: undefined,
+      differsFromPrevious: false,
+      duplicateOf: undefined,
+    };
+  }
+}
+
+/** The maximum number of unreachable peers that are remembered for one server. */
+const maxFailedTargets = 100;
+
+function recordFailedConnection({ unreachableSids }: LoggingServer, message: string): void {
+  const to = message.startsWith("Cannot open")
+    ? /^Cannot open (?:secure )?channel to (\d{1,3})\b/.exec(message)?.[1]
+    : "";
+  if (to && unreachableSids.size < maxFailedTargets) unreachableSids.add(Number(to));
+}
+
+/** Returns the sid in a thread name such as "SyncThread:2". A standalone server's "SyncThread:0" is ignored. */
+function idOfThread(text: string): number | undefined {
+  const digits = /\bSyncThread:([1-9]\d{0,15})\b/.exec(text)?.[1];
+  return digits ? parseSid(digits) : undefined;
+}
+
+function idIn(message: string): number | undefined {
+  const match = ownIdMessage.exec(message);
+  return match ? parseSid((match[1] ?? match[2]) as string) : undefined;
+}

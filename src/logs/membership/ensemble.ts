@@ -1,0 +1,58 @@
+/** The membership of an ensemble, according to its configuration files and logs. */
+import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import type { LogRecord } from "../model/log-record-types.ts";
+import { sortByTime } from "../timeline/sort-by-time.ts";
+import { type Member, Members } from "./member-types.ts";
+import { buildMemberHistory, isReconfigured, type MemberHistory, type Membership } from "./reconfiguration-history.ts";
+import { findDepartures } from "./removed-servers.ts";
+import { findZeroWeightServers } from "./zero-weights.ts";
+
+export interface Ensemble {
+  /** Every server that was a member of the ensemble at any time. */
+  readonly members: readonly Member[];
+  /** The ensemble's membership over time, if reconfigurations change it. */
+  readonly history?: MemberHistory | undefined;
+  /**
+   * The servers that stopped, in an ensemble that was reconfigured. Each key is a log record in which the leader closes
+   * a server's connection, and the value is that server's sid.
+   */
+  readonly departures?: ReadonlyMap<LogRecord, number>;
+}
+
+export type ConfiguredMember = Omit<Member, "inferred">;
+
+/**
+ * Determines the membership of an ensemble from its logs and configuration.
+ *
+ * @param seen the members found in the records
+ * @param skew how far each server's clock is ahead in ms, by sid
+ * @param configured the members in the configuration, or an empty list
+ * @param latest the members in the newest configuration, if there are several versions
+ */
+export function inferEnsemble(
+  records: readonly LogRecord[],
+  seen: Members,
+  skew: ReadonlyMap<number, number>,
+  configured: readonly ConfiguredMember[],
+  latest: readonly ConfiguredMember[] = configured,
+): Ensemble {
+  const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
+  // Without a reconfiguration, the members never change and need no history. Ensembles with `group.N` lines get no
+  // history either, because logs do not show the groups.
+  if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
+  const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
+  const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);
+  const departures = findDepartures(all);
+  if (!history || configured.length === 0) return { members, history, departures };
+  const others = new Members([]);
+  for (const { record } of all) others.addRecord(record);
+  const known = new Set(sidsOf(members));
+  const former = others.list(new Set()).filter(({ sid }) => !known.has(sid));
+  const both = [...members, ...former.map((one) => ({ ...one, inferred: false }))];
+  return { members: both.sort((a, b) => a.sid - b.sid), history, departures };
+}
+
+function membershipOf(members: readonly ConfiguredMember[]): Membership {
+  const of = (wanted: Member["role"]) => sortUnique(members.flatMap(({ sid, role }) => (role === wanted ? [sid] : [])));
+  return { voters: of("participant"), observers: of("observer") };
+}

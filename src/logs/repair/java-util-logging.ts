@@ -1,0 +1,76 @@
+/**
+ * Joins the two lines that java.util.logging writes for each message. The first line has the time, class and method.
+ * The second has the level and the message.
+ */
+
+import { detectChineseEncoding } from "../../text/detect-encoding.ts";
+import { mapLines } from "./line-by-line.ts";
+
+/** Matches the first line of a java.util.logging entry, which ends with a class and a method and has no level. */
+const heading = /\d:\d\d:\d\d\b.* (?:[\w$]+\.)+[A-Z][\w$]* [\w$<>]+$/;
+/** Matches the start of the second line of a java.util.logging entry: a level such as "INFO: ", in any language. */
+const levelPrefix = /^([^\s:[\]()]{2,40}) ?: (?=\S)/;
+
+/**
+ * Patterns for the log levels INFO, WARNING and SEVERE, as JDKs print them in English, German, French, Spanish,
+ * Italian, Chinese, Japanese and Korean.
+ */
+const levels: readonly (readonly [string, RegExp])[] = [
+  ["INFO", /^(?:INFO|信息|資訊|情報|정보)/],
+  ["WARNING", /^(?:WARN|AVERT|ADVERT|AVVERT|警告|경고)/],
+  ["SEVERE", /^(?:SEVERE|SCHWER|GRAVE|严重|嚴重|重大|심각)/],
+];
+
+/** Checks whether the lines contain a two-line java.util.logging entry. */
+export function isJavaUtilLogging(lines: readonly string[]): boolean {
+  return lines.some((line, at) => joinedLine(line, lines[at + 1] ?? "") !== undefined);
+}
+
+/**
+ * Joins the two lines of each java.util.logging entry. The first line becomes empty, to keep the line numbers.
+ *
+ * @param chunks the input; each is consumed before the next is requested
+ */
+export function joinTwoLineEntries(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let above: string | undefined;
+  const take = (line: string): string => {
+    const both = above === undefined ? undefined : joinedLine(above, line);
+    const before = above === undefined ? "" : `${both === undefined ? above : ""}\n`;
+    const isHeading = both === undefined && heading.test(stripCarriageReturn(line));
+    above = isHeading ? line : undefined;
+    return before + (isHeading ? "" : `${both ?? line}\n`);
+  };
+  return mapLines(chunks, take, () => above ?? "");
+}
+
+function stripCarriageReturn(line: string): string {
+  return line.replace(/\r$/, "");
+}
+
+/**
+ * Joins two lines if they form a java.util.logging entry, and otherwise returns undefined. A shared prefix, such as a
+ * container name, is kept only once.
+ */
+function joinedLine(first: string, second: string): string | undefined {
+  let common = 0;
+  while (common < second.length && first[common] === second[common]) common++;
+  const own = second.slice(second.lastIndexOf(" ", common - 1) + 1);
+  const [front, rawLevel] = levelPrefix.exec(own) ?? [];
+  if (!front || !rawLevel || !heading.test(stripCarriageReturn(first))) return undefined;
+  return `${stripCarriageReturn(first)} ${levelOf(rawLevel)}: ${own.slice(front.length)}`;
+}
+
+/**
+ * Translates a log level, such as 警告, into English.
+ *
+ * @param rawLevel the level's raw bytes, as a Latin-1 string
+ */
+function levelOf(rawLevel: string): string {
+  const bytes = Buffer.from(rawLevel, "latin1");
+  const name = new TextDecoder(detectLevelEncoding(bytes)).decode(bytes);
+  return levels.find(([, names]) => names.test(name))?.[0] ?? rawLevel;
+}
+
+function detectLevelEncoding(bytes: Uint8Array): string {
+  return Buffer.from(bytes).toString("utf8").includes("\ufffd") ? (detectChineseEncoding(bytes) ?? "utf-8") : "utf-8";
+}

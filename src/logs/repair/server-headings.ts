@@ -1,0 +1,116 @@
+/**
+ * Finds headings such as "zk1:" in a file that contains the logs of several servers. People write such headings in bug
+ * reports, to show which server wrote the log below.
+ */
+
+import { mapLines } from "./line-by-line.ts";
+
+/** Matches a server name, such as "zk1" or "Server 2", in a heading line above a pasted log. */
+const name =
+  /(?<![a-z\d])(?:[\w.-]*-)?(?:zookeeper|zoo|zk|server|node|host|myid)[-_. #]{0,2}(\d{1,3})(?![\d]|\.\d)[\w.-]*|(?:节点|服务器|機器|机器) ?(\d{1,3})/gi;
+/** Matches the words allowed around the server name in a heading such as "Here are the logs of zk1:". */
+const fillerWords =
+  /^(?:\b(?:the|an?|my|our|here|is|are|logs?|configs?|configuration|contents?|of|from|for|on|in|at|output|files?|full|container|pod|leader|follower|txt|out)\b|zookeeper|zk|的|日志|日誌|配置|文件|内容|如下|第|台|[^\p{L}\d=;{}"'|])*$/iu;
+/** Matches the part of a server name that can be used as a file name. Example: "zk1" in "zk1.log". */
+const fileSafeName = /^[a-z][\w.-]*?(?=(?:\.(?:log|out|txt))?[._-]*$)/i;
+/** Matches a command such as `kubectl logs zk-0`, or the `root@zk1` of a shell prompt. */
+const logCommand = /\b(?:kubectl|oc|docker|podman)\b.*? logs\b.*|^\[?[\w.-]+@[\w.-]+(?=[\s:~\]].*[#$] )/;
+/** Matches the options of kubectl and docker that take a value. */
+const optionWithValue =
+  /^(?:-[ncl]|--(?:namespace|container|selector|context|kubeconfig|tail|since|since-time|until))$/;
+/** The maximum length of a heading line, such as "zk1 log:", above a pasted log. */
+const maxHeadingLength = 120;
+/** The maximum number of empty lines and Markdown fences between a heading such as "zk1:" and the log below it. */
+const maxLinesAfterHeading = 20;
+
+/** Matches a log line, or the output of zkServer.sh that precedes a log. */
+const logLine = /\d:\d\d:\d\d|\b(?:INFO|WARN|ERROR|DEBUG)\b|^(?:ZooKeeper JMX enabled|JMX enabled|Using config: )/;
+const blankOrFence = /^\s*(?:```.*|~~~.*|\{(?:code|noformat).*\}|<\/?(?:pre|code|details|summary).*>)?\s*$/;
+
+/** Checks whether the text around a server name has only filler words and punctuation, as in "Logs of zk1:". */
+export function isHeadingDecoration(text: string): boolean {
+  return fillerWords.test(text);
+}
+
+/**
+ * Returns the server name if the line is a heading such as "zk1:" above a pasted log.
+ *
+ * @param bytes the line's raw UTF-8 bytes, as a Latin-1 string
+ */
+function parseUndecodedHeading(bytes: string): string | undefined {
+  return bytes.length > maxHeadingLength
+    ? undefined
+    : parseServerHeading(Buffer.from(bytes, "latin1").toString("utf8"));
+}
+
+/**
+ * Returns the server name from a heading above a pasted log, or undefined if the line is not a heading. For example,
+ * "zk1:" gives "zk1", and `kubectl logs zk-0` gives "pod/zk-0".
+ */
+export function parseServerHeading(line: string): string | undefined {
+  if (line.length > maxHeadingLength || logLine.test(line) || line.startsWith("[pod/")) return undefined;
+  const command = logCommand.exec(line)?.[0];
+  // Remove shell variables such as `$NAMESPACE` from the command, because they are not part of the server's name.
+  const text = command?.replace(/\$(?:\w+|\{\w+\})-?/g, "") ?? line;
+  const found = [...text.matchAll(name)];
+  const [first] = found;
+  if (!first && command !== undefined) return containerOf(command);
+  if (!first || found.length > 1) return undefined;
+  if (command === undefined && !isHeadingDecoration(text.replace(first[0], ""))) return undefined;
+  const safeName = fileSafeName.exec(first[0])?.[0];
+  // If the heading above a pasted log has only a server number, as in "Server 2", name the log "myid-2".
+  return safeName === undefined
+    ? `myid-${first[1] ?? first[2]}`
+    : `${/^(?:kubectl|oc)\b/.test(text) ? "pod/" : ""}${safeName}`;
+}
+
+/** Returns the pod or container named in a `logs` command, even if the name has no server number. */
+function containerOf(command: string): string | undefined {
+  const [tool = "", ...words] = command.split(/\s+/);
+  const args = words.slice(words.indexOf("logs") + 1);
+  const nameArgument = args.find((arg, at) => !arg.startsWith("-") && !optionWithValue.test(args[at - 1] ?? ""));
+  const [, pod] = /^(?:pods?\/)?([a-z\d][\w.-]*)$/i.exec(nameArgument ?? "") ?? [];
+  return pod === undefined || !words.includes("logs")
+    ? undefined
+    : `${/^(?:kubectl|oc)$/.test(tool) ? "pod/" : ""}${pod}`;
+}
+
+/**
+ * Checks whether the text has a heading that names a server, such as "zk1:", followed by a log line. `lines` holds raw
+ * bytes as Latin-1 strings.
+ */
+export function hasServerHeadings(lines: readonly string[]): boolean {
+  return lines.some((line, at) => {
+    if (parseUndecodedHeading(line) === undefined) return false;
+    const next = lines.slice(at + 1).find((one) => !blankOrFence.test(one));
+    return next !== undefined && logLine.test(next);
+  });
+}
+
+/** Checks for a file name such as "myid-2.log". This tool invents that name for a log pasted below "Server 2". */
+export function isGeneratedHeadingName(name: string): boolean {
+  return /^myid-\d{1,3}\.log$/.test(name);
+}
+
+/**
+ * Rewrites each heading above a pasted log: "zk1:" becomes `==> zk1.log <==`. This is the heading format of `tail`,
+ * which the log reader understands.
+ *
+ * @param chunks the input; each is consumed before the next is requested
+ */
+export function normalizeServerHeadings(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let title: string | undefined;
+  let held: string[] = [];
+  const take = (line: string): string => {
+    if (title !== undefined && held.length <= maxLinesAfterHeading && blankOrFence.test(line)) {
+      held.push(line);
+      return "";
+    }
+    const [first, ...others] = held;
+    const done = first === undefined ? [] : [logLine.test(line) ? `==> ${title}.log <==` : first, ...others];
+    title = parseUndecodedHeading(line);
+    held = title === undefined ? [] : [line];
+    return [...done, ...(title === undefined ? [line] : [])].map((one) => `${one}\n`).join("");
+  };
+  return mapLines(chunks, take, () => held.join("\n"));
+}

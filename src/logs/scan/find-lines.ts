@@ -1,0 +1,357 @@
+import { detectChineseEncoding } from "../../text/detect-encoding.ts";
+import { shortenLongRuns } from "../model/long-words.ts";
+import { createKeywordSearch, type KeywordSearch, sharedKeywordSearch } from "./keyword-search.ts";
+
+const maxBufferBytes = 2 << 20;
+/** How many bytes of a log are buffered before the scanner starts searching them for known messages. */
+const firstScanBytes = 1 << 20;
+/**
+ * How many new bytes of a log are searched for known messages at a time. A small size is faster: the bytes fit in the
+ * CPU cache, and the parsed lines are freed sooner.
+ */
+export const chunkBytes = 256 << 10;
+/**
+ * How many bytes at the start of a log are used to tune the text search. The search looks for the part of each keyword
+ * that is rarest in this sample, which gives fewer false matches.
+ */
+const sampleBytes = 64 << 10;
+/** Lines are truncated after this many bytes. */
+export const maxLineBytes = 64 << 10;
+/** The maximum number of lines that are read below a recognized log line, to find its stack trace. */
+export const maxLookaheadLines = 16;
+
+const newline = 10;
+const carriageReturn = 13;
+/**
+ * Number of bytes at the start of a log line that normally hold the date, after any container name. The search for a
+ * stack trace below a log line stops at the next line that starts with the same bytes.
+ */
+const sharedPrefixBytes = 12;
+
+/**
+ * A log line in which the scanner found a search keyword. The object is reused, so it is valid only during the
+ * scanner's callback.
+ */
+export interface FoundLine {
+  /** The buffer that holds the log line, without its line break, between the offsets `start` and `end`. */
+  readonly view: DataView;
+  readonly start: number;
+  readonly end: number;
+  /** The 1-based line number. */
+  readonly number: number;
+  /** Checks whether the line is all printable ASCII. */
+  isPlain(): boolean;
+  text(): string;
+  /** The search keywords that the line contains, as indexes into the scanner's keyword list. */
+  readonly words: readonly number[];
+  /** True if the line ends with a line break. Otherwise, it may be incomplete. */
+  readonly ended: boolean;
+  /** Returns the previous line, if it is still in the buffer. */
+  before(): string | undefined;
+  /** Returns the line that is `count` lines below, if any. `count` must be from 1 to `maxLookaheadLines`. */
+  after(count: number): string | undefined;
+  /**
+   * Quickly checks whether a stack trace may follow this log line. It looks for "Exception" or "Error" in the lines
+   * below, and stops at the server's next log message.
+   *
+   * @param name the container or host name at the start of this line, or "" if there is none
+   */
+  mayHaveException(name: string): boolean;
+}
+
+/**
+ * Finds the lines of a log that contain a keyword. Other lines are decoded only on request. Memory use does not grow
+ * with the size of the log.
+ */
+export class LineScanner {
+  private readonly words: readonly string[];
+  private find: KeywordSearch | undefined;
+  private readonly onLine: (line: FoundLine) => void;
+  private readonly onLong: (number: number) => void;
+  /** The log bytes to scan. The buffer grows only on demand, because thousands of short logs may be open at once. */
+  private bytes = Buffer.from(new ArrayBuffer(0));
+  private view = new DataView(this.bytes.buffer);
+  private filled = 0;
+  /** The 1-based number of the line that the scanner is currently at. */
+  private number = 1;
+  private start = 0;
+  /** The Chinese encoding that was detected in this log, if any. It is used for lines that are not valid UTF-8. */
+  private encoding: ReturnType<typeof detectChineseEncoding>;
+  /**
+   * The buffer offsets at which log lines end. Index 0 is the current line, index 1 is the line below it, and so on.
+   * The list grows as the lines below are read.
+   */
+  private readonly ends: number[] = [];
+  /** The log line that is passed to the `onLine` callback. The same object is reused for every call. */
+  private readonly line = {
+    view: this.view,
+    start: 0,
+    end: 0,
+    number: 0,
+    words: [] as number[],
+    ended: true,
+    isPlain: (): boolean => this.isPlain(this.start, this.line.end),
+    text: () => this.text(this.start, this.ends[0] ?? 0),
+    before: () => this.textBefore(),
+    after: (count: number) => this.textAfter(count),
+    mayHaveException: (name: string) => this.hasExceptionBelow(this.ends[0] ?? 0, name),
+  };
+  /** True while skipping the rest of a line that does not fit in the buffer. */
+  private skipping = false;
+  /** The next scan starts when the buffer holds this many bytes. */
+  private nextScanBytes = firstScanBytes;
+
+  /**
+   * Creates a scanner that searches for `words`.
+   *
+   * @param onLine called for each line that contains a keyword, in order
+   * @param onLong called with the number of each line that was truncated
+   */
+  constructor(words: readonly string[], onLine: (line: FoundLine) => void, onLong: (number: number) => void) {
+    this.words = words;
+    this.onLine = onLine;
+    this.onLong = onLong;
+  }
+
+  /** Adds a chunk of the log to the buffer, and searches for keywords whenever enough bytes have arrived. */
+  push(chunk: Uint8Array): void {
+    for (let at = 0; at < chunk.length; ) {
+      const taken = Math.min(chunk.length - at, this.nextScanBytes - this.filled);
+      this.reserve(this.filled + taken);
+      this.bytes.set(chunk.subarray(at, at + taken), this.filled);
+      this.filled += taken;
+      at += taken;
+      if (this.filled < this.nextScanBytes) return;
+      this.scan(false);
+      this.nextScanBytes = Math.min(this.filled + chunkBytes, maxBufferBytes);
+    }
+  }
+
+  private reserve(length: number): void {
+    if (length <= this.bytes.length) return;
+    const larger = Buffer.from(
+      new ArrayBuffer(length < chunkBytes ? Math.max(length, 2 * this.bytes.length) : maxBufferBytes),
+    );
+    this.bytes.copy(larger, 0, 0, this.filled);
+    this.bytes = larger;
+    this.view = new DataView(larger.buffer);
+    this.line.view = this.view;
+  }
+
+  /**
+   * Searches the buffered log lines for keywords right away. Call it when a live log has no new data. Normally, the
+   * last few lines are searched later, because their stack traces may still arrive.
+   */
+  pause(): void {
+    const ends = this.filled === 0 ? 0 : this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
+    if (this.skipping || ends === 0) return;
+    this.searchLines(ends);
+    this.drop(ends);
+  }
+
+  end(): void {
+    this.scan(true);
+  }
+
+  private scan(last: boolean): void {
+    if (this.skipping && !(this.skip() && last)) return;
+    const ends = last ? this.filled : this.scannableEnd();
+    if (ends === 0 && !last && this.filled === maxBufferBytes) this.scanOverlongLine();
+    else this.searchLines(ends);
+    this.drop(this.skipping ? this.filled : ends);
+  }
+
+  /**
+   * Returns how many bytes of the buffer can be scanned now. The last few lines must wait, because their stack traces
+   * may not have arrived yet.
+   */
+  private scannableEnd(): number {
+    let from = this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
+    for (let lines = 0; lines < maxLookaheadLines && from > 1; lines++) {
+      const before = this.bytes.lastIndexOf(newline, from - 2) + 1;
+      if (this.filled - before > maxBufferBytes / 2) break;
+      from = before;
+    }
+    return from;
+  }
+
+  /** Searches the lines before offset `ends` for keywords, and reports each matching line. */
+  private searchLines(ends: number): void {
+    this.start = 0;
+    const found = this.wordsBefore(ends);
+    for (let next = 0; next < found.length; ) {
+      const place = found[next] as number;
+      // A keyword such as "\nLOOKING" starts with the line break of the previous line. In that case, the line to report
+      // starts one byte later.
+      const begin = this.bytes[place] === newline ? place + 1 : place;
+      const end = this.advanceTo(begin);
+      const words = clearInPlace(this.line.words);
+      for (; next < found.length && (found[next] as number) < end; next += 2) words.push(found[next + 1] as number);
+      if (begin - this.start < maxLineBytes) this.emitLine(end);
+    }
+    this.advanceTo(ends);
+  }
+
+  private wordsBefore(end: number): number[] {
+    if (!this.find && end < chunkBytes) return sharedKeywordSearch(this.words)(this.bytes, end);
+    this.find ??= createKeywordSearch(this.words, this.bytes.subarray(0, sampleBytes));
+    return this.find(this.bytes, end);
+  }
+
+  /** Advances to the line that contains offset `at`, and returns that line's end. */
+  private advanceTo(at: number): number {
+    for (;;) {
+      const end = this.endOf(this.start);
+      if (end >= at) return end;
+      this.start = end + 1;
+      this.number++;
+    }
+  }
+
+  private endOf(start: number): number {
+    const end = this.bytes.indexOf(newline, start);
+    return end < 0 || end >= this.filled ? this.filled : end;
+  }
+
+  private emitLine(end: number, ended = end < this.filled): void {
+    const { start, number, line } = this;
+    if (end - start > maxLineBytes) this.onLong(number);
+    clearInPlace(this.ends).push(end);
+    line.start = start;
+    line.end = this.textEnd(start, end);
+    line.number = number;
+    line.ended = ended;
+    this.onLine(line);
+  }
+
+  private textBefore(): string | undefined {
+    const end = this.start - 1;
+    if (end < 0) return undefined;
+    return this.text(end === 0 ? 0 : this.bytes.lastIndexOf(newline, end - 1) + 1, end);
+  }
+
+  private textAfter(count: number): string | undefined {
+    const { ends, filled } = this;
+    for (let last = ends[ends.length - 1] ?? filled; ends.length <= count && last < filled; ) {
+      last = this.endOf(last + 1);
+      ends.push(last);
+    }
+    const [before, to] = [ends[count - 1] ?? filled, ends[count]];
+    return to === undefined || before + 1 >= filled ? undefined : this.text(before + 1, to);
+  }
+
+  private hasExceptionBelow(end: number, name: string): boolean {
+    const { bytes, filled, start } = this;
+    const same = matchesAt(name, bytes, start) ? Math.min(name.length + sharedPrefixBytes, end - start) : undefined;
+    for (let from = end + 1, lines = 0; from < filled && lines < maxLookaheadLines; lines++) {
+      let at = this.nextBreakOrE(from);
+      for (; at < filled && bytes[at] !== newline; at = this.nextBreakOrE(at + 1)) {
+        if (matchesAt("Exception", bytes, at) || matchesAt("Error", bytes, at)) return true;
+      }
+      if (same !== undefined && rangesEqual(bytes, start, from, same)) return false;
+      from = at + 1;
+    }
+    return false;
+  }
+
+  /** Returns the offset of the next line break or "E" (as in "Exception" or "Error"), or else the end of the data. */
+  private nextBreakOrE(from: number): number {
+    const { view, filled } = this;
+    let at = from;
+    for (; at < filled - 3; at += 4) {
+      const four = view.getInt32(at, true);
+      if (hasZero(four ^ 0x45454545) || hasZero(four ^ 0x0a0a0a0a)) break;
+    }
+    while (at < filled && view.getUint8(at) !== 0x45 && view.getUint8(at) !== newline) at++;
+    return at;
+  }
+
+  private text(start: number, end: number): string {
+    const to = this.textEnd(start, end);
+    return shortenLongRuns(
+      this.isPlain(start, to) ? this.bytes.toString("latin1", start, to) : this.decoded(start, to, end),
+    );
+  }
+
+  /** Returns the end of a line's text, excluding a carriage return and anything beyond `maxLineBytes`. */
+  private textEnd(start: number, end: number): number {
+    if (end - start > maxLineBytes) return start + maxLineBytes;
+    return end > start && this.bytes[end - 1] === carriageReturn ? end - 1 : end;
+  }
+
+  /**
+   * Checks whether a range of the buffer contains only printable ASCII. It is called very often, so it tests four bytes
+   * at once.
+   */
+  private isPlain(start: number, end: number): boolean {
+    let at = start;
+    for (; at + 4 <= end; at += 4) {
+      const four = this.view.getInt32(at, true);
+      // Tests four bytes at once for any byte outside printable ASCII (0x20 to 0x7e).
+      if (((four | (four + 0x01010101) | (four - 0x20202020)) & 0x80808080) !== 0) return false;
+    }
+    for (; at < end; at++) if (!isPrintable(this.bytes[at] as number)) return false;
+    return true;
+  }
+
+  private decoded(start: number, to: number, end: number): string {
+    const text = this.bytes.toString("utf8", start, to);
+    // Decoding errors can mean that the log uses a Chinese encoding, which is tried below. Do not try that for an
+    // overlong line: cutting it to `maxLineBytes` may itself have split a UTF-8 character.
+    if (!text.includes("\ufffd") || end - start > maxLineBytes) return text;
+    this.encoding ??= detectChineseEncoding(this.bytes.subarray(start, to));
+    return this.encoding ? new TextDecoder(this.encoding).decode(this.bytes.subarray(start, to)) : text;
+  }
+
+  /** Handles a line that fills the whole buffer, by searching only its start. */
+  private scanOverlongLine(): void {
+    this.start = 0;
+    const words = this.wordsBefore(maxLineBytes).filter((_, at) => at % 2 === 1);
+    clearInPlace(this.line.words).push(...words);
+    if (words.length > 0) this.emitLine(this.filled, true);
+    else this.onLong(this.number);
+    this.skipping = true;
+  }
+
+  /** Discards the rest of an overlong line. Returns true if its end was reached. */
+  private skip(): boolean {
+    const end = this.endOf(0);
+    const ended = end < this.filled;
+    if (ended) {
+      this.skipping = false;
+      this.number++;
+    }
+    this.drop(Math.min(end + 1, this.filled));
+    return ended;
+  }
+
+  private drop(count: number): void {
+    this.bytes.copyWithin(0, count, this.filled);
+    this.filled -= count;
+  }
+}
+
+/** Empties an array with `pop`, which keeps its memory allocated for reuse. */
+function clearInPlace(list: number[]): number[] {
+  while (list.length > 0) list.pop();
+  return list;
+}
+
+/** Checks whether any byte of a 32-bit value is 0. */
+function hasZero(four: number): boolean {
+  return ((four - 0x01010101) & ~four & 0x80808080) !== 0;
+}
+
+function matchesAt(word: string, bytes: Uint8Array, from: number): boolean {
+  for (let at = 0; at < word.length; at++) if (bytes[from + at] !== word.charCodeAt(at)) return false;
+  return true;
+}
+
+function rangesEqual(bytes: Uint8Array, from: number, otherFrom: number, length: number): boolean {
+  for (let at = 0; at < length; at++) if (bytes[from + at] !== bytes[otherFrom + at]) return false;
+  return true;
+}
+
+function isPrintable(byte: number): boolean {
+  return byte >= 0x20 && byte <= 0x7e;
+}

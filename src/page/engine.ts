@@ -1,0 +1,69 @@
+/** The simulator that runs in the browser: it turns a scenario into an animation. `entry.tsx` loads it. */
+
+import { texts as electionTable } from "../messages/election-table.en.ts";
+import { texts as traditionalElectionTable } from "../messages/election-table.zh-CN.ts" with { script: "traditional" };
+import { texts as simplifiedElectionTable } from "../messages/election-table.zh-CN.ts";
+import type { Animation } from "../render/animation/animation-types.ts";
+import { titleOf } from "../render/headings.ts";
+import { symbolsFor } from "../render/style.ts";
+import { encodeLine } from "../trace/format/encode-as-ndjson.ts";
+import { TraceView } from "../trace/trace-view.ts";
+import { buildElectionAnimation } from "../zookeeper/views/animation/election-animation.ts";
+import { texts as animation } from "../zookeeper/views/animation/messages.en.ts";
+import { texts as traditionalAnimation } from "../zookeeper/views/animation/messages.zh-CN.ts" with {
+  script: "traditional",
+};
+import { texts as simplifiedAnimation } from "../zookeeper/views/animation/messages.zh-CN.ts";
+import type { Change } from "./scenario-edits/edit-types.ts";
+import { clusterToYaml } from "./scenario-edits/export-scenario-yaml.ts";
+import { runScenario } from "./scenario-edits/simulate-edited-scenario.ts";
+
+/** A simulated scenario, available as an animation, a scenario file and a trace. */
+export interface Run {
+  /** The changes that the user made to the scenario on the web page, without those that could not be applied. */
+  readonly changes: readonly Change[];
+  animation(language: string): Animation;
+  /** Returns the scenario file that reproduces the run. */
+  yaml(): string;
+  /** Returns the trace, in the format of `simulate --json`. */
+  trace(): string;
+}
+
+/**
+ * Simulates a scenario in the browser. `changes` are the user's edits, such as crashing a server. Returns undefined if
+ * the scenario is invalid.
+ */
+export type Engine = (description: unknown, changes: readonly Change[]) => Run | undefined;
+
+const english = { words: electionTable, messages: animation };
+const catalogues: Readonly<Record<string, typeof english>> = {
+  "zh-CN": { words: simplifiedElectionTable, messages: simplifiedAnimation },
+  "zh-TW": { words: traditionalElectionTable, messages: traditionalAnimation },
+};
+
+const engine: Engine = (description, requested) => {
+  const run = runScenario(description, requested);
+  if (!run) return undefined;
+  const { cluster, changes, trace } = run;
+  const animate = (language: string) => {
+    const { words, messages } = catalogues[language] ?? english;
+    const view = new TraceView(trace());
+    const title = changes.length > 0 ? messages.changedRun : titleOf(view.trace.header, language);
+    return buildElectionAnimation(view, { words, messages, signs: symbolsFor(false), title });
+  };
+  const animations: Record<string, Animation> = {};
+  return {
+    changes,
+    animation: (language) => {
+      animations[language] ??= animate(language);
+      return animations[language];
+    },
+    yaml: () => clusterToYaml(cluster),
+    trace: () => {
+      const { header, events, result } = trace();
+      return [header, ...events, result].map((line) => encodeLine(line)).join("");
+    },
+  };
+};
+
+Object.assign(globalThis, { zkElectEngine: engine });

@@ -1,0 +1,84 @@
+/** Turns an election table into an animation. All protocols except ZooKeeper's own election are animated this way. */
+import type { Party } from "../../trace/format/protocol-events.ts";
+import { groupBy } from "../../trace/query/group-by.ts";
+import type { Block } from "../document.ts";
+import { isLinked } from "../election-table/network-faults.ts";
+import { type ElectionTableRow, labelWithCount } from "../election-table/table-types.ts";
+import type { DiagramMessage } from "../mermaid.ts";
+import { buildSlide } from "../picture/draw-presentation-slide.ts";
+import type { Animation, Flight, Scene } from "./animation-types.ts";
+import { splitIntoCaptions } from "./captions.ts";
+
+/**
+ * Turns a table of an election into an animation that reveals one row at a time.
+ *
+ * @param blocks the output to animate. If it contains no election table, the result is undefined.
+ * @param subject the scenario's title
+ */
+export function animateElectionTable(
+  blocks: readonly Block[],
+  messages: readonly DiagramMessage[],
+  subject: string | undefined,
+): Animation | undefined {
+  const slide = buildSlide(blocks);
+  if (!slide) return undefined;
+  const { columns, rows } = slide.electionTable;
+  const after = blocks.slice(blocks.findIndex(({ kind }) => kind === "election-table") + 1);
+  const notes = after.flatMap((block) => ("text" in block && block.text !== "" ? splitIntoCaptions(block.text) : []));
+  const scenes = rows.map(
+    (row, at): Scene => ({
+      caption: row.within
+        ? [labelWithCount(row), ...describeChanges(row, rows[at - 1], columns)].join(" · ")
+        : row.label,
+      cells: row.cells,
+      rowCount: at + 1,
+      network: row.network,
+      flights: findFirstRequests(row, rows[at - 1], columns, messages),
+      ...(!row.within && { begins: row.label }),
+      ...(at === rows.length - 1 && { isOver: true }),
+    }),
+  );
+  const { cells = [], network } = rows.at(-1) ?? {};
+  const ending = notes.map((caption): Scene => ({ caption, cells, network, rowCount: rows.length, isOver: true }));
+  const rule = [slide.rule, slide.why].join(" ");
+  return { subject, title: slide.title, rule, columns, rows, scenes: [...scenes, ...ending] };
+}
+
+/** Describes the servers whose state differs from the row above, for example "S2, S4: votes S1". */
+function describeChanges(
+  row: ElectionTableRow,
+  above: ElectionTableRow | undefined,
+  columns: readonly string[],
+): string[] {
+  const changed = row.cells.flatMap(({ text }, column) =>
+    text === above?.cells[column]?.text ? [] : [{ text, name: columns[column] ?? "" }],
+  );
+  return groupBy(changed, ({ text }) => text).map(
+    (same) => `${same.map(({ name }) => name).join(", ")}: ${same[0].text}`,
+  );
+}
+
+/**
+ * Chooses the network messages to animate for one row of the election table. Takes the first request sent since the
+ * previous row, plus all requests with the same text. An example is "RequestVote(term 2)" to each voter.
+ */
+function findFirstRequests(
+  row: ElectionTableRow,
+  above: ElectionTableRow | undefined,
+  columns: readonly string[],
+  messages: readonly DiagramMessage[],
+): Flight[] {
+  // Some protocols add a final "ZooKeeper" column after the server columns (S1, S2, …). Find its index, or use -1 if
+  // there is none.
+  const service = /^S\d/.test(columns.at(-1) ?? "") ? -1 : columns.length - 1;
+  const columnOf = (party: Party) => (party === "zookeeper" ? service : columns.indexOf(`S${party}`));
+  const requests = messages.filter(
+    ({ line, kind }) => line > (above?.line ?? 1) && line <= (row.line ?? 0) && kind !== "reply",
+  );
+  const flights = requests.flatMap(({ text, ...ends }): Flight[] => {
+    const [from, to] = [columnOf(ends.from), columnOf(ends.to)];
+    if (from < 0 || to < 0 || from === to || text !== requests[0]?.text) return [];
+    return [{ from, to, text, fate: isLinked(row.network, from, to) ? "sent" : "lost" }];
+  });
+  return groupBy(flights, ({ from, to }) => `${from} ${to}`).map(([flight]) => flight);
+}

@@ -1,0 +1,184 @@
+/** Separates the ordinary sentences of a text from the list of servers that it contains. */
+import { InputError } from "../../../errors/input-error.ts";
+import { sidFromName } from "../../model/server-names.ts";
+import { parseStatusWords } from "../../model/server-states.ts";
+import { votePattern } from "../../parse-values/parse-vote-tuples.ts";
+import { matchColumnName } from "../../parse-values/table-column-names.ts";
+import { parseServerReference } from "./sentence/parse-server-reference.ts";
+import type { Fact } from "./sentence/statement-types.ts";
+import { tokenize } from "./sentence/tokenize.ts";
+import { sentenceFault } from "./sentence-errors.ts";
+import {
+  boundaryPatterns,
+  maxSentenceLength,
+  readAsRealEvent,
+  readSentence,
+  type Sentence,
+  splitAtBoundaries,
+  type TextFragment,
+} from "./split-sentences.ts";
+import { toSimplifiedChinese } from "./to-simplified.ts";
+
+export const listFactKinds: ReadonlySet<Fact["says"]> = new Set(["zxid", "epoch", "members"]);
+
+/**
+ * Returns true if the text looks like an ordinary sentence or a title. Text with `=`, `|` or a tab is treated as data
+ * instead.
+ */
+export function isProse(text: string): boolean {
+  if (/[=|\t]/.test(text)) return false;
+  const words = text.trim().split(/\s+/).length;
+  const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
+  // True if the text looks like a glossary entry, such as `LOOKING: seeks a leader`.
+  const isEntry = /:\s*\S/.test(text) && !/\d/.test(text);
+  const minLength = isEntry || /[.!?。;:]$/.test(text.trimEnd()) ? 3 : 5;
+  return words >= minLength || characters >= minLength || /^\s*[A-Z][a-z]+ [A-Za-z ]+$/.test(text);
+}
+
+/**
+ * Tells ordinary sentences apart from server data, in input that mixes both. Returns true for "S2 crashes", "Who wins?"
+ * or unrelated prose. Returns false for data such as "S1 has zxid 8".
+ */
+function isOutsideList({ text, parsed, generalRuleFacts }: Sentence, textHasVotes = false): boolean {
+  const { facts, hasQuestion, hasUnreadEvent, hasUnknownNumbers, mentionsVoting, namedSids } = parsed;
+  // True if the sentence can safely be ignored. Examples are a general rule ("If the leader fails, the others vote")
+  // and a comment on the voting ("S1 votes for S2").
+  const hasNoEffect =
+    generalRuleFacts !== undefined ||
+    (!hasUnknownNumbers && !hasUnreadEvent && (mentionsVoting || namedSids.length === 0));
+  if (facts.length === 0 && !hasQuestion && hasNoEffect) return isProse(text);
+  // True if the user's sentence names the leader or describes an event, such as a crash.
+  const hasLeaderOrEvent = facts.some(({ says }) => says === "leader" || says === "event");
+  const repeatsListData = (says: Fact["says"]) =>
+    hasLeaderOrEvent && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
+  return (
+    !facts.some(({ says }) => listFactKinds.has(says) && !repeatsListData(says)) &&
+    (hasQuestion || facts.some((fact) => fact.says !== "unsupported" || fact.isRecognized))
+  );
+}
+
+const separators = [/[,;]/, /\s+/] as const;
+const number = /^(?:0x[\da-f]+|\d+(?:[:.-]\d+)?)$/i;
+
+/** Returns true if the line is a table header, or a table row whose cells are names, numbers and states. */
+export function isTableRow(written: string): boolean {
+  const line = written.trim();
+  if (/[\t|│┃]/.test(written)) return true;
+  return separators.some((separator) => {
+    const cells = line.split(separator).map((cell) => cell.replace(/["'=*`_]/g, "").trim());
+    if (cells.length < 2) return false;
+    const named = cells.filter((cell) => matchColumnName(cell)).length;
+    if (!/\d/.test(line)) return !/[.。!]$/.test(line) && named >= Math.max(2, cells.length / 2);
+    const isCell = (cell: string) =>
+      !/\d\s+\S|\d\p{Script=Han}/u.test(cell) &&
+      (!/\d/.test(cell) || sidFromName(cell) !== undefined || /^[\w.:+-]+$/.test(cell));
+    const isList = separator === separators[0] || cells.every((cell) => /\d/.test(cell) || parseStatusWords(cell));
+    return isList && cells.some((cell) => number.test(cell)) && cells.every(isCell);
+  });
+}
+
+/**
+ * Returns a function that checks whether a fragment of `text` is part of a semicolon-separated table row, such as
+ * `1;8;leader`.
+ */
+function semicolonRowTest(text: string): (part: TextFragment) => boolean {
+  let line = { from: 0, to: -1, isRow: false };
+  return ({ text: part, at }) => {
+    if (!part.endsWith(";") && text[at - 1] !== ";") return false;
+    if (at > line.to) {
+      const from = text.lastIndexOf("\n", at - 1) + 1;
+      const end = text.indexOf("\n", at);
+      const to = end === -1 ? text.length : end;
+      line = { from, to, isRow: to - from <= maxSentenceLength && isTableRow(text.slice(from, to)) };
+    }
+    return line.isRow;
+  };
+}
+
+/**
+ * Extracts the ordinary sentences, such as "S2 crashes", from input that also lists server data such as zxids. If one
+ * sentence contains both, only the parts without server data are returned.
+ */
+export function splitProseFromList(text: string): readonly Sentence[] {
+  const isInRow = semicolonRowTest(text);
+  const textHasVotes = text.search(votePattern) !== -1;
+  return splitAtBoundaries(text, 0, boundaryPatterns.sentence).flatMap((part) => {
+    if (part.text.length > maxSentenceLength || isTableRow(part.text) || isInRow(part)) return [];
+    const hasVotes = part.text.search(votePattern) !== -1;
+    const whole = hasVotes ? undefined : readSentence(part);
+    if (whole && isOutsideList(whole, textHasVotes)) return [whole];
+    if (!hasVotes && !whole?.parsed.facts.length) return [];
+    const around = hasVotes ? findProseAroundVotes(part) : [];
+    if (around.length > 0) return around;
+    const clauses = splitAtBoundaries(part.text, part.at, boundaryPatterns.clause).map((clause) => {
+      const sentence = clause.text.search(votePattern) === -1 ? readSentence(clause) : undefined;
+      return sentence && isOutsideList(sentence) ? sentence : undefined;
+    });
+    const from = clauses.lastIndexOf(undefined) + 1;
+    const [first] = clauses.slice(from);
+    // The sentence may go on after the server data, as in "…, S2 is the leader, and it crashes". Parse that whole
+    // remainder at once, so that "it" can be linked to S2.
+    const trailing = first
+      ? [
+          (whole?.parsed.namedSids.length ? readAsRealEvent : readSentence)({
+            text: text.slice(first.at, part.at + part.text.length),
+            at: first.at,
+          }),
+        ]
+      : [];
+    return from > 0 ? [...leadingEvent(part), ...trailing] : trailing;
+  });
+}
+
+/**
+ * Extracts an event from the start of a sentence that goes on to give server data. For "When it crashes, S1 has zxid
+ * 8", it returns "When it crashes,".
+ */
+function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
+  const [title] = /^\D*[,:]/.exec(text) ?? [];
+  if (title === undefined) return [];
+  const sentence = readAsRealEvent({ text: title, at });
+  const { facts, hasUnreadEvent } = sentence.parsed;
+  const isEvent =
+    hasUnreadEvent || facts.some(({ says }) => /^(?:event|start|absent|split|heal|unsupported)$/.test(says));
+  return isEvent && !facts.some(({ says }) => listFactKinds.has(says)) ? [sentence] : [];
+}
+
+/** Returns the words before and after the votes in an input such as "The votes are: (1, 8), (2, 9), who wins?" */
+function findProseAroundVotes({ text, at }: TextFragment): readonly Sentence[] {
+  const votes = [...text.matchAll(votePattern)];
+  const [first, last] = [votes[0], votes.at(-1)];
+  const end = (last?.index ?? 0) + (last?.[0].length ?? 0);
+  const before = text.slice(0, first?.index);
+  const [title = ""] = text.includes("?") ? [before] : (/^.*:/s.exec(before) ?? []);
+  const gap = /^[\s,]*(?=\S)/.exec(text.slice(end))?.[0].length ?? 0;
+  const rest = text.slice(end + gap);
+  const isRestProse = rest.includes("?") || parseServerReference(tokenize(toSimplifiedChinese(rest)), 0) !== undefined;
+  const isEmpty = ({ parsed: { facts, hasUnreadEvent, namedSids, hasUnknownNumbers } }: Sentence) =>
+    facts.length + namedSids.length === 0 && !hasUnreadEvent && !hasUnknownNumbers;
+  // Return "When it explodes, the votes are" too, so that it is refused. The reader of votes would skip it.
+  const isUnclear = ({ parsed }: Sentence) => parsed.facts.some(({ says }) => says === "unsupported");
+  return [{ text: title, at }, ...(isRestProse ? [{ text: rest, at: at + end + gap }] : [])]
+    .map(readSentence)
+    .filter(
+      (part) => part.text !== "" && (isOutsideList(part) || isUnclear(part) || (text.includes("?") && isEmpty(part))),
+    );
+}
+
+/**
+ * Checks that the lines around a table are only titles or other text that cannot affect the scenario.
+ *
+ * @param lines the table's line numbers, starting at 1
+ * @throws {InputError} if a sentence outside the table could change the scenario
+ */
+export function rejectUnparsedProse(text: string, file: string, lines: ReadonlySet<number> = new Set()): void {
+  for (const [index, line] of text.normalize("NFKC").split("\n").entries()) {
+    if (lines.has(index + 1) || line.trim() === "") continue;
+    for (const part of splitAtBoundaries(line, 0, boundaryPatterns.sentence)) {
+      const parsed = part.text.length > maxSentenceLength ? undefined : readSentence(part).parsed;
+      if (parsed && !parsed.hasUnreadEvent && parsed.facts.every(({ says }) => listFactKinds.has(says))) continue;
+      const fault = sentenceFault(part.text);
+      throw new InputError([{ file, line: index + 1, column: part.at + part.text.search(/\S/) + 1, fault }]);
+    }
+  }
+}

@@ -1,0 +1,257 @@
+/**
+ * Reads a list of servers with sentences around it: "S1 (1, 8), S2 (2, 9). S2 is the leader and crashes. Who is next?"
+ */
+
+import { InputError } from "../../../errors/input-error.ts";
+import { quote } from "../../../errors/quote-value.ts";
+import { isMapping } from "../../../formats/object-type-guards.ts";
+import { positionAt } from "../../../text/line-and-column.ts";
+import { applyFlags } from "../../flags/apply-flags.ts";
+import { flagsToArgv } from "../../flags/flags-to-argv.ts";
+import type { StepFlag } from "../../flags/parse-flags.ts";
+import { unknownZxid } from "../../model/defaults.ts";
+import { findNotice, mergeNotices } from "../../model/import-warning-types.ts";
+import type { Description } from "../../model/unvalidated-scenario.ts";
+import { parseTupleHeading, votePattern } from "../../parse-values/parse-vote-tuples.ts";
+import { dropOutcomes } from "./result-sentences.ts";
+import type { Fact } from "./sentence/statement-types.ts";
+import { findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
+import { isProse, isTableRow, listFactKinds, splitProseFromList } from "./separate-server-list.ts";
+import {
+  boundaryPatterns,
+  maxProseLength,
+  maxSentenceLength,
+  readSentence,
+  type Sentence,
+  splitAtBoundaries,
+  type TextFragment,
+} from "./split-sentences.ts";
+import { collectFacts, factsToFlags, type KnownServers, maxProseServers } from "./to-flags.ts";
+
+/** Matches input that is a YAML or JSON scenario rather than prose. */
+const scenarioSyntax = /^[^\S\n]*(?:- )?["']?(?:servers|steps|服务器|步骤)["']?[^\S\n]*[:=：]|^[^\S\n]*[{[]\s*["{\w]/m;
+
+/** Replaces the given fragments with spaces, so that the remaining text keeps its offsets. */
+function blankOut(text: string, parts: readonly TextFragment[]): string {
+  const pieces: string[] = [];
+  let begin = 0;
+  for (const { text: part, at } of parts) {
+    pieces.push(text.slice(begin, at), part.replace(/[^\n]/g, " "));
+    begin = at + part.length;
+  }
+  return (pieces.join("") + text.slice(begin)).trimEnd();
+}
+
+/** A function that parses a list of servers, or returns undefined if the text is not one. */
+type ReadList = (list: string) => Description | undefined;
+
+/**
+ * Parses input that combines a list of servers with sentences such as "S2 crashes". Returns undefined if the text
+ * contains no list.
+ *
+ * @throws {InputError} if a sentence is not understood or contradicts the list
+ */
+export function readProseWithList(text: string, file: string, readList: ReadList): Description | undefined {
+  const plain = text.normalize("NFKC");
+  if (plain.length > maxProseLength || scenarioSyntax.test(plain)) return readList(text);
+  const sentences = dropOutcomes(splitProseFromList(plain));
+  const list = sentences.length > 0 ? readListWithout(sentences, plain, readList) : undefined;
+  if (list) return applySentences(list, sentences, plain, file);
+  try {
+    const listOnly = readList(text);
+    if (listOnly) return listOnly;
+  } catch (error) {
+    if (error instanceof InputError) rejectUnclearSentence(plain, file, sentences, readList);
+    throw error;
+  }
+  rejectUnclearSentence(plain, file, sentences, readList);
+  return undefined;
+}
+
+/**
+ * Blanks out `sentences` in the input text, and parses the rest as a list of servers. Returns undefined if the rest is
+ * not such a list.
+ */
+function readListWithout(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
+  // Some sentences explain the list's format, such as `Votes are written (sid, zxid)`. First try to parse the list with
+  // only those sentences left in. If that fails, try again with all sentences removed.
+  const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
+  const headed = others.length < sentences.length ? tryReadList(blankOut(plain, others), readList) : undefined;
+  return headed?.faults.length === 0 ? headed : tryReadList(blankOut(plain, sentences), readList);
+}
+
+/**
+ * Gives a more helpful error when the user's server list could not be parsed. Tries again without the sentences that
+ * were not understood. If the list then parses, throws an InputError that quotes the first such sentence.
+ */
+function rejectUnclearSentence(
+  text: string,
+  file: string,
+  sentences: readonly TextFragment[],
+  readList: ReadList,
+): void {
+  const isUnclear = ({ text: one, parsed }: Sentence) =>
+    isProse(one) && one.search(votePattern) === -1 && !parsed.facts.some(({ says }) => listFactKinds.has(says));
+  let next = 0;
+  const others = splitAtBoundaries(text, 0, boundaryPatterns.sentence).filter((part) => {
+    while ((sentences[next]?.at ?? Infinity) < part.at) next++;
+    const isKnown = (sentences[next]?.at ?? Infinity) < part.at + part.text.length;
+    return part.text.length <= maxSentenceLength && !isKnown;
+  });
+  const unclear = others
+    .filter((part) => !isTableRow(part.text))
+    .map(readSentence)
+    .filter(isUnclear);
+  const [first] = unclear;
+  if (
+    !first ||
+    !tryReadList(
+      blankOut(
+        text,
+        [...sentences, ...unclear].sort((a, b) => a.at - b.at),
+      ),
+      readList,
+    )
+  )
+    return;
+  throw notUnderstoodError(first, text, file);
+}
+
+function tryReadList(text: string, readList: ReadList): Description | undefined {
+  try {
+    return readList(text);
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Combines the two parts of the user's input into one scenario. `list` was parsed from a list of servers, and
+ * `sentences` add events such as "S2 crashes".
+ */
+function applySentences(list: Description, sentences: readonly Sentence[], text: string, file: string): Description {
+  const facts = collectFacts(sentences, text, file);
+  const whole = addMentionedServers(list, facts);
+  const known = findKnownServers(whole);
+  rejectUnknownServers(sentences, known.sids, text, file);
+  const conversion = factsToFlags(sentences, facts, known);
+  const unused = conversion?.unused ?? [];
+  rejectTooManyServers(sentences, unused, file);
+  refuseIncomplete(
+    sentences,
+    unused[0],
+    known.leader !== undefined || conversion?.flags.leader !== undefined,
+    text,
+    file,
+  );
+  const unclear = findNotUnderstood(sentences, unused);
+  if (unclear) throw notUnderstoodError(unclear, text, file);
+  if (!conversion || Object.values(conversion.flags).length === 0) return whole;
+  const description = applyFlags(whole, conversion.flags);
+  const args = [...(findNotice(whole.notices, "read-as")?.args ?? []), ...flagsToArgv(conversion.flags, {})];
+  return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
+}
+
+/**
+ * Throws an InputError if the text does not say which server is meant. Examples: "two servers crash", or "the leader
+ * crashes" without a known leader.
+ */
+function refuseIncomplete(
+  sentences: readonly Sentence[],
+  fact: Fact | undefined,
+  hasLeader: boolean,
+  text: string,
+  file: string,
+): void {
+  if (fact?.says !== "event") return;
+  const { text: found = "", at = 0 } = sentences.find(({ parsed }) => parsed.facts.includes(fact)) ?? {};
+  const place = { file, ...positionAt(text, at + found.search(/\S/)) };
+  if (fact.who.roleOrPronoun === "leader" && !hasLeader) throw new InputError([{ ...place, fault: ["leaderUnsaid"] }]);
+  if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quote(found.trim())] }]);
+}
+
+/** Throws an InputError for a remark such as "S9 votes for S1" if S9 is not in the server list. */
+function rejectUnknownServers(
+  sentences: readonly Sentence[],
+  sids: readonly number[],
+  text: string,
+  file: string,
+): void {
+  const invalidSentence = sentences.find(
+    ({ parsed }) =>
+      parsed.facts.length === 0 && !parsed.hasQuestion && parsed.namedSids.some((sid) => !sids.includes(sid)),
+  );
+  if (!invalidSentence) return;
+  throw notUnderstoodError(invalidSentence, text, file);
+}
+
+/**
+ * Extracts the sids, zxids, leader and crashed servers from a partly built scenario. They are needed to interpret the
+ * user's sentences, for example to know who is meant by "the leader crashes".
+ */
+function findKnownServers({ data }: Description): KnownServers {
+  const { servers, leader, steps } = isMapping(data) ? data : {};
+  const all = Array.isArray(servers) ? servers.filter(isMapping) : [];
+  const sids = all.map(({ sid }) => Number(sid));
+  const written = Array.isArray(steps) ? steps.filter(isMapping) : [];
+  const sidsOf = (name: "start" | "fail") =>
+    written.flatMap((step) => (Array.isArray(step[name]) ? (step[name] as number[]) : []));
+  const started = sidsOf("start");
+  const absent = leader === undefined && started.length > 0 ? sids.filter((sid) => !started.includes(sid)) : [];
+  return {
+    sids,
+    leader: typeof leader === "number" ? leader : undefined,
+    down: [...sidsOf("fail"), ...absent],
+    zxids: all.map(({ zxid }) => zxid),
+    hasEpochs: all.some(({ epoch }) => epoch !== undefined),
+  };
+}
+
+/** Adds servers that the user's sentences mention but the server list leaves out, such as crashed ones. */
+function addMentionedServers(list: Description, facts: readonly Fact[]): Description {
+  const { data } = list;
+  const { sids, leader, down } = findKnownServers(list);
+  if (!isMapping(data) || !Array.isArray(data["servers"]) || sids.length === 0) return list;
+  const counts = facts.flatMap((fact) => (fact.says === "count" ? [fact.count] : []));
+  const count = Math.min(Math.max(0, ...counts), maxProseServers);
+  const named = facts.flatMap((fact) => {
+    if (fact.says === "leader" && !fact.isOutcome) return [fact.sid];
+    return fact.says === "event" && fact.event === "fail" ? fact.who.sids : [];
+  });
+  const isCounted = count > sids.length && sids.every((sid) => sid >= 1 && sid <= count);
+  const all = isCounted ? Array.from({ length: count }, (_, at) => at + 1) : named;
+  const others = [...new Set(all)].filter((sid) => !sids.includes(sid));
+  const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
+  const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
+  if (others.length === 0 || others.length > maxProseServers) return list;
+  // `others` are the servers that the server list omits, but that the user's sentences name or imply, as in "5
+  // servers". They are assumed to be down from the start (`off`), with two exceptions:
+  // - a server that the user names as the leader
+  // - a server that the user says crashes, if the scenario has a leader
+  const hasLeader = leader !== undefined || leads.length > 0;
+  const off = others.filter((sid) => !leads.includes(sid) && !(hasLeader && failing.includes(sid)));
+  const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));
+  const servers = [...data["servers"], ...added].sort((a, b) => Number(a.sid) - Number(b.sid));
+  const isDown = new Set([...down, ...off]);
+  const up = servers.map(({ sid }) => Number(sid)).filter((sid) => !isDown.has(sid));
+  const addedStepFlags: StepFlag[] =
+    off.length === 0 ? [] : [hasLeader ? { flag: "fail", text: off.join(",") } : { flag: "start", text: up.join("+") }];
+  const steps = isDown.size === 0 ? [] : hasLeader ? [{ fail: [...isDown] }] : [{ start: up }];
+  const args = flagsToArgv(
+    { servers: isCounted ? String(count) : servers.map(({ sid }) => sid).join(","), steps: addedStepFlags },
+    {},
+  );
+  return {
+    ...list,
+    data: { ...data, servers, ...(steps.length > 0 && { steps }) },
+    implied: [...(list.implied ?? []), "steps"],
+    notices: mergeNotices(list.notices, [{ kind: "read-as", args }]),
+    place: (path, key) => {
+      const [first, index, ...rest] = path;
+      if (first !== "servers" || typeof index !== "number") return list.place(path, key);
+      const at = sids.indexOf(Number(servers[index]?.sid));
+      return list.place(at === -1 ? [] : [first, at, ...rest], key);
+    },
+  };
+}

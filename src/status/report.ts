@@ -1,0 +1,157 @@
+/** Renders a status, and the changes of `--watch`, as terminal text. */
+import { type Style, symbolsFor } from "../render/style.ts";
+import { widthOf, wrap } from "../render/text-width.ts";
+import type { StatusMessages } from "./messages.en.ts";
+import { isServing } from "./query-servers.ts";
+import type { ServerStatus, StatusChange, StatusDocument, StatusNote } from "./status-json-types.ts";
+import { statusMessagesOf } from "./translations.ts";
+
+/** Renders the output of `status`: a summary, a table of servers, problems, the predicted next leader, and hints. */
+export function renderStatus(status: StatusDocument, style: Style): string {
+  const { chalk, width } = style;
+  const messages = statusMessagesOf(style.messages.language);
+  const paragraph = (sentences: readonly string[], colour = (line: string) => line) =>
+    sentences.flatMap((sentence) => wrap(sentence, width)).map((line) => colour(line));
+  const notes = (areHints: boolean) =>
+    status.notes
+      .filter(({ kind }) => hints.includes(kind) === areHints)
+      .map((note) => describeNote(note, status, messages));
+  const sections = [
+    paragraph([summarize(status, messages)], chalk.bold),
+    renderTable(status.servers, messages, style),
+    paragraph([...describeFailures(status, messages), ...notes(false)]),
+    paragraph(describeOutlook(status, messages)),
+    paragraph(notes(true), chalk.dim),
+  ];
+  return `${sections.flatMap((lines) => (lines.length > 0 ? lines.join("\n") : [])).join("\n\n")}\n`;
+}
+
+/**
+ * Renders what changed in the ensemble since the last `status --watch` update, such as a new leader. Each change is one
+ * line that starts with the time.
+ */
+export function renderChanges(status: StatusDocument, style: Style): string {
+  const messages = statusMessagesOf(style.messages.language);
+  const time = status.at?.slice(11, 19) ?? "";
+  const describe = (change: StatusChange) => {
+    if (change.kind === "state") {
+      const name = nameOf(change.address, status);
+      const server = name === change.address ? name : `${name} (${change.address})`;
+      return `${server}  ${change.from ?? "?"} ${symbolsFor(style.ascii).arrow} ${change.to ?? "?"}`;
+    }
+    const gap = change.kind === "leader" ? change.gap : null;
+    // The time without a leader is printed as a range in tenths of a second. Round the minimum down and the maximum up.
+    const max = gap?.maxMs == null ? null : Math.ceil(gap.maxMs / 100) / 10;
+    const time = gap ? messages.gap(Math.floor(gap.minMs / 100) / 10, max) : "";
+    return style.chalk.bold([describeLeader(status, messages), time].join(messages.space).trim());
+  };
+  return (status.changes ?? []).map((change) => `${time}  ${describe(change)}\n`).join("");
+}
+
+/** The notes that are printed last and dimmed, because they report no problem. */
+const hints: readonly StatusNote["kind"][] = ["not-asked", "no-sids", "new-epoch", "partition-delay", "maybe-tls"];
+
+/** Returns "S3", or the address if the sid is unknown or ambiguous. */
+function nameOf(address: string, { servers }: StatusDocument): string {
+  const sid = servers.find((server) => server.address === address)?.sid ?? null;
+  return sid !== null && servers.filter((server) => server.sid === sid).length === 1 ? `S${sid}` : address;
+}
+
+function describeLeader(status: StatusDocument, messages: StatusMessages): string {
+  const leaders = status.servers
+    .filter(({ state }) => state === "LEADING")
+    .map(({ address }) => nameOf(address, status));
+  if (leaders.length > 1) return messages.severalLeaders(leaders);
+  return leaders[0] === undefined ? messages.noLeader : messages.leader(leaders[0], status.epoch ?? 0);
+}
+
+function summarize(status: StatusDocument, messages: StatusMessages): string {
+  const { servers } = status;
+  if (servers.every(({ error }) => error !== null)) return messages.nothingRead;
+  if (servers.length === 1 && servers[0]?.state === "STANDALONE") return messages.standalone(servers[0].address);
+  const serving = servers.filter(isServing).length;
+  const count = serving > 0 ? messages.serving(serving, servers.length) : "";
+  return [describeLeader(status, messages), count].join(messages.space).trim();
+}
+
+/** Renders the table of servers. The address comes last, because it can be very long. */
+function renderTable(servers: readonly ServerStatus[], { columns }: StatusMessages, { chalk }: Style): string[] {
+  const head = [columns.sid, columns.state, columns.zxid, columns.address];
+  const rows = servers.map(({ sid, state, zxid, address }) => [String(sid ?? "?"), state ?? "?", zxid ?? "-", address]);
+  const widths = head.map((_, column) => Math.max(...[head, ...rows].map((row) => widthOf(row[column] ?? ""))));
+  const align = (row: readonly string[] = []) =>
+    row
+      .map((cell, column) => `  ${cell}${" ".repeat((widths[column] ?? 0) - widthOf(cell))}`)
+      .join("")
+      .trimEnd();
+  const lines = servers.map((server, index) => {
+    const line = align(rows[index]);
+    if (server.state === "LEADING") return chalk.green(line);
+    return isServing(server) || server.state === "STANDALONE" ? line : chalk.red(line);
+  });
+  return [chalk.dim(align(head)), ...lines];
+}
+
+/** Describes why servers are not serving. Servers with the same reason share one sentence. */
+function describeFailures(status: StatusDocument, messages: StatusMessages): string[] {
+  const causeOf = ({ state, error }: ServerStatus) => JSON.stringify([state, error]);
+  const serverByCause = new Map(status.servers.map((server) => [causeOf(server), server]));
+  return [...serverByCause].flatMap(([cause, { state, error }]) => {
+    const names = status.servers
+      .filter((other) => causeOf(other) === cause)
+      .map(({ address }) => nameOf(address, status));
+    if (error) return messages.error(names, error);
+    if (state === "NOT_SERVING") return messages.notServing(names);
+    return state === "READ_ONLY" ? messages.readOnly(names) : [];
+  });
+}
+
+/** Returns the sentences about how many voters may fail, and about the next leader. */
+function describeOutlook(status: StatusDocument, messages: StatusMessages): string[] {
+  const { quorum, next } = status;
+  if (!quorum || !next || status.leader === null) return [];
+  const leader = nameOf(status.leader, status);
+  const doubts = next.doubts.map((doubt) => messages.doubts[doubt]);
+  if (next.outcome === "unknown")
+    return [messages.quorum(quorum), [messages.noPrediction, ...doubts].join(messages.space)];
+  const winner = next.sid === null ? (next.address ?? "") : `S${next.sid}`;
+  const prediction = {
+    elected: () => messages.elected(leader, winner, next.decidedBy ?? "zxid", doubts.length > 0),
+    tie: () => messages.tie(leader, next.candidates),
+    "no-quorum": () => messages.noQuorum(leader),
+  }[next.outcome]();
+  const caveat = doubts.length > 0 ? [[messages.uncertain, ...doubts].join(messages.space)] : [];
+  return [messages.quorum(quorum), prediction, ...caveat];
+}
+
+function describeNote(note: StatusNote, status: StatusDocument, messages: StatusMessages): string {
+  const names = "addresses" in note ? note.addresses.map((address) => nameOf(address, status)) : [];
+  switch (note.kind) {
+    case "several-leaders":
+      return messages.severalLeadersHint;
+    case "standalone":
+      return messages.notInEnsemble(names);
+    case "other-leader":
+      return messages.otherLeader(names);
+    case "members-differ":
+      return messages.membersDiffer;
+    case "members-mismatch":
+      return messages.membersMismatch;
+    case "duplicate-sid":
+      return messages.duplicateSid(note.addresses);
+    case "followers-missing":
+      return messages.followersMissing(note.synced, note.followers);
+    case "leader-not-seen":
+      return messages.leaderNotSeen(note.sid);
+    case "not-asked":
+      return messages.notAsked(note.count);
+    case "no-sids":
+      return messages.noSids(note.refused);
+    case "new-epoch":
+      return messages.newEpoch;
+    case "partition-delay":
+      return messages.partitionDelay(note.ms);
+    case "maybe-tls":
+      return messages.maybeTls;
+  }
+}

@@ -1,0 +1,46 @@
+/** Finds the client addresses of the servers in a zoo.cfg. */
+
+import { InputError } from "../errors/input-error.ts";
+import { quote } from "../errors/quote-value.ts";
+import { parseServerAddress } from "../formats/containers/server-line.ts";
+import { type Property, readProperties } from "../formats/java-properties.ts";
+import { defaultClientPort, parseHostPort, type Target } from "./parse-addresses.ts";
+
+const wildcard = /^(?:0\.0\.0\.0|\[[0:]+\])$/;
+const loopback = /^(?:localhost|127\.[\d.]+|\[::1\])$/i;
+
+/**
+ * Returns the address to query for each `server.N` line. Skips lines with a wildcard host such as 0.0.0.0.
+ *
+ * @throws InputError if an address is malformed
+ */
+export function readZooCfgTargets(text: string, file: string, tls: boolean): Target[] {
+  const properties = readProperties(text);
+  const setting = (name: string) => properties.findLast(({ key }) => key === name)?.value;
+  const securePort = tls ? setting("secureClientPort") : undefined;
+  const toTarget = ({ key, value, line }: Property): Target[] => {
+    const server = key.startsWith("server.") ? parseServerAddress(value) : undefined;
+    const { clientHost = "0.0.0.0", clientPort, endpoints = [] } = server ?? {};
+    const host = wildcard.test(clientHost) || loopback.test(clientHost) ? endpoints[0]?.host : clientHost;
+    if (host === undefined || wildcard.test(host)) return [];
+    const address = `${host}:${securePort ?? clientPort ?? setting("clientPort") ?? defaultClientPort}`;
+    const target = parseHostPort(address, tls);
+    if (target) return [{ ...target, sid: Number(key.slice("server.".length)) }];
+    throw new InputError([
+      { file, line, path: key, fault: ["expected", ["serverAddress"], ["written", quote(address)]] },
+    ]);
+  };
+  const targets = properties.flatMap(toTarget);
+  // Several `server.N` lines can have the same client address. We cannot know which server answers there, so such
+  // addresses get no sid.
+  return targets.map(({ sid, ...target }) =>
+    sid === undefined || targets.filter(({ address }) => address === target.address).length > 1
+      ? target
+      : { ...target, sid },
+  );
+}
+
+/** Returns whether a ZooKeeper configuration file has timing settings, judged by the presence of `syncLimit`. */
+export function hasTiming(text: string): boolean {
+  return readProperties(text).some(({ key }) => key === "syncLimit");
+}

@@ -1,0 +1,113 @@
+/** Builds quiz questions about what happens to the servers' writes when a new leader takes over. */
+import { majorityOf } from "../../../trace/cluster/quorum.ts";
+import type { SyncReason } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { trackLastWrites } from "../../../zookeeper/explain/trackers/last-zxids.ts";
+import {
+  buildChoices,
+  type DataQuestion,
+  type LastWriteQuestion,
+  type LearnerDataOutcome,
+  type Mistake,
+} from "./question-types.ts";
+
+const outcomeOrder: readonly LearnerDataOutcome[] = ["gets", "copies", "drops", "keeps", "gives"];
+
+/**
+ * The answers to the quiz question "What happens to this follower's data?".
+ *
+ * The key says how the follower's log differs from the leader's, such as `behind`. The value has the right answer
+ * first, and then the wrong answers. Each wrong answer is paired with the false belief that leads to it.
+ */
+const outcomesByReason: Partial<
+  Record<SyncReason, readonly [LearnerDataOutcome, readonly (readonly [Mistake, LearnerDataOutcome])[]]>
+> = {
+  behind: [
+    "gets",
+    [
+      ["all-copied", "copies"],
+      ["learner-keeps", "keeps"],
+    ],
+  ],
+  ahead: [
+    "drops",
+    [
+      ["learner-gives", "gives"],
+      ["learner-keeps", "keeps"],
+    ],
+  ],
+  diverged: [
+    "drops",
+    [
+      ["learner-gives", "gives"],
+      ["learner-keeps", "keeps"],
+    ],
+  ],
+  "too-far": [
+    "copies",
+    [
+      ["one-by-one", "gets"],
+      ["learner-keeps", "keeps"],
+    ],
+  ],
+};
+
+export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
+  const writes = trackLastWrites(view);
+  return view.ofType("phase").flatMap(({ event, index, line }) => {
+    const { sid, phase, detail } = event;
+    const { leader, why, from } = detail;
+    const [right, wrong] = (phase === "synchronization" && why && outcomesByReason[why]) || [];
+    const leaderZxid = writes.of(leader, index)?.zxid;
+    // A follower that truncates its log can still keep the removed writes in memory (ZOOKEEPER-1549). That case is too
+    // confusing for a quiz, so ask no question about it.
+    if (right === "drops" && !detail.discarded?.length) return [];
+    if (!right || !wrong || from === undefined || leaderZxid === undefined || from === leaderZxid) return [];
+    const order = (a: LearnerDataOutcome, b: LearnerDataOutcome) => outcomeOrder.indexOf(a) - outcomeOrder.indexOf(b);
+    const choices = buildChoices(right, wrong, order);
+    if (!choices) return [];
+    return [{ kind: "data", sid, leader, zxid: from, leaderZxid, choices, before: index, lines: [line] }];
+  });
+}
+
+/**
+ * Returns the zxid of the last `commit` event before the trace event at `index`. If there is no such event, returns the
+ * zxid that counts as committed when the scenario begins.
+ */
+function committedAt(view: ZooKeeperView, index: number): bigint {
+  const commit = view.ofType("commit", { from: 0, to: index }).at(-1)?.event;
+  if (commit) return commit.zxid;
+  const { cluster } = view.trace.header;
+  const voters = cluster.servers.filter(({ role }) => role === "participant");
+  const zxidsDescending = voters.map(({ zxid }) => zxid).sort((a, b) => (a > b ? -1 : 1));
+  return cluster.committed ?? zxidsDescending[majorityOf(voters.length) - 1] ?? 0n;
+}
+
+/** Builds quiz questions that ask which writes survive when the leader crashes. */
+export function lastWriteQuestions(view: ZooKeeperView): LastWriteQuestion[] {
+  const writes = trackLastWrites(view);
+  return view.segments.flatMap((segment) => {
+    const { from, to, settled } = segment;
+    const [before] = view.leadersAt(from);
+    const after = settled?.event.leader;
+    const crash = view.ofType("state", segment).find(({ event }) => {
+      const { sid, to: state } = event;
+      return sid === before?.sid && state === "DOWN";
+    });
+    if (!before || !crash || !settled || after == null) return [];
+    const lastWrites = [...writes.at(from)].map(([sid, { zxid }]) => ({ sid, zxid })).sort((a, b) => a.sid - b.sid);
+    const survivingZxid = writes.of(after, to)?.zxid ?? 0n;
+    const largest = lastWrites.reduce((most, { zxid }) => (zxid > most ? zxid : most), 0n);
+    const choices = buildChoices<bigint>(
+      survivingZxid,
+      [
+        ["newest-write-stays", largest],
+        ["only-committed-stay", committedAt(view, from)],
+      ],
+      (a, b) => (a < b ? -1 : a > b ? 1 : 0),
+    );
+    if (!choices) return [];
+    const question = { failed: before.sid, leader: after, writes: lastWrites, choices };
+    return [{ kind: "last-write", ...question, before: settled.index, lines: [crash.line, settled.line] }];
+  });
+}

@@ -1,0 +1,266 @@
+/**
+ * This file provides fast lookups in a trace, such as all events of one type, or the leaders at a given moment. Each
+ * lookup table is built on first use.
+ *
+ * A moment is given as an `index`: the time just before `events[index]`. Use `events.length` for the end of the trace.
+ */
+
+import { countLeading } from "../binary-search.ts";
+import { applyMembershipToCluster } from "./cluster/apply-membership-change.ts";
+import type { Header, MembersEvent, SettledEvent, StepEvent, TraceCluster } from "./format/events.ts";
+import type { AnyEvent, AnyResult } from "./format/protocol-events.ts";
+import {
+  findLeaderships,
+  type Leadership,
+  type Leaderships,
+  type Overlap,
+  type Span,
+} from "./query/leadership-periods.ts";
+import type { Occurrence } from "./query/numbered-event.ts";
+import { type ServerStatus, trackServerStatuses } from "./trackers/server-status.ts";
+import { ServerTimeline } from "./trackers/value-history.ts";
+
+/** A trace of any protocol that has been read into memory. */
+export interface WholeTrace<E extends AnyEvent = AnyEvent> {
+  readonly header: Header;
+  readonly events: readonly E[];
+  /** The trace's final `result` line. Undefined if the trace is truncated. */
+  readonly result: AnyResult | undefined;
+}
+
+/** A range of event indexes. `to` is exclusive. */
+export interface Range {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The trace events of one scenario step, or the events before the first step. */
+export interface Segment<E extends AnyEvent = AnyEvent> extends Range {
+  /**
+   * The `step` event that begins this range of trace events. Undefined for the events before the first scenario step,
+   * and in a trace made from logs.
+   */
+  readonly step: StepEvent | undefined;
+  /** The 1-based number of the scenario step that these events belong to, or 0 if they belong to none. */
+  readonly number: number;
+  readonly events: readonly E[];
+  /** Returns the line number in the trace file of `events[at]`. */
+  readonly lineOf: (at: number) => number;
+  /** The time of the first trace event in this range of events, in ms. */
+  readonly start: number;
+  /** The time at which the next scenario step starts or the trace ends, in ms. */
+  readonly end: number;
+  /**
+   * The `settled` event, which says that the simulation found nothing new happening after the step. Undefined if there
+   * is none, for example because the step ran for a fixed time.
+   */
+  readonly settled: Occurrence<SettledEvent> | undefined;
+}
+
+/** The trace events of one scenario step, starting with its `step` event. */
+export interface Step<E extends AnyEvent = AnyEvent> extends Segment<E> {
+  readonly step: StepEvent;
+}
+
+type EventOf<E extends AnyEvent, T extends string> = Extract<E, { readonly type: T }>;
+
+/** Converts an event's index to its line number in the trace file, where line 1 is the header. */
+export function lineOf(index: number): number {
+  return index + 2;
+}
+
+export class TraceView<E extends AnyEvent = AnyEvent> {
+  readonly trace: WholeTrace<E>;
+  #segments: readonly Segment<E>[] | undefined = undefined;
+  #indexes: ReadonlyMap<string, readonly number[]> | undefined = undefined;
+  readonly #byType = new Map<string, readonly Occurrence<E>[]>();
+  #cachedLeaderships: Leaderships | undefined = undefined;
+  #servers: ServerTimeline<ServerStatus> | undefined = undefined;
+  /** The cluster after each membership change. `index` is the index of the `members` event. */
+  #clusters: readonly { readonly index: number; readonly cluster: TraceCluster }[] | undefined = undefined;
+  readonly #lines: readonly number[] | undefined;
+
+  /**
+   * Indexes a trace for queries. Prefer `viewOf`, which caches the result.
+   *
+   * @param lines each event's line number, if some events were omitted
+   */
+  constructor(trace: WholeTrace<E>, lines?: readonly number[]) {
+    this.trace = trace;
+    this.#lines = lines;
+  }
+
+  lineOf(index: number): number {
+    return this.#lines?.[index] ?? lineOf(index);
+  }
+
+  /** Returns the line number of the event before `index`, or 1 (the header) if there is none. */
+  lineBefore(index: number): number {
+    return index === 0 ? 1 : this.lineOf(index - 1);
+  }
+
+  occurrence(index: number): Occurrence<E> {
+    const event = this.trace.events[index];
+    if (!event) throw new RangeError(`no event ${index} of ${this.trace.events.length}`);
+    return { event, index, line: this.lineOf(index) };
+  }
+
+  /** All events of the trace, split into one range per scenario step, plus one for any events before the first step. */
+  get segments(): readonly Segment<E>[] {
+    this.#segments ??= this.#splitIntoSegments();
+    return this.#segments;
+  }
+
+  /** The trace's events, grouped by scenario step. Events before the first step are left out. */
+  get steps(): readonly Step<E>[] {
+    return this.segments.filter((segment): segment is Step<E> => segment.step !== undefined);
+  }
+
+  /** Returns the events of one type in order, optionally within a range. */
+  ofType<T extends E["type"]>(
+    type: T,
+    { from, to }: Range = { from: 0, to: this.trace.events.length },
+  ): readonly Occurrence<EventOf<E, T>>[] {
+    const all = this.#byType.get(type) ?? this.#allOf(type);
+    const first = countBeforeIndex(all, from);
+    const end = countBeforeIndex(all, to);
+    return (first === 0 && end === all.length ? all : all.slice(first, end)) as readonly Occurrence<EventOf<E, T>>[];
+  }
+
+  /** Every period in which a server was leader, in the order they began. */
+  get leaderships(): readonly Leadership[] {
+    return this.#leaderships.all;
+  }
+
+  /** The periods of at least 1 ms with more than one leader. */
+  get overlaps(): readonly Overlap[] {
+    return this.#leaderships.overlaps;
+  }
+
+  /**
+   * The periods of at least 1 ms in which the cluster has no leader. If the trace begins with all servers down, that
+   * initial period is not included.
+   */
+  get vacancies(): readonly Span[] {
+    return this.#leaderships.vacancies;
+  }
+
+  /** Returns the leadership periods that are in progress just before the event at `index`, oldest first. */
+  leadersAt(index: number): Leadership[] {
+    return this.leaderships.filter(
+      ({ began, ended }) => (began?.index ?? -1) < index && (ended?.index ?? Number.POSITIVE_INFINITY) >= index,
+    );
+  }
+
+  get servers(): ServerTimeline<ServerStatus> {
+    this.#servers ??= trackServerStatuses(this.trace.header, this.trace.events, this.trace.result?.t);
+    return this.#servers;
+  }
+
+  /**
+   * Tracks a custom value for each server, such as its last zxid, through the trace.
+   *
+   * @param before the initial values, by sid
+   * @param change returns the fields that an event changes, or undefined for no change
+   */
+  trackPerServer<T extends object>(
+    before: ReadonlyMap<number, T>,
+    change: (event: E & { readonly sid: number }, now: T) => Partial<T> | undefined,
+  ): ServerTimeline<T> {
+    const now = new Map(before);
+    const timeline = new ServerTimeline(now);
+    this.trace.events.forEach((event, index) => {
+      if (!("sid" in event) || typeof event.sid !== "number") return;
+      const { sid } = event;
+      const known = now.get(sid);
+      const changed = known && change(event as E & { readonly sid: number }, known);
+      if (!changed) return;
+      const after = { ...known, ...changed };
+      now.set(sid, after);
+      timeline.change(sid, index, after);
+    });
+    return timeline;
+  }
+
+  /** Returns the cluster as it is just before the event at `index`, with earlier membership changes applied. */
+  clusterAt(index: number): TraceCluster {
+    if (!this.#clusters) {
+      let { cluster } = this.trace.header;
+      this.#clusters = this.ofType("members").map(({ event, index }) => {
+        cluster = applyMembershipToCluster(cluster, event as unknown as MembersEvent);
+        return { index, cluster };
+      });
+    }
+    return this.#clusters.findLast((change) => change.index < index)?.cluster ?? this.trace.header.cluster;
+  }
+
+  get #leaderships(): Leaderships {
+    if (!this.#cachedLeaderships) {
+      const initial = [...this.servers.at(0)].flatMap(([sid, { state }]) => (state === "LEADING" ? [sid] : []));
+      this.#cachedLeaderships = findLeaderships(this.trace.events, initial, (index) => this.occurrence(index));
+    }
+    return this.#cachedLeaderships;
+  }
+
+  #splitIntoSegments(): Segment<E>[] {
+    const { events, result } = this.trace;
+    const begins = events.flatMap(({ type }, index) => (index === 0 || type === "step" ? [index] : []));
+    let number = 0;
+    return begins.map((from, at) => {
+      const to = begins[at + 1] ?? events.length;
+      const first = events[from];
+      const isStep = first?.type === "step";
+      if (isStep) number++;
+      const settled = this.ofType("settled", { from, to }).at(-1);
+      return {
+        ...{ from, to, events: events.slice(from, to), lineOf: (own) => this.lineOf(from + own) },
+        step: isStep ? (first as unknown as StepEvent) : undefined,
+        number: isStep ? number : 0,
+        start: first?.t ?? 0,
+        end: (events[to] ?? result ?? events[to - 1])?.t ?? 0,
+        settled: settled as Occurrence<SettledEvent> | undefined,
+      };
+    });
+  }
+
+  #allOf(type: string): readonly Occurrence<E>[] {
+    this.#indexes ??= indexesByType(this.trace.events);
+    const all = (this.#indexes.get(type) ?? []).map((index) => this.occurrence(index));
+    this.#byType.set(type, all);
+    return all;
+  }
+}
+
+/** Caches a function's result per trace. The trace must not change after the first call. */
+export function oncePerTrace<T extends WholeTrace, R>(make: (trace: T) => R): (trace: T) => R {
+  const made = new WeakMap<T, R>();
+  return (trace) => {
+    if (!made.has(trace)) made.set(trace, make(trace));
+    return made.get(trace) as R;
+  };
+}
+
+const views = oncePerTrace((trace) => new TraceView(trace));
+
+/**
+ * Returns a `TraceView`, which indexes the trace for lookups such as "all vote events". It is created once per trace
+ * and then cached.
+ */
+export function viewOf<E extends AnyEvent>(trace: WholeTrace<E>): TraceView<E> {
+  return views(trace) as unknown as TraceView<E>;
+}
+
+function indexesByType(events: readonly AnyEvent[]): Map<string, number[]> {
+  const indexes = new Map<string, number[]>();
+  events.forEach(({ type }, index) => {
+    const known = indexes.get(type);
+    if (known) known.push(index);
+    else indexes.set(type, [index]);
+  });
+  return indexes;
+}
+
+/** Counts the events in `all` that come before the event at `index`, using binary search. */
+function countBeforeIndex(all: readonly Occurrence[], index: number): number {
+  return countLeading(all, (occurrence) => occurrence.index < index);
+}

@@ -1,0 +1,180 @@
+/**
+ * This file detects, from real logs, the servers that stopped responding without logging a shutdown. A frozen process
+ * is one example.
+ */
+
+import { applyMembershipToCluster } from "../cluster/apply-membership-change.ts";
+import { isQuorum, supportOf } from "../cluster/quorum.ts";
+import type { DecideEvent, Header, PhaseEvent, ServerState, TraceCluster } from "../format/events.ts";
+import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
+
+/**
+ * Records that server `sid` stopped responding to the other servers, according to real logs. It counts as unresponsive
+ * until it next changes its state.
+ */
+export interface Silence {
+  readonly sid: number;
+  /**
+   * Why the other servers receive nothing from this server: it was frozen or cut off ("unheard"), or it had crashed
+   * ("gone").
+   */
+  readonly kind: "unheard" | "gone";
+}
+
+/**
+ * A healthy server notices within this many ms that it lost its leader or its quorum. A slower server is treated as
+ * frozen or cut off.
+ */
+const maxNoticeDelayMs = 1000;
+
+/**
+ * Infers from real logs which servers were frozen or cut off, such as a leader that keeps leading after its followers
+ * have left.
+ *
+ * @param states each server's state before the first event, by sid
+ * @param end the end time of the trace, in ms
+ * @returns these servers, keyed by the index of the event at which they stop responding
+ */
+export function findSilentServers(
+  { source, cluster }: Header,
+  events: readonly AnyEvent[],
+  states: ReadonlyMap<number, ServerState>,
+  end = events.at(-1)?.t ?? 0,
+): ReadonlyMap<number, readonly Silence[]> {
+  if (source !== "log") return new Map();
+  const followedLeaders = new FollowedLeaders(cluster, states);
+  const upcomingChanges = new Map<number, RoleEvent[]>();
+  for (const event of [...events].reverse()) {
+    if (event.type !== "state") continue;
+    const change = event as RoleEvent;
+    const later = upcomingChanges.get(change.sid);
+    if (later) later.push(change);
+    else upcomingChanges.set(change.sid, [change]);
+  }
+  const elected = [...upcomingChanges.values()].flat().filter(({ to }) => to === "LEADING");
+  const silent = new Set<number>();
+  const found = new Map<number, readonly Silence[]>();
+  for (const [index, event] of events.entries()) {
+    if (event.type === "state") {
+      const { sid } = event as RoleEvent;
+      upcomingChanges.get(sid)?.pop();
+      silent.delete(sid);
+    }
+    if (!followedLeaders.add(event)) continue;
+    const newSilences = followedLeaders.findUnawareServers().flatMap((sid): Silence[] => {
+      if (silent.has(sid)) return [];
+      const next = upcomingChanges.get(sid)?.at(-1);
+      // A leader that never had a quorum is waiting for followers, not frozen.
+      if (next?.reason === "quorum-never") return [];
+      const until = next?.t ?? end;
+      const isReplaced = elected.some((one) => one.sid !== sid && one.t > event.t && one.t < until);
+      if (!isReplaced && until - event.t <= maxNoticeDelayMs) return [];
+      silent.add(sid);
+      return [{ sid, kind: next?.to === "DOWN" && next.reason === "crash" ? "gone" : "unheard" }];
+    });
+    if (newSilences.length > 0) found.set(index, newSilences);
+  }
+  return found;
+}
+
+/** Tracks which leader each server follows. */
+class FollowedLeaders {
+  #cluster: TraceCluster;
+  readonly #states: Map<number, ServerState>;
+  readonly #leaders = new Map<number, number>();
+  /** The current leaders that have had a quorum of followers at some point. */
+  readonly #leadersThatHadQuorum = new Set<number>();
+  readonly #leadersThatLostFollower = new Set<number>();
+  /** The leaders that were elected in this trace and have not started serving clients yet. */
+  readonly #starting = new Set<number>();
+  /** The followers that have not noticed that their leader stopped leading. */
+  readonly #staleFollowers = new Set<number>();
+
+  constructor(cluster: TraceCluster, states: ReadonlyMap<number, ServerState>) {
+    this.#cluster = cluster;
+    this.#states = new Map(states);
+    const { leader } = cluster;
+    if (leader != null) for (const sid of states.keys()) this.#leaders.set(sid, leader);
+    this.#recordLeadersWithQuorum();
+  }
+
+  /**
+   * Processes a trace event to track which leader each server follows. Returns false if the event's type is irrelevant
+   * to that.
+   */
+  add(any: AnyEvent): boolean {
+    const event = any as RoleEvent | DecideEvent | PhaseEvent;
+    if (event.type === "decide") this.#handleDecision(event);
+    else if (event.type === "phase") this.#handlePhase(event);
+    else if (any.type === "members") this.#cluster = applyMembershipToCluster(this.#cluster, any as never);
+    else if (event.type === "state") this.#handleState(event);
+    else return false;
+    this.#recordLeadersWithQuorum();
+    return true;
+  }
+
+  /**
+   * Returns the servers that should have gone back to LOOKING but have not done so yet:
+   *
+   * - the followers of a leader that has stepped down
+   * - a leader that has lost its quorum
+   * - the remaining followers of such a leader
+   */
+  findUnawareServers(): number[] {
+    const serversWithoutQuorum = [...this.#leadersThatHadQuorum].flatMap((leader) => {
+      const side = this.#sideOf(leader);
+      return this.#leadersThatLostFollower.has(leader) && !this.#starting.has(leader) && !this.#isQuorum(side)
+        ? side
+        : [];
+    });
+    return [...this.#staleFollowers, ...serversWithoutQuorum];
+  }
+
+  #handleDecision({ sid, leader }: DecideEvent): void {
+    this.#leaders.set(sid, leader);
+    this.#staleFollowers.delete(sid);
+  }
+
+  #handlePhase({ sid, phase, detail }: PhaseEvent): void {
+    this.#leaders.set(sid, detail.leader);
+    if (phase === "broadcast") this.#starting.delete(detail.leader);
+  }
+
+  #handleState({ sid, to, reason }: RoleEvent): void {
+    const leader = this.#leaders.get(sid);
+    if (to === "LOOKING" && leader !== undefined && leader !== sid) this.#leadersThatLostFollower.add(leader);
+    if (this.#states.get(sid) === "LEADING" && this.#leadersThatHadQuorum.delete(sid)) {
+      for (const other of this.#sideOf(sid)) if (other !== sid) this.#staleFollowers.add(other);
+    }
+    this.#staleFollowers.delete(sid);
+    this.#states.set(sid, to as ServerState);
+    if (to === "LOOKING" || to === "DOWN") this.#leaders.delete(sid);
+    if (to !== "LEADING") return;
+    this.#leaders.set(sid, sid);
+    this.#leadersThatHadQuorum.delete(sid);
+    this.#leadersThatLostFollower.delete(sid);
+    if (reason === "elected") this.#starting.add(sid);
+    else this.#starting.delete(sid);
+    // If a reconfiguration made this server leader, mark all servers as following it, because no trace event will say
+    // so.
+    if (reason === "reconfigured") for (const other of this.#leaders.keys()) this.#leaders.set(other, sid);
+  }
+
+  #recordLeadersWithQuorum(): void {
+    for (const leader of new Set(this.#leaders.values())) {
+      if (this.#states.get(leader) === "LEADING" && this.#isQuorum(this.#sideOf(leader)))
+        this.#leadersThatHadQuorum.add(leader);
+    }
+  }
+
+  #sideOf(leader: number): number[] {
+    return [...this.#leaders].flatMap(([sid, followedLeader]) => {
+      const state = this.#states.get(sid);
+      return followedLeader === leader && state !== "LOOKING" && state !== "DOWN" ? [sid] : [];
+    });
+  }
+
+  #isQuorum(sids: readonly number[]): boolean {
+    return isQuorum(supportOf(this.#cluster, sids));
+  }
+}

@@ -1,0 +1,172 @@
+/** Simulates an election one action at a time. The caller chooses which message arrives or which timer expires next. */
+
+import type { Cluster, Step } from "../../scenario/model/cluster.ts";
+import { serializeStep } from "../../scenario/normalize/to-json.ts";
+import type { ResultEvent, TraceEvent } from "../../trace/format/events.ts";
+import type { Notification } from "../election/vote-notification.ts";
+import type { Node } from "../simulation/simulated-server.ts";
+import { Simulation, type SimulationParts } from "../simulation/simulation-loop.ts";
+import type { CheckAction } from "./result-types.ts";
+
+/**
+ * The point in a simulation at which an election begins: `step` is the scenario step's index, and `events` is the
+ * number of trace events before it.
+ */
+export interface ElectionPosition {
+  readonly step: number;
+  readonly events: number;
+}
+
+interface Message {
+  readonly to: Node;
+  readonly notification: Notification;
+  /** The index of the message's `send` event. */
+  readonly event: number;
+}
+
+/**
+ * Simulates a scenario up to one election, and lets the `schedule` callback control that election's messages and
+ * timers.
+ *
+ * @returns the trace, the steps that were performed, and the value that `schedule` returned
+ */
+export function runWithManualElection<Value>(
+  cluster: Cluster,
+  position: ElectionPosition,
+  schedule: (election: ManualElection) => Value,
+): { events: TraceEvent[]; result: ResultEvent; steps: Step[]; value: Value } {
+  const events: TraceEvent[] = [];
+  const planned = cluster.steps
+    .slice(0, position.step + 1)
+    .map((step, index) => (index === position.step ? { action: step.action } : step));
+  const steps = [...planned];
+  const values: Value[] = [];
+  const takeOver = (parts: SimulationParts) => {
+    if (values.length > 0 || events.length < position.events) return;
+    const election = new ManualElection(parts, events, steps);
+    values.push(schedule(election));
+    election.deliverRemaining();
+  };
+  // Drop the scenario steps after this election, but do not let that start any server too early. In a scenario with an
+  // initial leader, a server runs from the beginning unless it has a `start` step. So keep those steps.
+  const lateStarts = cluster.steps
+    .slice(position.step + 1)
+    .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));
+  const scenario = { ...cluster, steps: [...planned, ...lateStarts] };
+  const simulation = new Simulation(scenario, (event) => events.push(event), takeOver);
+  for (const [index, step] of planned.entries()) simulation.run(step, index);
+  if (values.length === 0) throw new Error("the simulation did not reach the election");
+  for (const step of lateStarts) simulation.run(step, steps.push(step) - 1);
+  return { events, result: simulation.result(), steps, value: values[0] as Value };
+}
+
+/**
+ * A simulated election in which the caller decides when each message arrives. A message still takes at least 1 ms, and
+ * a timer never expires early. Followers synchronize with the winner only after the caller hands control back to the
+ * simulation.
+ */
+export class ManualElection {
+  readonly parts: SimulationParts;
+  readonly events: TraceEvent[];
+  readonly #steps: Step[];
+  #messages: Message[] = [];
+
+  constructor(parts: SimulationParts, events: TraceEvent[], steps: Step[]) {
+    this.parts = parts;
+    this.events = events;
+    this.#steps = steps;
+    for (const { to, notification } of this.#emptyNetwork()) {
+      for (const index of to) this.#hold(parts.nodes[index] as Node, notification);
+    }
+    this.#holdSentMessages();
+  }
+
+  inFlight(from: number, to: number): Notification[] {
+    return this.#messages.filter((message) => isBetween(message, from, to)).map(({ notification }) => notification);
+  }
+
+  nodeOf(sid: number): Node {
+    return this.parts.nodes.find((node) => node.sid === sid) as Node;
+  }
+
+  perform(action: CheckAction): void {
+    const { sid } = action;
+    if (action.kind === "deliver" || action.kind === "loss") {
+      const at = this.#messages.findIndex((message) => isBetween(message, action.from, sid));
+      const message = this.#messages.splice(at, 1)[0] as Message;
+      if (action.kind === "deliver") this.#deliver(message);
+      else Object.assign(this.events[message.event] ?? {}, { lost: true });
+    } else if (action.kind === "crash") {
+      this.#messages = this.#messages.filter(({ to, notification }) => to.sid !== sid && notification.from !== sid);
+      this.#addStep({ action: { kind: "fail", sids: [sid] } });
+    } else if (action.kind === "restart") {
+      this.#addStep({ action: { kind: "restart", sids: [sid] } });
+    } else {
+      this.#advanceTo(this.nodeOf(sid).pollUntil);
+      this.parts.processes.timeOut(this.nodeOf(sid), true);
+    }
+    this.#holdSentMessages();
+  }
+
+  deliverRemaining(): void {
+    this.#advanceTo(this.parts.clock.now + 1);
+    for (const message of this.#messages.splice(0)) this.#deliver(message);
+  }
+
+  #deliver({ to, notification, event }: Message): void {
+    this.#advanceTo((this.events[event]?.t ?? 0) + 1);
+    this.parts.processes.deliver(to, notification);
+  }
+
+  #advanceTo(ms: number): void {
+    const { clock, nodes, report } = this.parts;
+    if (ms <= clock.now) return;
+    for (const node of nodes) report?.tally(clock.now, node);
+    clock.now = ms;
+  }
+
+  /** Ends the current scenario step, and then performs a crash or restart as a new step. */
+  #addStep(step: Step): void {
+    this.#advanceTo(this.parts.clock.now + 1);
+    const [t, index] = [this.parts.clock.now, this.#steps.length];
+    const before = this.events.findLast((event) => event.type === "step");
+    const forMs = t - (before?.t ?? 0);
+    Object.assign(before?.action ?? {}, { for: forMs });
+    this.#steps.push({ ...(this.#steps.pop() as Step), forMs }, step);
+    this.events.push({ type: "step", t, index, action: serializeStep(step) });
+    this.parts.act(step.action);
+  }
+
+  #holdSentMessages(): void {
+    const { network, processes, clock, nodes, report } = this.parts;
+    while (network.hasUnsent || processes.hasLoopback) {
+      network.flush(clock.now, (index, notification) => {
+        const to = nodes[index] as Node;
+        report?.send(clock.now, to.sid, notification, false);
+        this.#hold(to, notification);
+      });
+      processes.deliverLoopback();
+    }
+    this.#emptyNetwork();
+  }
+
+  #hold(to: Node, notification: Notification): void {
+    const { from, vote } = notification;
+    const event = this.events.findLastIndex(
+      (sent) => sent.type === "send" && sent.sid === from && sent.to === to.sid && sent.vote === vote,
+    );
+    this.#messages.push({ to, notification, event });
+  }
+
+  /** Takes all messages in flight out of the simulated network, and returns them. */
+  #emptyNetwork() {
+    const { network } = this.parts;
+    const deliveries = [];
+    while (network.nextArrival() < Number.POSITIVE_INFINITY) deliveries.push(...network.arrivals());
+    return deliveries;
+  }
+}
+
+function isBetween({ to, notification }: Message, from: number, sid: number): boolean {
+  return notification.from === from && to.sid === sid;
+}

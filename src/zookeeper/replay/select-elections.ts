@@ -1,0 +1,214 @@
+import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import type { TraceEvent, TraceLine } from "../../trace/format/events.ts";
+import type { ElectionListener } from "./find-elections.ts";
+import type { Divergence } from "./server/mismatch.ts";
+import {
+  buildLogTraceHeader,
+  buildLogTraceResult,
+  countEvent,
+  dropIdleNonMembers,
+  type EnsembleInfo,
+  type EventCounts,
+  emptySnapshot,
+  type Snapshot,
+} from "./states-at.ts";
+
+/** Decides which of the elections in the logs are shown. Null means the latest elections. */
+export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;
+
+/**
+ * The maximum number of elections that are shown by default. Each time a server joins an existing leader, that counts
+ * toward this limit too.
+ */
+const maxSegments = 50;
+
+interface SourcedEvent {
+  readonly event: TraceEvent;
+  readonly record: LogRecord;
+}
+
+interface Segment {
+  readonly before: Snapshot;
+  readonly events: readonly SourcedEvent[];
+  readonly after: Snapshot;
+}
+
+/**
+ * Collects the selected elections and writes them as one trace. The default selection is the last election that chose a
+ * leader, and everything after it.
+ */
+export class SelectedElections implements ElectionListener {
+  /** The number of elections found in the logs so far. */
+  elections = 0;
+  readonly #filter: ElectionFilter;
+  readonly #onDivergence: (divergence: Divergence) => void;
+  #kept: Segment[] = [];
+  /**
+   * The most recent group of events from the logs. It is used as a fallback if no election is selected, for example
+   * because the logs contain none.
+   */
+  #last: Segment | undefined;
+  #before: Snapshot = emptySnapshot;
+  #events: SourcedEvent[] = [];
+
+  constructor(wanted: ElectionFilter, diverged: (divergence: Divergence) => void) {
+    this.#filter = wanted;
+    this.#onDivergence = diverged;
+  }
+
+  get shown(): number {
+    return this.#kept.length;
+  }
+
+  begin(before: Snapshot): void {
+    this.#before = before;
+    this.#events = [];
+  }
+
+  event(event: TraceEvent, record: LogRecord): void {
+    this.#events.push({ event, record });
+  }
+
+  end(summary: ElectionSummary | undefined, after: Snapshot): void {
+    const segment = { before: this.#before, events: this.#events, after };
+    this.#events = [];
+    this.#last = segment;
+    if (!summary) {
+      // These events contain no election; for example, they may show only the leader's crash. Append them to the
+      // previous election, unless the user asked for specific elections.
+      const last = this.#filter ? undefined : this.#kept.pop();
+      if (last) this.#kept.push({ before: last.before, events: [...last.events, ...segment.events], after });
+      return;
+    }
+    this.elections++;
+    if (this.#filter) {
+      if (this.#filter(summary)) this.#kept.push(segment);
+      return;
+    }
+    if (summary.outcome.kind === "elected") this.#kept = [segment];
+    else this.#kept.push(segment);
+    if (this.#kept.length > maxSegments) this.#kept.splice(1, 1);
+  }
+
+  divergence(divergence: Divergence): void {
+    this.#onDivergence(divergence);
+  }
+
+  /**
+   * Returns the events to show while the logs are still being read. By default, they begin with the last election that
+   * chose a leader.
+   *
+   * @param summary describes the most recent election, whose events may still be arriving
+   */
+  eventsSoFar(summary: ElectionSummary | undefined): {
+    readonly before: Snapshot;
+    readonly events: readonly SourcedEvent[];
+  } {
+    const kept = summary?.outcome.kind === "elected" ? [] : this.#kept;
+    const events = [...kept.flatMap((segment) => segment.events), ...this.#events];
+    return { before: kept[0]?.before ?? this.#before, events };
+  }
+
+  /** Generates the trace of the selected elections. */
+  *lines(known: EnsembleInfo): Generator<TraceLine> {
+    const kept = this.#kept.length > 0 ? this.#kept : this.#last ? [this.#last] : [];
+    const events = kept.flatMap((segment) => segment.events);
+    const [before, after] = dropIdleNonMembers(
+      kept[0]?.before ?? emptySnapshot,
+      kept.at(-1)?.after ?? emptySnapshot,
+      events.map(({ event }) => event),
+    );
+    const start = events[0]?.event.t ?? 0;
+    const counts: EventCounts = { notifications: 0, rounds: new Map() };
+    const header = buildLogTraceHeader(
+      known,
+      before,
+      events.map(({ event }) => event),
+    );
+    yield header;
+    for (const shown of events) {
+      countEvent(counts, shown.event);
+      yield toTraceEvent(shown, start);
+    }
+    const end = (events.at(-1)?.event.t ?? start) - start;
+    yield buildLogTraceResult(known, after, counts, end);
+  }
+}
+
+/** Streams the events of all elections as one trace. */
+export class AllElections implements ElectionListener {
+  /** The number of elections found in the logs so far. */
+  elections = 0;
+  readonly #ensemble: EnsembleInfo;
+  readonly #write: (line: TraceLine) => void;
+  readonly #onDivergence: (divergence: Divergence) => void;
+  readonly #counts: EventCounts = { notifications: 0, rounds: new Map() };
+  #before: Snapshot = emptySnapshot;
+  /**
+   * Collects the events of the first election, because the trace's header line is built from them and must be written
+   * first. Null once the header has been written.
+   */
+  #buffered: SourcedEvent[] | null = [];
+  #start = 0;
+  #end = 0;
+  #after: Snapshot = emptySnapshot;
+
+  constructor(known: EnsembleInfo, write: (line: TraceLine) => void, diverged: (divergence: Divergence) => void) {
+    this.#ensemble = known;
+    this.#write = write;
+    this.#onDivergence = diverged;
+  }
+
+  begin(before: Snapshot): void {
+    if (this.#buffered?.length === 0) this.#before = before;
+  }
+
+  event(event: TraceEvent, record: LogRecord): void {
+    if (this.#buffered) this.#buffered.push({ event, record });
+    else this.#writeEvent({ event, record });
+  }
+
+  end(summary: ElectionSummary | undefined, after: Snapshot): void {
+    if (summary) this.elections++;
+    this.#after = after;
+    if (this.#buffered && summary) this.#begin(this.#buffered);
+  }
+
+  divergence(divergence: Divergence): void {
+    this.#onDivergence(divergence);
+  }
+
+  pause(summary: ElectionSummary | undefined): void {
+    if (summary) this.start();
+  }
+
+  /** Writes the header and the buffered events. Later events are written immediately. */
+  start(): void {
+    if (this.#buffered) this.#begin(this.#buffered);
+  }
+
+  finish(): void {
+    if (this.#buffered) this.#begin(this.#buffered);
+    this.#write(buildLogTraceResult(this.#ensemble, this.#after, this.#counts, this.#end));
+  }
+
+  #begin(early: readonly SourcedEvent[]): void {
+    this.#buffered = null;
+    this.#start = early[0]?.event.t ?? 0;
+    const events = early.map(({ event }) => event);
+    this.#write(buildLogTraceHeader(this.#ensemble, this.#before, events));
+    for (const shown of early) this.#writeEvent(shown);
+  }
+
+  #writeEvent(shown: SourcedEvent): void {
+    countEvent(this.#counts, shown.event);
+    this.#end = shown.event.t - this.#start;
+    this.#write(toTraceEvent(shown, this.#start));
+  }
+}
+
+/** Adds the log position to an event and makes its time relative to the start of the trace. */
+function toTraceEvent({ event, record: { at, file, line } }: SourcedEvent, start: number): TraceEvent {
+  return { ...event, t: event.t - start, at, log: `${file}:${line}` };
+}

@@ -1,0 +1,152 @@
+import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { PeerState, ServerState, TraceEvent, Vote } from "../../../trace/format/events.ts";
+import type { QuorumVerifier } from "../../election/quorum.ts";
+import type { ServerConfig } from "../../election/server-state.ts";
+import { sameVote } from "../../election/vote.ts";
+import type { Divergence } from "./mismatch.ts";
+
+/** The state and callbacks shared by all servers while their logs are replayed through the election algorithm. */
+export interface ReplayContext {
+  verifier: QuorumVerifier;
+  /**
+   * Returns how server `sid` counts a quorum, and whether it can vote. If the server is missing from the member list,
+   * its own configuration is assumed to list it as a voter.
+   */
+  electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote">;
+  readonly timing: ElectionTimeouts;
+  /** The state of every server according to the trace so far. */
+  readonly states: Map<number, ServerState>;
+  readonly casts: CastVoteRegistry;
+  /** The epoch that each leader has established, by the leader's sid. */
+  readonly established: Map<number, number>;
+  decided(ballot: Ballot, t: number, record: LogRecord): void;
+  /**
+   * Returns the sid of the leader at time `ms` or shortly afterwards, ignoring server `sid`. Undefined if there is
+   * none.
+   */
+  leaderBesides(sid: number, ms: number): number | undefined;
+  /** Called when a server becomes the leader through a reconfiguration, without an election. */
+  handedOver(sid: number, t: number, record: LogRecord): void;
+  emit(event: TraceEvent, record: LogRecord): void;
+  diverge(divergence: Divergence): void;
+}
+
+/** Timeouts in ms, named as in FastLeaderElection. */
+export interface ElectionTimeouts {
+  readonly minNotificationInterval: number;
+  readonly maxNotificationInterval: number;
+  readonly finalizeWait: number;
+}
+
+/** A vote and the election that it belongs to. */
+export interface Ballot {
+  readonly vote: Vote;
+  readonly electionEpoch: number;
+}
+
+const maxKept = 64;
+
+/** A vote that a server cast. `t` is when it was first cast, in ms since 1970. */
+interface Cast extends Ballot {
+  readonly round: number;
+  readonly t: number;
+}
+
+/** Stores the most recent votes of each server, with the time and round in which each was cast. */
+class Ballots {
+  /** Each server's recent votes, oldest first, by sid. */
+  readonly bySid = new Map<number, Cast[]>();
+  /**
+   * If true, two votes of one election count as equal if they name the same leader. This helps to recognize a vote
+   * after the election, when its peerEpoch may have changed.
+   */
+  readonly #isByLeader: boolean;
+
+  constructor(isByLeader: boolean) {
+    this.#isByLeader = isByLeader;
+  }
+
+  put(sid: number, ballot: Ballot, round: number, t: number): void {
+    const casts = this.bySid.get(sid) ?? [];
+    this.bySid.set(sid, casts);
+    if (casts.length >= maxKept) casts.splice(0, maxKept / 2);
+    const at = this.#indexIn(casts, ballot);
+    const known = at < 0 ? undefined : casts.splice(at, 1)[0];
+    // If the server resends a vote, keep the time of the first send. Other servers may have received the vote from then
+    // on.
+    casts.push(known?.round === round ? known : { vote: ballot.vote, electionEpoch: ballot.electionEpoch, round, t });
+  }
+
+  get(sid: number, ballot: Ballot): Cast | undefined {
+    const casts = this.bySid.get(sid);
+    const at = casts ? this.#indexIn(casts, ballot) : -1;
+    return at < 0 ? undefined : casts?.[at];
+  }
+
+  #indexIn(casts: readonly Cast[], { vote, electionEpoch }: Ballot): number {
+    for (let at = casts.length - 1; at >= 0; at--) {
+      const cast = casts[at] as Cast;
+      if (cast.electionEpoch !== electionEpoch || cast.vote.leader !== vote.leader) continue;
+      if (this.#isByLeader || sameVote(cast.vote, vote)) return at;
+    }
+    return -1;
+  }
+}
+
+/**
+ * Records when each server cast each vote, and in which round of voting. These rounds are zk-elect's own numbering
+ * within one election. They are unrelated to `n.round` in ZooKeeper's logs, which is the electionEpoch.
+ */
+export class CastVoteRegistry {
+  readonly #cast = new Ballots(false);
+  readonly #decided = new Ballots(true);
+
+  cast(sid: number, ballot: Ballot, round: number, t: number): void {
+    this.#cast.put(sid, ballot, round, t);
+  }
+
+  decide(sid: number, ballot: Ballot, round: number, t: number): void {
+    this.#decided.put(sid, ballot, round, t);
+  }
+
+  /** Returns when server `from` first cast this vote, or undefined if its log does not show the vote. */
+  timeOf(from: number, ballot: Ballot, state: PeerState): number | undefined {
+    return (state === "LOOKING" ? this.#cast : this.#decided).get(from, ballot)?.t;
+  }
+
+  hasCast(sid: number, ballot: Ballot): boolean {
+    return this.#cast.get(sid, ballot) !== undefined;
+  }
+
+  /** Checks whether the server has chosen the leader that `ballot` names, in the same electionEpoch. */
+  hasDecided(sid: number, ballot: Ballot): boolean {
+    return this.#decided.get(sid, ballot) !== undefined;
+  }
+
+  /** Checks whether the server chose this leader in one of its recent elections. */
+  hasDecidedOn(sid: number, leader: number | null): boolean {
+    return this.#decided.bySid.get(sid)?.some(({ vote }) => vote.leader === leader) === true;
+  }
+
+  /**
+   * Returns the voting round in which server `from` cast `ballot`, or the earliest possible round if the logs do not
+   * show it.
+   */
+  roundOf(from: number, ballot: Ballot): number {
+    return this.#cast.get(from, ballot)?.round ?? this.#earliestPossibleRound(from, ballot);
+  }
+
+  /**
+   * Returns the voting round in which server `from` chose its leader. If the logs do not show that choice, returns the
+   * first round in which the server could have cast this vote.
+   */
+  roundOfDecision(from: number, ballot: Ballot): number {
+    return this.#decided.get(from, ballot)?.round ?? this.#earliestPossibleRound(from, ballot);
+  }
+
+  #earliestPossibleRound(from: number, ballot: Ballot): number {
+    if (ballot.vote.leader === from) return 1;
+    const known = [...this.#cast.bySid.keys()].flatMap((sid) => this.#cast.get(sid, ballot)?.round ?? []);
+    return known.length === 0 ? 2 : Math.min(...known) + 1;
+  }
+}

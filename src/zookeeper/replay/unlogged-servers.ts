@@ -1,0 +1,120 @@
+import type { Member } from "../../logs/membership/member-types.ts";
+import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import type { PeerState, ServerState, Vote } from "../../trace/format/events.ts";
+import { compareVotes, sameVote } from "../election/vote.ts";
+import type { InferredLooking } from "./is-electing.ts";
+import { InferredJoins } from "./join-time.ts";
+import type { Ballot, ReplayContext } from "./server/settings.ts";
+
+/** Infers the state of servers whose logs are missing, from the notifications that other servers received from them. */
+export class InferredServers {
+  readonly #context: ReplayContext;
+  readonly #lastBallots = new Map<number, Ballot>();
+  readonly #joins: InferredJoins;
+
+  readonly #members: readonly Member[];
+  readonly #logged: ReadonlySet<number>;
+
+  /** @param logged the sids of the servers whose logs are available */
+  constructor(context: ReplayContext, members: readonly Member[], logged: ReadonlySet<number>) {
+    this.#context = context;
+    this.#joins = new InferredJoins(context);
+    this.#members = members;
+    this.#logged = logged;
+  }
+
+  /** Returns the last vote received from this server. */
+  lastVoteOf(sid: number): Ballot | undefined {
+    return this.#lastBallots.get(sid);
+  }
+
+  /** Updates the state and vote of a server whose log is missing, from a notification that it sent. */
+  handleNotification(sid: number, ballot: Ballot, state: PeerState, t: number, record: LogRecord): void {
+    const last = this.#lastBallots.get(sid);
+    if (last && last.electionEpoch > ballot.electionEpoch && state === "LOOKING") return;
+    if (state !== "LOOKING") this.#joins.emitJoin(sid);
+    const { electionEpoch, vote } = ballot;
+    const from = this.#context.states.get(sid) ?? "DOWN";
+    const isNewElection = state === "LOOKING" && last !== undefined && electionEpoch > last.electionEpoch;
+    // Ignore an outdated vote: the server sent it while LOOKING, but is known to have chosen a leader since.
+    if (state === "LOOKING" && from !== "LOOKING" && from !== "DOWN" && !isNewElection) return;
+    this.#lastBallots.set(sid, ballot);
+    this.#joins.forget(sid);
+    if (from !== state || isNewElection) this.#emitState(sid, state, electionEpoch, t, record);
+    if (state !== "LOOKING" || vote.leader === null) return;
+    const was = from === "LOOKING" && !isNewElection ? (last?.vote ?? null) : null;
+    if (was && sameVote(was, vote)) return;
+    this.#cast(sid, ballot, was, t, record);
+  }
+
+  /**
+   * Records a vote from server `sid`, which is searching for a leader that already exists. The log of `sid` is missing,
+   * so the vote was found in the receiver's log.
+   *
+   * @param leaderBallot the receiver's own vote, which names the existing leader
+   */
+  look(sid: number, ballot: Ballot, look: InferredLooking, leaderBallot: Ballot, t: number, record: LogRecord): void {
+    const { electionEpoch, vote } = ballot;
+    const from = this.#context.states.get(sid) ?? "DOWN";
+    const was = look === "first" || from !== "LOOKING" ? null : (this.#lastBallots.get(sid)?.vote ?? null);
+    this.#lastBallots.set(sid, ballot);
+    this.#joins.look(sid, ballot, leaderBallot, t, record);
+    if (was === null) this.#emitState(sid, "LOOKING", electionEpoch, t, record);
+    else if (sameVote(was, vote)) return;
+    if (vote.leader !== null) this.#cast(sid, ballot, was, t, record);
+  }
+
+  /**
+   * Guesses which servers without a log have joined the leader by `now`, and marks them as FOLLOWING. The only evidence
+   * is that their votes stop arriving: a server stops resending its vote when it finds the leader.
+   */
+  emitCompletedJoins(now: number): void {
+    this.#joins.emitCompletedJoins(now);
+  }
+
+  /**
+   * Uses the result of an election to guess the state of each server whose log is missing. The winner becomes LEADING,
+   * and the servers that voted for it become FOLLOWING.
+   */
+  applyDecision({ vote: { leader }, electionEpoch }: Ballot, t: number, record: LogRecord): void {
+    if (leader === null) return;
+    for (const { sid } of this.#members) {
+      if (this.#logged.has(sid) || this.#context.states.get(sid) === "DOWN") continue;
+      const last = this.#lastBallots.get(sid);
+      const agrees = last?.vote.leader === leader && last.electionEpoch === electionEpoch;
+      if (sid === leader) this.#emitStateIfChanged(sid, "LEADING", electionEpoch, t, record);
+      else if (agrees && this.#context.states.get(sid) === "LOOKING") {
+        this.#emitStateIfChanged(sid, "FOLLOWING", electionEpoch, t, record);
+      }
+    }
+  }
+
+  /** Marks a server whose log is missing as DOWN, for example because other servers can no longer connect to it. */
+  markDown(sid: number, t: number, record: LogRecord): void {
+    this.#joins.forget(sid);
+    this.#emitStateIfChanged(sid, "DOWN", this.#lastBallots.get(sid)?.electionEpoch ?? 0, t, record);
+  }
+
+  #emitStateIfChanged(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
+    if ((this.#context.states.get(sid) ?? "DOWN") !== to) this.#emitState(sid, to, electionEpoch, t, record);
+  }
+
+  /**
+   * Emits a state change for a server whose log is missing. A change from LOOKING to LOOKING is valid: it means that
+   * the server started another election.
+   */
+  #emitState(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
+    const from = this.#context.states.get(sid) ?? "DOWN";
+    this.#context.states.set(sid, to);
+    const reason = to === "DOWN" ? "crash" : "heard";
+    this.#context.emit({ type: "state", t, sid, electionEpoch, from, to, reason, inferred: true }, record);
+  }
+
+  #cast(sid: number, { vote, electionEpoch }: Ballot, was: Vote | null, t: number, record: LogRecord): void {
+    const { casts } = this.#context;
+    const round = casts.roundOf(sid, { vote, electionEpoch });
+    casts.cast(sid, { vote, electionEpoch }, round, t);
+    const by = was ? compareVotes(vote, was, 1).by : vote.leader === sid ? "initial" : "sid";
+    this.#context.emit({ type: "vote", t, sid, electionEpoch, round, vote, was, by, inferred: true }, record);
+  }
+}

@@ -1,0 +1,306 @@
+import { applyMembershipToCluster } from "../../trace/cluster/apply-membership-change.ts";
+import { initialServerStates } from "../../trace/cluster/initial-states.ts";
+import type {
+  Header,
+  PhaseEvent,
+  ReceiveEvent,
+  ResultEvent,
+  StateEvent,
+  StepEvent,
+  TraceCluster,
+  TraceEvent,
+} from "../../trace/format/events.ts";
+import { condenseThreshold } from "../../trace/query/max-cluster-size-for-detailed-output.ts";
+import { type OnDiscard, ServerProgress } from "./election-progress.ts";
+import { groupIntoRounds } from "./group-votes.ts";
+import type { Batch } from "./transactions-proposed-together.ts";
+import { type RoundLog, type Section, simultaneousCrashMs } from "./voting-round-types.ts";
+import { HistoryTracker } from "./zxid-tracker.ts";
+
+/** A section of the output (one scenario step or election), with its sequence number. */
+interface NumberedSection {
+  readonly section: Section;
+  readonly number: number;
+}
+
+/**
+ * Groups trace events for the vote tables: first by scenario step or election, then by round. For a large ensemble, it
+ * can drop most events to limit memory use.
+ */
+export class RoundLogBuilder {
+  readonly #header: Header;
+  #cluster: TraceCluster;
+  readonly #condensed: boolean;
+  readonly #onDiscard: OnDiscard | undefined;
+  readonly #history: HistoryTracker;
+  readonly #progress = new Map<number, ServerProgress>();
+  readonly #sections: Section[] = [];
+  /**
+   * The output has one section per scenario step or election. This maps each sid to the section that shows how the
+   * server synchronizes with its leader and starts serving.
+   */
+  readonly #homes = new Map<number, NumberedSection>();
+  readonly #served = new Set<number>();
+  #opened = 0;
+  #section: Section;
+
+  /**
+   * Starts grouping the events of the trace that begins with `header`.
+   *
+   * @param condenses true to save memory if the ensemble is large. Received votes are then counted, but most are not
+   *   stored.
+   */
+  constructor(header: Header, condenses: boolean, onDiscard?: OnDiscard) {
+    this.#onDiscard = onDiscard;
+    this.#header = header;
+    this.#cluster = header.cluster;
+    this.#history = new HistoryTracker(header);
+    this.#condensed = condenses && header.cluster.servers.length > condenseThreshold;
+    for (const [sid, state] of initialServerStates(header.cluster))
+      this.#progress.set(sid, new ServerProgress(sid, state, onDiscard));
+    this.#section = this.#newSection(0, undefined);
+  }
+
+  /**
+   * The transactions in the trace so far, each with its status: committed, lost or undecided. Transactions that were
+   * committed before the trace began are left out.
+   */
+  get batches(): readonly Batch[] {
+    return this.#history.batches();
+  }
+
+  add(line: TraceEvent): void {
+    this.#section.end = line.t;
+    this.#section.at ??= line.at;
+    switch (line.type) {
+      case "step":
+        this.#open(line, line);
+        break;
+      case "state":
+        this.#addState(line);
+        break;
+      case "vote":
+        this.#server(line.sid).cast(line, !this.#condensed);
+        break;
+      case "receive":
+        this.#addReceive(line);
+        break;
+      case "tally":
+        this.#server(line.sid).count(line);
+        break;
+      case "timeout":
+        this.#addTimeout(line.sid, line.wait);
+        break;
+      case "decide":
+        this.#section.decisions.push(line);
+        break;
+      case "phase":
+        this.#addPhase(line);
+        break;
+      case "epoch":
+        this.#follow(line.sid, line.leader);
+        this.#home(line.sid).epochs.push(line);
+        break;
+      case "refuse":
+        this.#home(line.from).refusals.push(line);
+        break;
+      case "propose":
+      case "logged":
+        this.#section.written.push(line);
+        break;
+      case "commit":
+        this.#section.commits.push(line);
+        break;
+      case "members":
+        this.#cluster = applyMembershipToCluster(this.#cluster, line);
+        if (this.#section.decisions.length === 0) this.#section.cluster = this.#cluster;
+        break;
+      case "settled":
+        if (line.repeats !== undefined) this.#section.repeats = line.repeats;
+        break;
+    }
+    // This must come last. If the event starts a new step or election, the code above saves the servers' zxids for the
+    // previous one. The saved zxids must not include this event.
+    this.#history.add(line);
+  }
+
+  /** Returns the whole trace, grouped by scenario step or election and then by round. */
+  finish(result: ResultEvent): RoundLog {
+    return { header: this.#header, sections: this.close(result.t), batches: this.batches, result };
+  }
+
+  /**
+   * Finishes reading and returns the trace's sections, one per scenario step or election. Also works for a trace that
+   * has no result event.
+   *
+   * @param end the end time in ms, if it is later than the last event
+   */
+  close(end = 0): Section[] {
+    this.#section.end = Math.max(this.#section.end, end);
+    this.#close();
+    return this.#sections;
+  }
+
+  #server(sid: number): ServerProgress {
+    const progress = this.#progress.get(sid) ?? new ServerProgress(sid, "DOWN", this.#onDiscard);
+    this.#progress.set(sid, progress);
+    return progress;
+  }
+
+  #addPhase(event: PhaseEvent): void {
+    const { sid, phase, detail } = event;
+    if (phase === "discovery") this.#begin(sid, detail.leader);
+    else this.#follow(sid, detail.leader);
+    if (phase === "broadcast" && sid === detail.leader) {
+      this.#section.serving.push(event);
+      this.#served.add(sid);
+    }
+    this.#home(sid).phases.push(event);
+  }
+
+  /**
+   * Chooses the output section that shows server `sid` synchronizing with `leader`. Normally, that is the section of
+   * the election that `leader` won. If `leader` already serves clients, the current section is used.
+   */
+  #begin(sid: number, leader: number): void {
+    const leaderSection = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
+    this.#homes.set(sid, leaderSection ?? { section: this.#section, number: this.#opened });
+  }
+
+  /**
+   * Moves a follower's next events forward to the output section that shows its leader. This is needed because a
+   * follower can choose its leader in one scenario step, while the leader wins only in a later step.
+   */
+  #follow(sid: number, leader: number): void {
+    const [own, leaderSection] = [this.#homes.get(sid), this.#homes.get(leader)];
+    if (leaderSection && own && leaderSection.number > own.number) this.#homes.set(sid, leaderSection);
+  }
+
+  #home(sid: number): Section {
+    return this.#homes.get(sid)?.section ?? this.#section;
+  }
+
+  #looking(): ServerProgress[] {
+    return [...this.#progress.values()].filter((server) => server.state === "LOOKING");
+  }
+
+  #newSection(start: number, step: StepEvent | undefined): Section {
+    return {
+      step,
+      cluster: this.#cluster,
+      start,
+      at: undefined,
+      end: start,
+      looking: [],
+      stillLooking: this.#looking().map((server) => server.proposal),
+      crashed: [],
+      rounds: [],
+      waits: [],
+      decisions: [],
+      phases: [],
+      serving: [],
+      epochs: [],
+      refusals: [],
+      written: [],
+      commits: [],
+      batches: [],
+      standings: new Map(),
+      states: new Map(),
+      proposals: [],
+    };
+  }
+
+  /** Returns true if the current election is over: a server has decided, and no server is still LOOKING. */
+  #isOver(): boolean {
+    return this.#section.decisions.length > 0 && this.#looking().length === 0;
+  }
+
+  /**
+   * Checks whether a server is LOOKING again after it chose a leader in the current election. Always returns false for
+   * a simulation.
+   */
+  #looksAgain({ sid }: StateEvent): boolean {
+    if (this.#header.source !== "log") return false;
+    return this.#section.decisions.some((decision) => decision.sid === sid);
+  }
+
+  /**
+   * Starts a new section of the output for a leader's crash. If other servers crashed at almost the same time, their
+   * crashes move to the new section too.
+   */
+  #openCrash(event: StateEvent): void {
+    const { crashed, decisions } = this.#section;
+    const since = Math.max(event.t - simultaneousCrashMs, ...decisions.map(({ t }) => t));
+    const first = crashed.findIndex(({ t }) => t > since);
+    const simultaneous = first < 0 ? [] : crashed.splice(first);
+    this.#open(simultaneous[0] ?? event);
+    this.#section.crashed.push(...simultaneous);
+  }
+
+  #open({ t, at }: StateEvent | StepEvent, step?: StepEvent): void {
+    this.#close();
+    this.#section = this.#newSection(t, step);
+    this.#opened++;
+    this.#section.at = at;
+  }
+
+  #close(): void {
+    const section = this.#section;
+    const servers = [...this.#progress.values()];
+    section.rounds = groupIntoRounds(servers.flatMap((server) => server.takeRows()));
+    section.states = new Map(servers.map((server) => [server.sid, server.state]));
+    section.proposals = this.#looking().map((server) => server.proposal);
+    section.standings = this.#history.standings;
+    if (!section.step && section.looking.length === 0) {
+      // Neither a scenario step nor an election happened, so leave this section out of the output. Also remove all
+      // references to it.
+      for (const [sid, home] of this.#homes) if (home.section === section) this.#homes.delete(sid);
+      return;
+    }
+    section.batches = this.#history.takeChanged();
+    this.#sections.push(section);
+  }
+
+  #addState(event: StateEvent): void {
+    const server = this.#server(event.sid);
+    if (event.to === "LOOKING") {
+      // Decide whether the server is starting a new election or entering the current one. A new election gets its own
+      // section in the output.
+      if (this.#isOver() || this.#looksAgain(event)) this.#open(event);
+      this.#section.looking.push(event);
+    }
+    if (event.to === "DOWN") {
+      // The output for a simulation has one section per scenario step, such as a crash. Real logs have no steps, so
+      // start a section when the leader crashes.
+      if (this.#header.source === "log" && event.from === "LEADING" && this.#isOver()) this.#openCrash(event);
+      this.#section.crashed.push(event);
+    }
+    if (event.to === "LOOKING" || event.to === "DOWN") {
+      server.begin(event.electionEpoch);
+      this.#homes.delete(event.sid);
+      this.#served.delete(event.sid);
+    }
+    server.state = event.to;
+  }
+
+  #addReceive(event: ReceiveEvent): void {
+    // Skip notifications that the vote tables do not show. Examples are a server's vote to itself, and a vote that
+    // arrives after the receiver has chosen its leader.
+    if (event.from === event.sid || event.claimed || event.by === "decided") return;
+    const server = this.#server(event.sid);
+    if (server.state !== "LOOKING") return;
+    if (!this.#condensed && !server.isNews(event)) return;
+    const castHere = event.state === "LOOKING" && this.#server(event.from).hasCast(event.round);
+    server.hear(event, castHere, !this.#condensed);
+  }
+
+  #addTimeout(sid: number, ms: number): void {
+    const waits = this.#section.waits.find((known) => known.sid === sid);
+    if (!waits) {
+      this.#section.waits.push({ sid, least: ms, most: ms });
+      return;
+    }
+    waits.least = Math.min(waits.least, ms);
+    waits.most = Math.max(waits.most, ms);
+  }
+}

@@ -1,0 +1,103 @@
+import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
+import type { TraceCluster, TraceServer, ZxidRange } from "../../trace/format/events.ts";
+import { compareZxids, firstOfEpoch } from "../../zxid.ts";
+import { ZxidSet } from "./zxid-set.ts";
+
+/** Returns the zxids of the transactions on each server's disk when the trace begins. */
+export function buildInitialDisks({ servers }: TraceCluster): Map<number, ZxidSet> {
+  return new Map(servers.map((server) => [server.sid, initialDisk(server)]));
+}
+
+function initialDisk({ zxid, log, snapshot }: TraceServer): ZxidSet {
+  const [first] = log ?? [];
+  if (log === undefined || first === undefined) return new ZxidSet([[0n, zxid]]);
+  const shared = snapshot ?? first - 1n;
+  const disk = new ZxidSet(shared < 0n ? [] : [[0n, shared]]);
+  for (const [start, end] of mergeIntoRanges(log)) disk.add([start, end]);
+  return disk;
+}
+
+/** Merges consecutive zxids into ranges. */
+function mergeIntoRanges(zxids: readonly bigint[]): ZxidRange[] {
+  const found: [bigint, bigint][] = [];
+  for (const zxid of zxids) {
+    const run = found.at(-1);
+    if (run && zxid === run[1] + 1n) run[1] = zxid;
+    else found.push([zxid, zxid]);
+  }
+  return found;
+}
+
+/** Returns the zxid ranges that are on some disk when the trace begins, but may be uncommitted. */
+export function findInitialUncommitted(cluster: TraceCluster, disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
+  const parts = splitIntoSharedRanges(disks);
+  const known = findInitialCommitPoint(cluster, disks, parts);
+  return parts.filter((part) => part[1] > known && findServersWithRange(disks, part).length > 0);
+}
+
+/**
+ * Splits the zxids on the servers' disks into ranges. Each server has either all of a range or none of it. Example: if
+ * one server has 1-5 and another has 1-8, the result is 1-5 and 6-8.
+ */
+function splitIntoSharedRanges(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
+  const ranges = [...disks.values()].flatMap((disk) => disk.ranges);
+  const ends = [...new Set(ranges.flatMap(([first, last]) => [first - 1n, last]))].sort(compareZxids);
+  return ends.slice(1).flatMap((last, at): ZxidRange[] => {
+    // Never let a range start in an earlier epoch. The last zxid of that epoch is unknown, so the range would include
+    // zxids that never existed.
+    const least = firstOfEpoch(last);
+    const before = (ends[at] ?? 0n) + 1n;
+    return before > last || least > last ? [] : [[before < least ? least : before, last]];
+  });
+}
+
+/**
+ * Returns the last committed zxid at the start of the trace. It is, in order of preference:
+ * - the zxid that the scenario gives as `committed`
+ * - the last zxid that a quorum has, if the scenario starts with a leader
+ * - the last zxid that all voters have
+ */
+export function findInitialCommitPoint(
+  cluster: TraceCluster,
+  disks: ReadonlyMap<number, ZxidSet>,
+  parts: readonly ZxidRange[] = splitIntoSharedRanges(disks),
+): bigint {
+  if (cluster.committed !== undefined) return cluster.committed;
+  const voters = cluster.servers.filter(({ role }) => role === "participant");
+  const isCommitted = (part: ZxidRange) => {
+    const sids = findServersWithRange(disks, part);
+    return cluster.leader == null ? voters.every(({ sid }) => sids.includes(sid)) : isQuorum(supportOf(cluster, sids));
+  };
+  return parts.findLast(isCommitted)?.[1] ?? 0n;
+}
+
+/**
+ * Evidence that a write may have been committed before the trace began:
+ * - `quorum`: a quorum had the write.
+ * - `observer`: an observer had the write, and observers receive only committed writes.
+ * - `members`: a quorum of the servers that have any data had the write. The empty servers may have been added to the
+ *   ensemble after the commit.
+ */
+export type PossibleConfirmation = "quorum" | "observer" | "members";
+
+/**
+ * Checks whether a write may have been committed before the trace began. Returns the evidence, such as "quorum" if a
+ * quorum of servers has the write, or undefined.
+ *
+ * @param sidsWithWrite the servers that have the write when the trace begins
+ */
+export function findPossibleConfirmation(
+  cluster: TraceCluster,
+  sidsWithWrite: readonly number[],
+): PossibleConfirmation | undefined {
+  if (cluster.committed !== undefined) return undefined;
+  const { servers } = cluster;
+  if (servers.some(({ sid, role }) => role === "observer" && sidsWithWrite.includes(sid))) return "observer";
+  if (isQuorum(supportOf(cluster, sidsWithWrite))) return "quorum";
+  const withData = { ...cluster, servers: servers.filter(({ zxid }) => zxid > 0n) };
+  return cluster.leader == null && isQuorum(supportOf(withData, sidsWithWrite)) ? "members" : undefined;
+}
+
+export function findServersWithRange(disks: ReadonlyMap<number, ZxidSet>, part: ZxidRange): number[] {
+  return [...disks].flatMap(([sid, disk]) => (disk.has(part) ? [sid] : []));
+}

@@ -1,0 +1,339 @@
+import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import type {
+  CommitEvent,
+  EpochEvent,
+  Header,
+  LoggedEvent,
+  PhaseEvent,
+  ProposeEvent,
+  StateEvent,
+  TraceEvent,
+  VoteEvent,
+  ZxidRange,
+} from "../../trace/format/events.ts";
+import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
+import { epochOf, firstOfEpoch } from "../../zxid.ts";
+import { buildInitialDisks, findInitialCommitPoint, findInitialUncommitted } from "./initial-zxids.ts";
+import { Batches, type BatchFilter } from "./track-transaction-outcomes.ts";
+import type { Batch } from "./transactions-proposed-together.ts";
+import { rangeOf, toValidRanges, ZxidSet } from "./zxid-set.ts";
+
+/** A server's last zxid, acceptedEpoch and currentEpoch at some point in a trace. */
+export interface LogPosition {
+  /** The server's last zxid. On a new leader or after a SNAP, it can be the start of an epoch, such as 0x200000000. */
+  readonly lastZxid: bigint;
+  readonly acceptedEpoch: number;
+  readonly currentEpoch: number;
+}
+
+/**
+ * Committed transactions that are lost because a new leader starts serving without them. This happens if disks were
+ * wiped, or if a server with a higher epoch but fewer transactions wins.
+ */
+export interface CommittedLoss {
+  readonly event: PhaseEvent;
+  readonly range: ZxidRange;
+  /** The sids of the servers whose wiped disks held the lost transactions. Empty if the loss has another cause. */
+  readonly wiped: readonly number[];
+}
+
+/**
+ * Tracks which server has logged which transactions, and which are committed or discarded. Transactions are stored as
+ * zxid ranges, so memory does not grow with their number.
+ */
+export class HistoryTracker {
+  readonly #disks: Map<number, ZxidSet>;
+  /** For each server, the transactions that a TRUNC removed from its log but that are still in its data tree. */
+  readonly #trees = new Map<number, ZxidSet>();
+  readonly #standings: Map<number, LogPosition>;
+  readonly #batches: Batches;
+  /**
+   * The followers and observers that are still synchronizing with their leader. Maps each sid to the event that says
+   * what data the leader sends.
+   */
+  readonly #pending = new Map<number, PhaseEvent>();
+  /** The event in which the newest leader (by epoch) began to serve. */
+  #latest: PhaseEvent | undefined = undefined;
+  /** The zxid up to which all transactions are committed. */
+  #committedUpTo: bigint;
+  readonly #committedAtFirst: bigint;
+  #wiped: number[] = [];
+  readonly #losses: CommittedLoss[] = [];
+  #shown: ReadonlyMap<number, LogPosition> | undefined = undefined;
+
+  constructor({ cluster }: Header) {
+    this.#disks = buildInitialDisks(cluster);
+    this.#committedAtFirst = findInitialCommitPoint(cluster, this.#disks);
+    this.#committedUpTo = this.#committedAtFirst;
+    this.#batches = new Batches(findInitialUncommitted(cluster, this.#disks));
+    this.#standings = new Map(
+      cluster.servers.map(({ sid, zxid, epoch, acceptedEpoch = epoch }) => {
+        return [sid, { lastZxid: zxid, acceptedEpoch, currentEpoch: epoch }];
+      }),
+    );
+  }
+
+  add(event: TraceEvent): void {
+    switch (event.type) {
+      case "step":
+        for (const sid of parseSidList(event.action["wipe"])) this.#wipe(sid);
+        break;
+      case "state":
+        this.#cancelSync(event);
+        break;
+      case "vote":
+        this.#voted(event);
+        break;
+      case "epoch":
+        this.#wroteEpoch(event);
+        break;
+      case "phase":
+        this.#entered(event);
+        break;
+      case "propose":
+        this.#proposed(event);
+        break;
+      case "logged":
+        this.#logged(event);
+        break;
+      case "commit":
+        this.#committed(event);
+        break;
+    }
+  }
+
+  /** The current last zxid and epochs of each server, by sid. */
+  get standings(): ReadonlyMap<number, LogPosition> {
+    this.#shown ??= new Map(this.#standings);
+    return this.#shown;
+  }
+
+  /**
+   * The committed transactions that a new leader lacked, in the order of their loss. A loss is listed only if a disk
+   * was wiped, or if the transactions were committed before the trace began.
+   */
+  get committedLosses(): readonly CommittedLoss[] {
+    return this.#losses;
+  }
+
+  /**
+   * Returns the batches of transactions (zxid ranges proposed together) with their current outcomes, in zxid order.
+   *
+   * @param isWanted selects batches before their servers are looked up, which is the slow part
+   */
+  batches(isWanted: BatchFilter = () => true): Batch[] {
+    return this.#batches.select(
+      isWanted,
+      (range) => holders(this.#disks, range),
+      (range) => holders(this.#trees, range),
+    );
+  }
+
+  /**
+   * Returns the batches of transactions that were proposed, logged, committed, discarded or lost since the last call.
+   */
+  takeChanged(): Batch[] {
+    return this.#batches.takeChanged(
+      (range) => holders(this.#disks, range),
+      (range) => holders(this.#trees, range),
+    );
+  }
+
+  #disk(sid: number): ZxidSet {
+    const disk = this.#disks.get(sid) ?? new ZxidSet();
+    this.#disks.set(sid, disk);
+    return disk;
+  }
+
+  #note(sid: number, change: Partial<LogPosition>): void {
+    const before = this.#standings.get(sid) ?? { lastZxid: 0n, acceptedEpoch: 0, currentEpoch: 0 };
+    this.#standings.set(sid, { ...before, ...change });
+    this.#shown = undefined;
+  }
+
+  #wipe(sid: number): void {
+    const last = this.#committedUpTo;
+    if (last > 0n && this.#disk(sid).has([last, last])) this.#wiped.push(sid);
+    this.#disks.set(sid, new ZxidSet());
+    this.#trees.delete(sid);
+    this.#note(sid, { lastZxid: 0n, acceptedEpoch: 0, currentEpoch: 0 });
+  }
+
+  /** Cancels a server's pending synchronization when it crashes or starts a new election. */
+  #cancelSync({ sid, to, zxid }: StateEvent): void {
+    if (to !== "LOOKING" && to !== "DOWN") return;
+    // If the server crashed while synchronizing, keep the leader's data that it had already saved, up to `zxid`.
+    if (zxid !== undefined) {
+      this.#completeSync(sid);
+      this.#disk(sid).removeAfter(zxid);
+      this.#note(sid, { lastZxid: zxid });
+    }
+    this.#pending.delete(sid);
+  }
+
+  /**
+   * Updates a server's last zxid when it votes for itself. That vote contains the real value, so it overrides the zxid
+   * computed from earlier events.
+   */
+  #voted({ sid, by, vote: { leader, zxid } }: VoteEvent): void {
+    if (by !== "initial" || leader !== sid) return;
+    this.#note(sid, { lastZxid: zxid });
+    this.#disk(sid).removeAfter(zxid);
+  }
+
+  #wroteEpoch({ sid, file, epoch }: EpochEvent): void {
+    this.#note(sid, { [file]: epoch });
+    // Writing currentEpoch means that a follower is finishing its synchronization (Learner.syncWithLeader, NEWLEADER).
+    // From now on, assume that the leader's data is on the follower's disk. `#cancelSync` corrects this if the follower
+    // crashes with only part of the data saved.
+    if (file === "currentEpoch") this.#completeSync(sid);
+  }
+
+  #entered(event: PhaseEvent): void {
+    const { sid, phase, detail } = event;
+    if (phase === "synchronization" && detail.leader !== sid) {
+      this.#pending.set(sid, event);
+      // If the leader says to truncate the log (TRUNC), the follower does so at once. In contrast, data that the leader
+      // sends (DIFF or SNAP) is saved only at the end of synchronization.
+      if (detail.mode === "TRUNC") this.#truncate(event, event.detail.zxid);
+    } else if (phase === "broadcast") {
+      const pendingSync = this.#pending.get(sid);
+      if (pendingSync?.detail.mode === "TRUNC" && pendingSync.detail.zxid === undefined)
+        this.#truncate(pendingSync, detail.zxid);
+      this.#completeSync(sid);
+      this.#serves(event);
+    }
+  }
+
+  /** Completes a pending synchronization: the data from the leader is now on the server's disk. */
+  #completeSync(sid: number): void {
+    const event = this.#pending.get(sid);
+    if (!event) return;
+    this.#pending.delete(sid);
+    const { leader, mode, zxid, received } = event.detail;
+    if (mode === "SNAP") {
+      this.#drop(event);
+      this.#trees.delete(sid);
+      this.#keepInTree(event);
+      const disk = this.#disk(leader);
+      this.#disks.set(sid, zxid === undefined ? new ZxidSet(disk.ranges) : disk.upTo(zxid));
+    }
+    for (const range of toValidRanges(received)) {
+      this.#disk(sid).add(range);
+      this.#batches.logged(range);
+    }
+    if (zxid !== undefined) this.#note(sid, { lastZxid: zxid });
+  }
+
+  /**
+   * Applies a TRUNC. Traces from real logs give only the zxid to truncate to, so the discarded ranges are computed
+   * here.
+   */
+  #truncate(event: PhaseEvent, zxid: bigint | undefined): void {
+    const { discarded, inTree } = event.detail;
+    this.#drop(event);
+    this.#keepInTree(event);
+    if (discarded || inTree || zxid === undefined) return;
+    const disk = this.#disk(event.sid);
+    for (const [first, last] of disk.ranges) {
+      if (last > zxid) this.#batches.dropped([first > zxid ? first : zxid + 1n, last], event);
+    }
+    disk.removeAfter(zxid);
+  }
+
+  #drop(event: PhaseEvent): void {
+    const disk = this.#disk(event.sid);
+    for (const range of toValidRanges(event.detail.discarded)) {
+      disk.remove(range);
+      this.#trees.get(event.sid)?.remove(range);
+      this.#batches.dropped(range, event);
+    }
+  }
+
+  #keepInTree({ sid, detail }: PhaseEvent): void {
+    for (const range of toValidRanges(detail.inTree)) {
+      const tree = this.#trees.get(sid) ?? new ZxidSet();
+      this.#trees.set(sid, tree);
+      tree.add(range);
+      this.#disk(sid).remove(range);
+      this.#batches.keptInTree(range);
+    }
+  }
+
+  /** Records that a server starts serving. A leader that starts serving commits every transaction in its log. */
+  #serves(event: PhaseEvent): void {
+    const { sid, detail } = event;
+    const { acceptedEpoch = 0, currentEpoch = 0 } = this.#standings.get(sid) ?? {};
+    const { epoch = currentEpoch, zxid } = detail;
+    this.#note(sid, {
+      currentEpoch: epoch,
+      acceptedEpoch: Math.max(acceptedEpoch, epoch),
+      ...(zxid !== undefined && { lastZxid: zxid }),
+    });
+    if (detail.leader !== sid) return;
+    const disk = this.#disk(sid);
+    this.#moveCommitPoint(event, disk);
+    this.#batches.settle(event, epoch, (range) => disk.has(range));
+    if (epoch >= (this.#latest?.detail.epoch ?? 0)) this.#latest = event;
+  }
+
+  /**
+   * Marks every transaction in a new leader's log as committed.
+   *
+   * That log may lack transactions that were committed earlier. They are recorded as lost if a disk was wiped, or if
+   * they were committed before the trace began.
+   */
+  #moveCommitPoint(event: PhaseEvent, disk: ZxidSet): void {
+    const last = this.#committedUpTo;
+    const own = disk.ranges.at(-1)?.[1] ?? 0n;
+    if (last > own) {
+      const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
+      const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
+      if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
+      // No disk was wiped, but the new leader lacks transactions that were committed before the trace began. Record
+      // them as lost.
+      else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
+    }
+    this.#committedUpTo = own;
+    this.#wiped = [];
+  }
+
+  #proposed(event: ProposeEvent): void {
+    const range = rangeOf(event.zxid, event.count);
+    if (range[0] > range[1]) return;
+    this.#disk(event.sid).add(range);
+    this.#note(event.sid, { lastZxid: event.zxid });
+    const epoch = epochOf(event.zxid);
+    // An old leader can still propose transactions after a newer leader has started serving. Such transactions can
+    // never be committed. Record them as lost, with the newer leader's event as the cause.
+    const lost = epoch < (this.#latest?.detail.epoch ?? 0) ? this.#latest : undefined;
+    this.#batches.propose(range, event, lost);
+  }
+
+  #logged({ sid, zxid, count }: LoggedEvent): void {
+    const range = rangeOf(zxid, count);
+    if (range[0] > range[1]) return;
+    this.#disk(sid).add(range);
+    this.#note(sid, { lastZxid: zxid });
+    this.#batches.logged(range);
+  }
+
+  #committed(event: CommitEvent): void {
+    const range = rangeOf(event.zxid, event.count);
+    if (event.zxid > this.#committedUpTo) this.#committedUpTo = event.zxid;
+    if (range[0] > range[1]) return;
+    const shown = this.#batches.commit(range, event);
+    if (shown) return;
+    // The trace shows the commit of these transactions but not their proposal, so record the missing proposal first.
+    this.#batches.propose(range, undefined, undefined);
+    this.#batches.commit(range, event);
+    for (const sid of event.servers) {
+      this.#disk(sid).add(range);
+      this.#note(sid, { lastZxid: event.zxid });
+    }
+  }
+}
+
+function holders(sets: ReadonlyMap<number, ZxidSet>, range: ZxidRange): number[] {
+  return sortUnique([...sets].flatMap(([sid, set]) => (set.has(range) ? [sid] : [])));
+}

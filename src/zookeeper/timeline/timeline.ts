@@ -1,0 +1,219 @@
+/**
+ * Answers questions about a ZooKeeper trace, such as what a server was doing or who was elected. Output code should ask
+ * the timeline instead of interpreting the events itself. Results are computed on first use and cached.
+ *
+ * A `moment` is an index into `view.trace.events`, and means "just before that event". An `Occurrence` is an event with
+ * its index and its line in the trace.
+ */
+
+import { sameVote } from "../../trace/cluster/compare-votes.ts";
+import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import type { DecideEvent, ResultEvent, ServerState, VoteEvent } from "../../trace/format/events.ts";
+import type { Span } from "../../trace/query/leadership-periods.ts";
+import type { Occurrence } from "../../trace/query/numbered-event.ts";
+import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import { type Outage, OutageTracker } from "../../trace/trackers/outages.ts";
+import { findSilentServers } from "../../trace/trackers/silent-servers.ts";
+import { ElectionTracker } from "./election-tracker.ts";
+import { findFinalLeader, mayHaveQuorum } from "./final-leader.ts";
+import { type ServerActivity, ServerHistories, votersOf } from "./history.ts";
+import { findLeaderTerms, type LeaderTerm } from "./leadership-periods.ts";
+import { isElectionUnfinished } from "./unfinished-election.ts";
+import { findUnknownStretches, type UnknownStretch } from "./unknown-periods.ts";
+
+/** What a server is doing, or `unknown` if the logs do not show it. */
+export type ServerSituation = ServerActivity | { readonly kind: "unknown" };
+
+/** Two or more servers are LEADING at the same time, for 1 ms or longer. A paused server does not count. */
+export interface LeaderOverlap extends Span {
+  readonly sids: readonly number[];
+  /** How long there were several leaders, in ms. If there still are, the time is counted to the end of the trace. */
+  readonly ms: number;
+  /** The trace lines that prove that several servers were LEADING at once. */
+  readonly events: readonly number[];
+}
+
+/** The outages in a trace. An outage is a period in which clients cannot write, although they could earlier. */
+export interface OutageSummary {
+  /** The outages that are over, in order. */
+  readonly outages: readonly Outage[];
+  /** True if the ensemble has stopped serving clients and still has no leader when the trace ends. */
+  readonly isLost: boolean;
+}
+
+/** The situation at the end of a trace: there is a leader, there is none, or the logs do not show it. */
+export type Outcome =
+  | {
+      readonly kind: "leader";
+      readonly leader: number;
+      /**
+       * Whether a quorum follows the final leader: yes ("shown"), no ("missing"), or the logs do not say ("unknown").
+       */
+      readonly quorum: "shown" | "unknown" | "missing";
+    }
+  /** No server leads with a quorum. */
+  | { readonly kind: "none" }
+  /** The logs end in the middle of an election. */
+  | { readonly kind: "open" }
+  /** The logs show no leader, but there could be one among the servers whose state is unknown. */
+  | { readonly kind: "unknown" };
+
+export class Timeline {
+  readonly view: ZooKeeperView;
+  /** The number of trace events, which is also the index that stands for the end of the trace. */
+  readonly end: number;
+  #histories: ServerHistories | undefined;
+  #unknown: readonly UnknownStretch[] | undefined;
+  #terms: readonly LeaderTerm[] | undefined;
+  #overlaps: readonly LeaderOverlap[] | undefined;
+  #service: OutageSummary | undefined;
+  #outcome: Outcome | undefined;
+
+  /** Do not call this directly. Use `timelineOf`, which caches one timeline per trace view. */
+  constructor(view: ZooKeeperView) {
+    this.view = view;
+    this.end = view.trace.events.length;
+  }
+
+  /** Returns what a server is doing just before the trace event at index `moment`. */
+  serverAt(sid: number, moment: number): ServerSituation {
+    const isUnknown = this.unknownStretches.some((one) => one.sid === sid && one.from <= moment && moment <= one.to);
+    return isUnknown ? { kind: "unknown" } : this.#servers.activityAt(sid, moment);
+  }
+
+  /**
+   * Returns a server's state, such as LOOKING, just before event index `moment`, even if it is paused or cut off.
+   * Undefined if the logs do not show it.
+   */
+  stateAt(sid: number, moment: number): ServerState | undefined {
+    return this.serverAt(sid, moment).kind === "unknown" ? undefined : this.view.servers.of(sid, moment)?.state;
+  }
+
+  /**
+   * Returns the leader that server `sid` had chosen just before event index `moment`, even if the server is paused or
+   * cut off.
+   */
+  leaderOf(sid: number, moment: number): number | undefined {
+    return this.#servers.leaderAt(sid, moment) ?? undefined;
+  }
+
+  /** Returns a server's last vote before the event at index `moment`. Votes from its earlier elections do not count. */
+  voteAt(sid: number, moment: number): Occurrence<VoteEvent> | undefined {
+    return this.#servers.voteAt(sid, moment);
+  }
+
+  /** Returns the sorted sids of `leader`'s followers just before the event at index `moment`, without observers. */
+  followersAt(leader: number, moment: number): number[] {
+    return sidsOf(this.view.trace.header.cluster.servers).filter((sid) => {
+      const now = this.serverAt(sid, moment);
+      return now.kind === "follows" && now.leader === leader;
+    });
+  }
+
+  /**
+   * Returns the sorted sids of all servers that voted for the leader in a `decide` event. The event's own list can be
+   * shorter, because it has only the votes that the deciding server had counted.
+   */
+  votersFor({ event, index }: Occurrence<DecideEvent>): number[] {
+    const others = [...votersOf(this.view.clusterAt(index))].filter((sid) => {
+      const { kind } = this.serverAt(sid, index);
+      const cast = kind === "vote" || kind === "follows" ? this.voteAt(sid, index)?.event : undefined;
+      return cast?.electionEpoch === event.electionEpoch && sameVote(cast.vote, event.vote);
+    });
+    return sortUnique([...event.supporters, ...others]);
+  }
+
+  /** Every period in which a server was LEADING, in order. */
+  get terms(): readonly LeaderTerm[] {
+    this.#terms ??= findLeaderTerms(this.view);
+    return this.#terms;
+  }
+
+  /** Every period in which several servers were LEADING at once, in order. All output formats must report these. */
+  get overlaps(): readonly LeaderOverlap[] {
+    this.#overlaps ??= this.#findOverlaps();
+    return this.#overlaps;
+  }
+
+  get unknownStretches(): readonly UnknownStretch[] {
+    this.#unknown ??= findUnknownStretches(this.view);
+    return this.#unknown;
+  }
+
+  get service(): OutageSummary {
+    this.#service ??= this.#findOutages();
+    return this.#service;
+  }
+
+  /** Which server leads at the end of the trace, if any. */
+  get outcome(): Outcome {
+    this.#outcome ??= this.#findOutcome();
+    return this.#outcome;
+  }
+
+  get #servers(): ServerHistories {
+    this.#histories ??= new ServerHistories(this.view);
+    return this.#histories;
+  }
+
+  #findOverlaps(): LeaderOverlap[] {
+    const { events, result } = this.view.trace;
+    return this.view.overlaps.flatMap(({ leaderships, began, ended }) => {
+      const moment = (began?.index ?? -1) + 1;
+      const shown = leaderships.filter((one) => {
+        const { kind } = this.serverAt(one.sid, moment);
+        // In real logs, a leader that goes silent may have crashed. Treat it as still LEADING only if a later event
+        // shows when its leadership ended.
+        if (kind === "silent") return one.ended !== undefined;
+        return kind === "leads" || kind === "elected";
+      });
+      if (shown.length < 2) return [];
+      const ms = ((ended?.event ?? result ?? events.at(-1))?.t ?? 0) - (began?.event.t ?? 0);
+      const lines = [...shown.map((one) => one.began), began, ended].flatMap((one) => one?.line ?? []);
+      return [{ sids: sidsOf(shown), began, ended, ms, events: sortUnique(lines) }];
+    });
+  }
+
+  #findOutages(): OutageSummary {
+    const { header, events, result } = this.view.trace;
+    const states = new Map([...this.view.servers.at(0)].map(([sid, { state }]) => [sid, state]));
+    const tracker = new OutageTracker(header.cluster, states);
+    const silences = findSilentServers(header, events, states, result?.t);
+    events.forEach((event, index) => {
+      tracker.add(event);
+      const silent = silences.get(index);
+      if (silent) for (const { sid } of silent) tracker.silence(sid);
+    });
+    tracker.finish();
+    // Incomplete logs can make an outage look as if it never ended. So set `isLost` only if the trace's result also
+    // says that there is no leader.
+    return { outages: tracker.outages, isLost: tracker.isInOutage && result?.leader === null };
+  }
+
+  #findOutcome(): Outcome {
+    const { view, end } = this;
+    const { header, events, result } = view.trace;
+    const tracker = new ElectionTracker(header);
+    events.forEach((event, index) => {
+      const { type } = event;
+      if (type === "state" || type === "decide" || type === "phase" || type === "members")
+        tracker.add(event, view.lineOf(index));
+    });
+    if (result) tracker.finish(result as ResultEvent, view.lineBefore(end) + 1);
+    const leader = findFinalLeader(tracker);
+    if (leader !== null && result?.leader === leader) return { kind: "leader", leader, quorum: "shown" };
+    const isPossible = mayHaveQuorum(tracker, leader);
+    if (leader !== null) return { kind: "leader", leader, quorum: isPossible ? "unknown" : "missing" };
+    if (isElectionUnfinished(view)) return { kind: "open" };
+    return { kind: isPossible ? "unknown" : "none" };
+  }
+}
+
+const timelines = new WeakMap<ZooKeeperView, Timeline>();
+
+/** Returns the cached timeline of a trace. The trace may lack `send`, `receive` and `timeout` events. */
+export function timelineOf(view: ZooKeeperView): Timeline {
+  const timeline = timelines.get(view) ?? new Timeline(view);
+  timelines.set(view, timeline);
+  return timeline;
+}

@@ -1,0 +1,156 @@
+/**
+ * Groups trace events into rows of the election table. A row covers consecutive events of one kind, such as vote
+ * changes. Events are never reordered, so each row shows the cluster as it really was at one moment.
+ */
+import { sameVote } from "../../../trace/cluster/compare-votes.ts";
+import type { DecideEvent, StateEvent, TraceEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
+import type { ZooKeeperSegment } from "../../../trace/query/zookeeper-trace-type.ts";
+import { votersOf } from "../../timeline/history.ts";
+import type { Timeline } from "../../timeline/timeline.ts";
+import type { Election } from "./find-elections.ts";
+
+export interface EventGroup {
+  /**
+   * What the servers do in this table row:
+   * - "begin": they become LOOKING and cast their first votes.
+   * - "change": they change their votes.
+   * - "decide": they become leader, follower or observer.
+   * - "down": they stop.
+   * - "members": they are reconfigured.
+   */
+  readonly kind: "begin" | "change" | "decide" | "down" | "members";
+  /** The trace index of the first event that this table row covers. */
+  readonly from: number;
+  /** The end of the range of trace events that this table row covers, as an exclusive index. */
+  to: number;
+  readonly first: TraceEvent;
+  /** The time of the last event that this table row covers, in ms. */
+  lastMs: number;
+  readonly election: Election | undefined;
+  readonly sids: Set<number>;
+  readonly states: StateEvent[];
+  readonly decisions: DecideEvent[];
+  /** The new electionEpoch, if servers moved to a newer election in this table row or just before it. */
+  newEpoch?: number;
+}
+
+/**
+ * An event starts a new row of the election table if it comes more than this many ms after the previous row's last
+ * event.
+ */
+export const maxGapMs = 1000;
+
+export function groupEvents(
+  segment: ZooKeeperSegment,
+  elections: readonly Election[],
+  timeline: Timeline,
+): EventGroup[] {
+  const grouper = new EventGrouper(segment, elections, timeline);
+  segment.events.forEach((event, at) => {
+    grouper.add(event, segment.from + at);
+  });
+  return grouper.groups;
+}
+
+class EventGrouper {
+  readonly groups: EventGroup[] = [];
+  readonly #end: number;
+  readonly #elections: readonly Election[];
+  readonly #timeline: Timeline;
+  /** The current vote of each LOOKING server. */
+  readonly #votes = new Map<number, Vote>();
+  /** Maps each elected leader's sid to the servers whose votes formed its quorum. */
+  readonly #quorumVoters = new Map<number | null, Set<number>>();
+  #voters: ReadonlySet<number>;
+  #electionAt = -1;
+  #newEpoch: number | undefined;
+
+  constructor({ from, to }: ZooKeeperSegment, elections: readonly Election[], timeline: Timeline) {
+    this.#end = to;
+    this.#elections = elections;
+    this.#timeline = timeline;
+    this.#voters = votersOf(timeline.view.clusterAt(from));
+    for (const sid of this.#voters) {
+      const cast = timeline.voteAt(sid, from);
+      if (cast) this.#votes.set(sid, cast.event.vote);
+    }
+    for (const { sid, leader, via, supporters } of elections.flatMap(({ decisions }) => decisions)) {
+      const known = this.#quorumVoters.get(leader);
+      if (via === "quorum" && (!known || sid === leader))
+        this.#quorumVoters.set(leader, new Set([...(known ?? []), ...supporters]));
+    }
+  }
+
+  add(event: TraceEvent, index: number): void {
+    if (event.type === "vote") this.#addVote(event, index);
+    else if (event.type === "state") this.#addState(event, index);
+    else if (event.type === "decide") {
+      const group = this.#groupFor("decide", event, index, event.sid === event.leader && this.#hasNewLeader());
+      group.decisions.push(event);
+      group.sids.add(event.sid);
+    } else if (event.type === "members") {
+      this.#voters = votersOf(this.#timeline.view.clusterAt(index + 1));
+      this.#groupFor("members", event, index, true);
+    }
+  }
+
+  #addVote(event: VoteEvent, index: number): void {
+    const { sid, vote, round } = event;
+    if (!this.#voters.has(sid)) return;
+    const was = this.#votes.get(sid);
+    this.#votes.set(sid, vote);
+    if (!was) {
+      this.#groupFor("begin", event, index).sids.add(sid);
+      return;
+    }
+    if (event.by === "electionEpoch") this.#newEpoch = event.electionEpoch;
+    if (sameVote(was, vote)) return;
+    const last = this.groups.at(-1);
+    const isNextRound = last?.first.type === "vote" && round > last.first.round;
+    // A table row shows only the last vote of each server. If the server's previous vote helped to elect a leader,
+    // start a new row so that this previous vote stays visible.
+    const hidesDecisive = this.#quorumVoters.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
+    const group = this.#groupFor("change", event, index, isNextRound || hidesDecisive);
+    group.sids.add(sid);
+    if (this.#newEpoch !== undefined) group.newEpoch = this.#newEpoch;
+    this.#newEpoch = undefined;
+  }
+
+  #addState(event: StateEvent, index: number): void {
+    const { sid, from, to } = event;
+    const last = this.groups.at(-1);
+    this.#votes.delete(sid);
+    if (to === "LOOKING") this.#newEpoch = undefined;
+    const kind = to === "LOOKING" ? "begin" : to === "DOWN" ? "down" : "decide";
+    // Two kinds of state change get no table row. One is a change caused by a reconfiguration. The other is a jump from
+    // DOWN straight to FOLLOWING, which only means that the server first appears in the logs here.
+    const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
+    if (last && kind === "decide" && isSideEffect) return;
+    const group = this.#groupFor(kind, event, index, to === "LEADING" && this.#hasNewLeader());
+    group.states.push(event);
+    group.sids.add(sid);
+  }
+
+  #hasNewLeader(): boolean {
+    return this.groups.at(-1)?.states.some(({ to }) => to === "LEADING") === true;
+  }
+
+  /**
+   * Returns the table row for an event. The event joins the last row if that row is recent and of the same kind.
+   * Otherwise it starts a new row.
+   */
+  #groupFor(kind: EventGroup["kind"], event: TraceEvent, index: number, mustBeNew = false): EventGroup {
+    while ((this.#elections[this.#electionAt + 1]?.from ?? this.#end) <= index) this.#electionAt++;
+    const election = this.#elections[this.#electionAt];
+    const last = this.groups.at(-1);
+    if (!mustBeNew && last?.kind === kind && last.election === election && event.t - last.lastMs <= maxGapMs) {
+      last.lastMs = event.t;
+      return last;
+    }
+    if (last) last.to = index;
+    const place = { from: index, to: this.#end, first: event, lastMs: event.t };
+    const group: EventGroup = { kind, ...place, election, sids: new Set(), states: [], decisions: [] };
+    this.groups.push(group);
+    return group;
+  }
+}

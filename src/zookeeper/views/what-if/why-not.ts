@@ -1,0 +1,100 @@
+import type { TableMessages } from "../../../messages/translations.ts";
+import type { Block } from "../../../render/document.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import type { Explanation, Loss } from "../../explain/explanation.ts";
+import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/result-types.ts";
+import { chooseVoteNotation, toRoundVoteText } from "../common/notation.ts";
+import { describeAnswer, describeLoss } from "../explain-full/describe-election-result.ts";
+import type { ExplainMessages } from "../explain-full/messages.en.ts";
+import { describeChange, formatChangedValue } from "./describe-changes.ts";
+import type { ChangeText, WhatIfMessages } from "./messages.en.ts";
+
+export interface WhyNotMessages {
+  readonly tables: TableMessages;
+  readonly explain: ExplainMessages;
+  readonly whatIf: WhatIfMessages;
+}
+
+/**
+ * Renders why a server did not win, and the smallest change that would have made it win.
+ *
+ * @param command builds the command line that reruns the scenario with the given `--what-if` changes
+ */
+export function renderWhyNot(whyNot: WhyNot, command: (changes: string) => string, words: WhyNotMessages): Block[] {
+  const { sid, before, loss, smallest } = whyNot;
+  if (!loss || !smallest) {
+    return [
+      { kind: "line", text: describeAnswer(before.answer, words.explain), tone: "strong" },
+      { kind: "line", text: words.whatIf.leads(sid) },
+    ];
+  }
+  const voted = loss.own?.leader == null ? undefined : loss.own;
+  const own = voted ?? configuredVote(before, sid);
+  const { had, began } = words.whatIf;
+  const vote = own && toRoundVoteText(own, chooseVoteNotation([own, loss.winner]));
+  const nobody = before.answer.kind === "none" ? [describeAnswer(before.answer, words.explain)] : [];
+  return [
+    ...nobody.map((text): Block => ({ kind: "line", text, tone: "strong" })),
+    ...(vote === undefined
+      ? []
+      : [{ kind: "line", text: voted ? had(sid, vote) : began(sid, vote), tone: "strong" } as const]),
+    { kind: "line", text: lostText(whyNot, loss, words), tone: "strong" },
+    { kind: "subheading", text: words.whatIf.smallest },
+    ...smallestTexts(whyNot, smallest, words).map((text): Block => ({ kind: "entry", text })),
+    ...(smallest.kind === "found" ? [{ kind: "command", text: command(smallest.text) } as const] : []),
+  ];
+}
+
+/** Returns the initial vote that a server would have cast. Returns undefined if the logs do not show its zxid. */
+function configuredVote({ servers }: Explanation, sid: number): Vote | undefined {
+  const server = servers.find((other) => other.sid === sid);
+  if (server?.inferred?.includes("zxid")) return undefined;
+  return { leader: sid, zxid: server?.zxid ?? 0n, peerEpoch: server?.epoch ?? 0 };
+}
+
+function lostText(whyNot: WhyNot, loss: Loss, { tables, explain, whatIf }: WhyNotMessages): string {
+  const { sid, before, isBack, gaveUp } = whyNot;
+  const { leader } = loss.winner ?? {};
+  if (isBack && leader != null) return whatIf.cameBack(sid, leader);
+  if (loss.criterion === "down") return whatIf.wasDown(sid);
+  const text = describeLoss(loss, before, tables, explain);
+  const byNumber = loss.criterion === "peerEpoch" || loss.criterion === "zxid" || loss.criterion === "sid";
+  return byNumber && loss.winner?.leader != null
+    ? whatIf.lostTo(sid, loss.winner.leader, gaveUp?.round, text)
+    : whatIf.lost(sid, text);
+}
+
+function smallestTexts(
+  whyNot: WhyNot,
+  smallest: SmallestChange,
+  { tables, explain, whatIf }: WhyNotMessages,
+): string[] {
+  const { sid } = whyNot;
+  const textOf = (change: ChangeFact): ChangeText => {
+    const text = describeChange(change, sid, whatIf);
+    return whyNot.isBack && text.field === "up" && text.other === undefined ? { ...text, field: "stays" } : text;
+  };
+  const changes = smallest.changes.map(textOf);
+  if (smallest.kind === "none") {
+    const { reason, after } = smallest;
+    if (!after || changes.length === 0) return [whatIf.none(sid, reason)];
+    return [whatIf.none(sid, reason), whatIf.tried(sid, changes, describeLoss(after.loss, after, tables, explain))];
+  }
+  const others = smallest.changes.filter((change) => change.field === "up" && change.sid !== sid).length;
+  return [
+    whatIf.changes(sid, changes),
+    ...(others > 0 ? [whatIf.moreUp(sid, others)] : []),
+    describeAnswer(smallest.after.explanation.answer, explain),
+    ...(changes.length > 1 ? [whatIf.each(sid)] : []),
+    ...smallest.attempts.map((attempt) => attemptText(sid, attempt, textOf, whatIf)),
+  ];
+}
+
+function attemptText(
+  sid: number,
+  { change, instead, leader }: Attempt,
+  textOf: (change: ChangeFact) => ChangeText,
+  whatIf: WhatIfMessages,
+): string {
+  return whatIf.lesser(sid, textOf(change), instead && formatChangedValue(instead, whatIf), leader);
+}

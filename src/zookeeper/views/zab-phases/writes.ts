@@ -1,0 +1,98 @@
+import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import type { PhaseEvent } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/query/group-by.ts";
+import { type Batch, batchOutcomeOf } from "../../rounds/transactions-proposed-together.ts";
+import type { RoundLog, Section } from "../../rounds/voting-round-types.ts";
+import { toValidRanges } from "../../rounds/zxid-set.ts";
+import type { SectionContext } from "../rounds/vote-table.ts";
+import { countTransactions, formatZxidRanges, mergeRanges } from "./format-zxids.ts";
+import type { ZabContext } from "./rendering-options.ts";
+
+/**
+ * Describes what happens to uncommitted writes when a new leader starts serving. The leader commits those in its log,
+ * and the rest are lost.
+ */
+export function describeSettledWrites({ batches, serving }: Section, context: ZabContext): string[] {
+  const { zab } = context;
+  const isHere = (event: PhaseEvent) => serving.includes(event);
+  const carried = batches.filter(({ committed }) => committed?.type === "phase" && isHere(committed));
+  const lost = batches.filter((batch) => batch.lost && isHere(batch.lost));
+  return [
+    ...groupBy(
+      carried.filter((batch) => isCommitStatusKnown(batch) && wasUncommitted(batch)),
+      ({ committed }) => String(committed?.sid),
+    ).map((same) => {
+      const ranges = same.map(({ range }) => range);
+      return zab.carriedOn(formatZxidRanges(ranges, context), countTransactions(ranges), same[0].committed?.sid ?? 0);
+    }),
+    ...groupBy(
+      lost.filter(isCommitStatusKnown),
+      (batch) => `${batch.lost?.sid} ${batch.servers} ${batchOutcomeOf(batch)}`,
+    ).map((same) => {
+      const ranges = same.map(({ range }) => range);
+      const formatSentence = batchOutcomeOf(same[0]) === "committed-lost" ? zab.undone : zab.lost;
+      return formatSentence(
+        formatZxidRanges(ranges, context),
+        countTransactions(ranges),
+        same[0].lost?.sid ?? 0,
+        same[0].servers,
+      );
+    }),
+  ];
+
+  /**
+   * Checks whether these writes were certainly uncommitted before the new leader took over. In real logs, this is
+   * certain only for writes that were proposed after the logs began. An older write may have been committed long ago.
+   */
+  function wasUncommitted({ proposed }: Batch): boolean {
+    return context.simulated || proposed !== undefined;
+  }
+
+  /**
+   * Returns true if the commit status of these writes is known. It is always known for writes proposed during the
+   * trace. For earlier writes, the scenario must specify either the last committed zxid or an initial leader. With an
+   * initial leader, a write counts as committed if a quorum has it.
+   */
+  function isCommitStatusKnown({ proposed }: Batch): boolean {
+    const { leader, committed } = context.cluster;
+    return proposed !== undefined || leader != null || committed !== undefined;
+  }
+}
+
+/** Describes which servers discard writes or receive a snapshot during synchronization. */
+export function describeSynchronization({ phases }: Section, context: SectionContext): string[] {
+  const { zab } = context;
+  const learnerSyncs = phases.filter(({ phase, sid, detail }) => phase === "synchronization" && sid !== detail.leader);
+  const dropping = learnerSyncs.filter(({ detail }) => toValidRanges(detail.discarded).length > 0);
+  const keeping = phases.filter(({ detail }) => detail.mode !== "SNAP" && toValidRanges(detail.inTree).length > 0);
+  const snapshots = learnerSyncs.filter((event) => event.detail.mode === "SNAP" && !dropping.includes(event));
+  return [
+    ...groupBy(dropping, ({ detail }) => `${detail.mode} ${toValidRanges(detail.discarded)}`).map((same) => {
+      const { discarded, mode } = same[0].detail;
+      const ranges = toValidRanges(discarded);
+      return zab.drops(sidsOf(same), formatZxidRanges(ranges, context), mode, countTransactions(ranges));
+    }),
+    ...groupBy(keeping, ({ detail }) => `${toValidRanges(detail.inTree)}`).map((same) => {
+      const ranges = toValidRanges(same[0].detail.inTree);
+      return zab.keepsInTree(sidsOf(same), formatZxidRanges(ranges, context), countTransactions(ranges));
+    }),
+    ...groupBy(snapshots, ({ detail }) => String(detail.leader)).map((same) =>
+      zab.sendsSnapshot(same[0].detail.leader, sidsOf(same)),
+    ),
+  ];
+}
+
+/** Summarizes the final outcome of all writes proposed in the trace. Returns undefined if none were proposed. */
+export function describeWriteOutcomes(
+  { batches }: Pick<RoundLog, "batches">,
+  context: SectionContext,
+): string | undefined {
+  const proposed = batches.filter((batch) => batch.proposed);
+  if (proposed.length === 0) return undefined;
+  const of = (fate: ReturnType<typeof batchOutcomeOf>) => {
+    const ranges = mergeRanges(proposed.filter((batch) => batchOutcomeOf(batch) === fate).map(({ range }) => range));
+    return { count: countTransactions(ranges), zxids: formatZxidRanges(ranges, context) };
+  };
+  const all = countTransactions(proposed.map(({ range }) => range));
+  return context.zab.fates(all, of("committed").count, of("lost"), of("open"), of("committed-lost"));
+}
