@@ -1,12 +1,7 @@
-/** The JSON Schemas that `zk-elect schema` prints. */
-
 import type { Documents } from "./json-output-types.ts";
 import { protocolExtensions, protocols } from "./protocols/registry.ts";
 
-/**
- * The names of all JSON outputs, in the order in which `zk-elect schema` lists them. This is a record, not an array, so
- * that a forgotten name is a compile error.
- */
+/** A record, not an array, so that a forgotten name is a compile error. */
 const documents: Readonly<Record<keyof Documents, true>> = {
   explanation: true,
   diagnosis: true,
@@ -24,19 +19,13 @@ const documents: Readonly<Record<keyof Documents, true>> = {
 
 export type SchemaName = "cluster" | "trace" | keyof Documents;
 
-/**
- * The names that `zk-elect schema` accepts: the input formats `cluster` and `trace`, then every JSON output document.
- */
 export const schemaNames: readonly SchemaName[] = [
   "cluster",
   "trace",
   ...(Object.keys(documents) as (keyof Documents)[]),
 ];
 
-/**
- * Returns the JSON Schema with the given name. It is built or loaded on demand, so that it does not slow down other
- * commands.
- */
+/** Each schema is built or loaded on demand, so that it does not slow down other commands. */
 export async function loadJsonSchema(name: SchemaName): Promise<object> {
   if (name === "cluster")
     return (await import("../scenario/schema/json-schema.ts")).clusterJsonSchema(protocolExtensions);

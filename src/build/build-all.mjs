@@ -1,4 +1,3 @@
-// Builds dist/: the command-line program in dist/cli, and the library as ES modules.
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { build } from "esbuild";

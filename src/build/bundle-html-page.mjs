@@ -5,7 +5,6 @@ import { esbuildPlugin as builtinsPlugin } from "./embed-builtin-scenarios.mjs";
 import { esbuildPlugin as traditionalPlugin } from "./generate-traditional-chinese.mjs";
 import { licencesOf } from "./licences.mjs";
 
-/** The name under which `src/app/run/html-page-assets.ts` imports the bundled page files. */
 const moduleName = "virtual:page";
 const folder = fileURLToPath(new URL("../page/", import.meta.url));
 
@@ -17,7 +16,6 @@ export function bundlePage() {
   return cachedBuilds;
 }
 
-/** Returns the source of a module that exports `player`, `engine` and `style`. */
 async function moduleSource() {
   const builds = await bundlePage();
   const [code, engine, style] = builds.map(({ outputFiles }) => outputFiles[0].text.trim());

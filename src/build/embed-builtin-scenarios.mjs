@@ -7,7 +7,6 @@ import { traditional } from "./generate-traditional-chinese.mjs";
 
 const folder = fileURLToPath(new URL("../../fixtures/scenarios/", import.meta.url));
 
-/** The name under which `src/scenario/importers/builtin-scenarios.ts` imports the scenarios. */
 const moduleName = "virtual:builtin-scenarios";
 
 /** Returns the source of a module whose default export is [{ name, text, description }], sorted by name. */

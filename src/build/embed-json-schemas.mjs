@@ -1,10 +1,7 @@
-// Provides the JSON Schemas of the program's output as a virtual module.
-
-/** The name under which `src/app/json-schemas.ts` imports the schemas. */
 const moduleName = "virtual:document-schemas";
 export const schemasFile = "dist/schemas.json";
 
-/** The esbuild plugin. It resolves the module to dist/schemas.json, which `emit-type-declarations.mjs` writes. */
+/** `emit-type-declarations.mjs` writes the file. */
 export const esbuildPlugin = {
   name: moduleName,
   setup({ onResolve }) {
@@ -12,7 +9,7 @@ export const esbuildPlugin = {
   },
 };
 
-/** The Vitest plugin. It generates the schemas when a test imports them. */
+/** Generates the schemas when a test imports them. */
 export const vitePlugin = {
   name: moduleName,
   resolveId: (id) => (id === moduleName ? `\0${moduleName}` : undefined),

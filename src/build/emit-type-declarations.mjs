@@ -10,7 +10,7 @@ const program = builtProgram();
 
 const languages = "src/messages/languages.ts";
 
-/** Returns a .d.ts file that declares only the `Language` type. Library users do not need the rest of languages.ts. */
+/** Library users need only the `Language` type of languages.ts. */
 function emitLanguageType(source) {
   const checker = program.getTypeChecker();
   const names = checker.getExportsOfModule(checker.getSymbolAtLocation(source)).find(({ name }) => name === "Language");
@@ -21,7 +21,6 @@ function emitLanguageType(source) {
   };
 }
 
-/** Generates the .d.ts file of a source file, and returns its path and text. */
 function emitDeclaration(source) {
   if (source.fileName.endsWith(languages)) return emitLanguageType(source);
   let made;
@@ -30,10 +29,7 @@ function emitDeclaration(source) {
   return made;
 }
 
-/**
- * Finds the source file for an import in a .d.ts file. Throws if the import is an npm package, which library users may
- * not have.
- */
+/** Throws for an npm package, which library users may not have. */
 function resolveImport(name, source) {
   const found = ts.resolveModuleName(name, source.fileName, program.getCompilerOptions(), ts.sys).resolvedModule;
   if (found && !found.isExternalLibraryImport) return program.getSourceFile(found.resolvedFileName);

@@ -35,7 +35,6 @@ class SchemaMaker {
     return { $ref: `#/$defs/${this.#names.get(type)}` };
   }
 
-  /** Returns a type's name in the JSON Schema's `$defs`, or undefined if the type is written inline. */
   #nameOf(type) {
     const symbol = type.aliasSymbol ?? type.symbol;
     const isObject = type.isUnion() ? type.types.some((one) => one.flags & ts.TypeFlags.Object) : isShape(type);

@@ -8,12 +8,7 @@ import { parse } from "yaml";
 const { ConverterFactory, Locale } = OpenCC;
 const terms = Object.entries(parse(readFileSync(new URL("../messages/zh-TW.yaml", import.meta.url), "utf8")));
 
-/**
- * Returns a private-use character that temporarily replaces a Chinese term.
- *
- * The OpenCC library converts simplified Chinese to traditional. For some terms, zh-TW.yaml has our own translation,
- * and the placeholder hides such a term from OpenCC.
- */
+/** A private-use character, which hides a term of zh-TW.yaml from OpenCC. */
 const placeholderFor = (at) => String.fromCharCode(0xe000 + at);
 const convert = ConverterFactory(
   [terms.map(([simplified], at) => [simplified, placeholderFor(at)])],
@@ -22,10 +17,7 @@ const convert = ConverterFactory(
   [[...terms.map(([, traditional], at) => [placeholderFor(at), traditional]), ["臺", "台"]]],
 );
 
-/**
- * Some terms are written in English in the traditional Chinese messages, such as "session". This pattern matches them,
- * so that a space can be put between them and Chinese characters.
- */
+/** Some terms stay English in traditional Chinese, such as "session", and need a space next to Chinese characters. */
 const englishTerms = terms.flatMap(([, traditional]) => /^[a-z]+/i.exec(traditional) ?? []).join("|");
 const unspaced = new RegExp(
   `(?<=\\p{Script=Han})(?=(?:${englishTerms})\\b)|(?<=\\b(?:${englishTerms}))(?=\\p{Script=Han})`,

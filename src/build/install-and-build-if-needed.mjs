@@ -6,13 +6,9 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** The files and folders from which dist/ is made. */
 const buildInputs = ["src", "bin", "fixtures/scenarios", "package.json", "package-lock.json", "tsconfig.json"];
 
-/**
- * The file in which `setUp` stores a hash of the source files after it builds. If the hash changes, a rebuild is
- * needed.
- */
+/** Holds a hash of the build inputs. */
 const stampFile = "dist/.built-from";
 
 /**
@@ -86,8 +82,7 @@ function runNpm(root, args) {
 export function setUp(root, npm = runNpm) {
   if (!isInstalled(root)) npm(root, ["ci", "--ignore-scripts", "--include=dev", "--global=false"]);
   if (isBuilt(root)) return;
-  // Take the hash of the source files before the build starts. If a file is edited during the build, the saved hash
-  // will not match, and the next run builds again.
+  // Hash before the build, so that a file that is edited during it causes another build.
   const inputs = fingerprint(root);
   npm(root, ["run", "--silent", "build"]);
   writeFileSync(join(root, stampFile), inputs);

@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** Returns the folders of the packages that a build includes. */
 function bundledPackageFolders({ inputs }) {
   return Object.keys(inputs).flatMap((file) => /^((?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1] ?? []);
 }
@@ -13,11 +12,7 @@ function licenceOf(folder) {
   return `${name} ${version}\n\n${readFileSync(join(folder, file), "utf8").trim()}\n`;
 }
 
-/**
- * Returns the licence texts of bundled packages, which must ship with their code.
- *
- * @param builds results of esbuild, each with its metafile
- */
+/** The licences of bundled packages must ship with their code. */
 export function licencesOf(builds) {
   const folders = new Set(builds.flatMap(({ metafile }) => bundledPackageFolders(metafile)));
   return [...folders]

@@ -4,7 +4,6 @@ import type { Language } from "../messages/languages.ts";
 import { resolveLanguage } from "./options/language-option.ts";
 import { trackFreeRows } from "./terminal/free-rows.ts";
 import { formatNotice } from "./terminal/print-warnings.ts";
-/** The context that every command receives: I/O, the output language, and a callback that prints notes for the user. */
 export interface CommandContext extends Context {
   /** The language from `--lang`, or else from the environment. */
   readonly language: Language;
@@ -12,7 +11,6 @@ export interface CommandContext extends Context {
   freeRows(): number;
 }
 
-/** Creates a context that prints notices on standard error, unless `--quiet` was given. */
 export function createContext(untracked: Io, lang: Language | undefined): CommandContext {
   const { io, freeRows } = trackFreeRows(untracked);
   const language = resolveLanguage(lang, io.env);

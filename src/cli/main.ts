@@ -17,7 +17,7 @@ import { addCommandSuggestion } from "./usage/suggest-command.ts";
 
 type AnyCommand = CommandDefinition<unknown, object>;
 
-/** The commands, in the order of the help. Each is loaded only when it is needed. */
+/** In the order of the help. */
 export const commands: Record<string, () => Promise<AnyCommand>> = {
   simulate: async () => (await import("./commands/simulate.ts")).simulateCommand,
   explain: async () => (await import("./commands/explain.ts")).explainCommand,
@@ -35,10 +35,7 @@ export const commands: Record<string, () => Promise<AnyCommand>> = {
   schema: async () => (await import("./commands/schema.ts")).schemaCommand,
 };
 
-/**
- * Returns the commands to load. If the first argument is a key of `commands`, only that command is loaded. `--version`
- * needs none. Otherwise all are loaded, for example for `--help`.
- */
+/** An unknown first argument, such as `--help`, needs all commands. */
 function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)[] {
   if (name === "--version" || name === "-V") return [];
   const asked = Object.hasOwn(commands, name) ? commands[name] : undefined;
@@ -47,12 +44,7 @@ function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)
 
 const nullSink: Sink = { write: () => {}, isTTY: false, columns: undefined };
 
-/**
- * Runs the program and returns its exit code (see `exitCode`).
- *
- * @param args the arguments, without the interpreter and the script
- * @param platform provides the standard streams, the files and the environment variables
- */
+/** @param args the arguments, without the interpreter and the script */
 export async function main(args: readonly string[], platform: Platform): Promise<number> {
   const { argv, isQuiet, env } = moveCommandFirst(args);
   const io = protectInputs({
@@ -87,7 +79,7 @@ export async function main(args: readonly string[], platform: Platform): Promise
     command.exitOverride().configureOutput({
       writeOut: (text) => io.stdout.write(text),
       writeErr: (text) => io.stderr.write(text),
-      // Do not let Commander print errors. It throws them, and `reportError` prints them.
+      // Commander throws its errors too, and `reportError` prints them.
       outputError: () => {},
       getOutHelpWidth: () => io.stdout.columns ?? 80,
     });

@@ -1,5 +1,3 @@
-/** Opens the in-memory files that a caller passes to the library. */
-
 import { InputError } from "../errors/input-error.ts";
 import { exceedsSizeLimit } from "../formats/archives/decompressed-size-limit.ts";
 import {
@@ -16,10 +14,6 @@ type Content = string | Uint8Array | AsyncIterable<Uint8Array>;
 /** File contents, keyed by file name. The names help to identify myid files and the server that wrote each log. */
 export type Files = Readonly<Record<string, string | Uint8Array | AsyncIterable<Uint8Array>>>;
 
-/**
- * Opens one of the in-memory `files`, which must be text or gzipped text. If the file is missing or has another format,
- * reading it throws an InputError.
- */
 export function openFile(file: string, files: Files, warn: (warning: LogWarning) => void): LogSource {
   return { file, chunks: rejectUnreadableFormats(file, bytesOf(file, files, warn)) };
 }
@@ -46,15 +40,10 @@ async function* chunksOf(content: Content): AsyncGenerator<Uint8Array> {
   else yield typeof content === "string" ? new TextEncoder().encode(content) : content;
 }
 
-/**
- * Gzip data is decompressed in pieces of this many bytes. Small pieces limit memory use, because data can expand a lot.
- */
+/** Small pieces limit memory use, because data can expand a lot. */
 const gunzipChunkBytes = 16 << 10;
 
-/**
- * Decompresses gzip data, and stops with a warning if it is damaged. It avoids node:zlib, because the library also runs
- * in browsers.
- */
+/** Avoids node:zlib, because the library also runs in browsers. */
 async function* gunzip(
   file: string,
   first: Uint8Array,

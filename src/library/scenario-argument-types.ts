@@ -1,4 +1,3 @@
-/** The ways in which a library caller can specify a scenario. */
 import { applyProtocolOptions, normalize, unknownScenarioErrorCode } from "../app/protocols/parse-scenario.ts";
 import { pathToLocation } from "../errors/field-path.ts";
 import { InputError } from "../errors/input-error.ts";
@@ -81,11 +80,6 @@ export interface ScenarioOptions {
   readonly set?: Settings;
 }
 
-/**
- * Loads and validates a scenario, and applies the options to it.
- *
- * @throws InputError that lists every invalid field
- */
 export function resolveCluster(scenario: Scenario, { protocol, set = [] }: ScenarioOptions = {}): Cluster {
   const settings = normalizeSettings(set);
   const isChanged = protocol !== undefined || settings.length > 0;
@@ -106,10 +100,10 @@ function toDescription(scenario: ClusterDescription | Cluster): Description {
   return canonicalize({ data: omitUndefined(scenario, maxCleanedDepth), faults: [], place: pathToLocation });
 }
 
-/** `omitUndefined` stops at this depth. No valid scenario is nested so deeply. */
+/** No valid scenario is nested so deeply. */
 const maxCleanedDepth = 10;
 
-/** Returns a deep copy without undefined fields, so that `{ leader: undefined }` is treated like `{}`. */
+/** `{ leader: undefined }` is treated like `{}`. */
 function omitUndefined(value: unknown, levels: number): unknown {
   if (typeof value !== "object" || value === null || levels === 0) return value;
   if (Array.isArray(value)) return value.map((item) => omitUndefined(item, levels - 1));
@@ -117,7 +111,6 @@ function omitUndefined(value: unknown, levels: number): unknown {
   return Object.fromEntries(given.map(([name, field]) => [name, omitUndefined(field, levels - 1)]));
 }
 
-/** Returns true if the scenario has already been validated and has all its defaults filled in. */
 function isCluster(scenario: Scenario): scenario is Cluster {
   if (!isMapping(scenario) || !Array.isArray(scenario.servers) || !Array.isArray(scenario.steps)) return false;
   const [server] = scenario.servers as readonly Partial<Server>[];

@@ -5,11 +5,6 @@ import { languages, parseLanguageName } from "../messages/languages.ts";
 import type { Style } from "../render/style.ts";
 import type { TextOptions } from "./validate-options.ts";
 
-/**
- * Builds the text output style (language, width, ASCII only) from a library caller's options.
- *
- * @throws InputError if the language is not supported
- */
 export function createStyle({ language, width, ascii }: TextOptions): Style {
   const parsedLanguage = language === undefined ? undefined : parseLanguageName(String(language));
   if (language !== undefined && !parsedLanguage) {

@@ -1,8 +1,3 @@
-/**
- * Options that the library functions share. `format` and `set` are validated at run time, because JavaScript callers
- * can pass anything.
- */
-
 import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { InputError } from "../errors/input-error.ts";
 import { isMapping } from "../formats/object-type-guards.ts";
@@ -18,7 +13,6 @@ export interface TextOptions {
   readonly ascii?: boolean;
 }
 
-/** Returns `format` if it is in `known`, and otherwise throws an InputError. */
 export function validateFormat<T extends string>(format: T, known: readonly T[]): T {
   if (known.includes(format)) return format;
   throw new InputError([{ path: "format", fault: unknownNameErrorCode("format", String(format), known) }]);
@@ -30,11 +24,6 @@ export function validateFormat<T extends string>(format: T, known: readonly T[])
  */
 export type Settings = string | readonly string[] | { readonly [name: string]: unknown };
 
-/**
- * Converts settings to a list of `name=value` strings.
- *
- * @throws InputError if the value is not a string, an array or an object
- */
 export function normalizeSettings(set: Settings): readonly string[] {
   if (typeof set === "string") return [set];
   if (isMapping(set)) return settingsIn(set, "");

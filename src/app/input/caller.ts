@@ -1,14 +1,8 @@
-/**
- * Defines the `Context` that the functions in `app/` receive: file access, and a callback for notes to the user. The
- * notes (`Notice`) are plain data, so the caller decides how to print them.
- */
-
 import type { LocatedError } from "../../errors/input-error.ts";
 import type { ScenarioNotice } from "../../scenario/warnings/index.ts";
 import type { Gap } from "../../trace/read/detect-missing-lines.ts";
 import type { Io } from "../files/io.ts";
 
-/** Something that the user should know and that is not an error. */
 export type Notice =
   | ScenarioNotice
   /** These `protocols` ignore these scenario fields or `--set` options. */

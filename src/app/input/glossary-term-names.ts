@@ -5,10 +5,9 @@ import { findTermsByName } from "../../teaching/rules/render-glossary-term.ts";
 import { glossaryMessagesOf } from "../../teaching/translations.ts";
 import { findTourStop } from "../../zookeeper/source-tour/stops.ts";
 
-/** The names of the terms that `zk-elect rules` explains. */
 export const termNames: readonly string[] = ["epoch", ...Object.keys(terms)];
 
-/** Returns whether `zk-elect rules` has an entry for the word, in any language. */
+/** Whether `zk-elect rules` has an entry for the word, in any language. */
 export function isTerm(name: string): boolean {
   const isInGlossary = findTermsByName(name, languages.map(glossaryMessagesOf)).length > 0;
   return isInGlossary || findTourStop(name) !== undefined || isOtherSystem(name);

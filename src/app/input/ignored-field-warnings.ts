@@ -1,7 +1,6 @@
 import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
 import { findIgnoredFields, findProtocolSettings } from "../protocols/parse-scenario.ts";
 import type { Notice } from "./caller.ts";
-/** Returns warnings about scenario fields and `--set` options that have no effect in the chosen protocols. */
 export function findIgnoredFieldNotices(
   { data, implied = [] }: Description,
   protocols: readonly string[],

@@ -28,11 +28,7 @@ import { findIgnoredFieldNotices } from "./ignored-field-warnings.ts";
 
 export const defaultScenario = "five-server-restart";
 
-/**
- * Loads and validates a scenario, and applies flags such as `--fail`.
- *
- * @param scenario a file, `-` or a built-in name; undefined if the flags define the cluster
- */
+/** @param scenario a file, `-` or a built-in name; undefined if the flags define the cluster */
 export async function loadCluster(
   scenario: string | undefined,
   flags: ScenarioFlags,
@@ -42,28 +38,17 @@ export async function loadCluster(
   return buildCluster(await loadDescriptionWithFlags(scenario, flags, io), options, notify);
 }
 
-/** Returns true if the user gave any scenario flag other than `--seed`, `--latency` and `--loss`. */
 export function describesCluster({ seed, latency, loss, ...others }: ScenarioFlags): boolean {
   return Object.values(others).some((value) => value !== undefined);
 }
 
-/**
- * How long to wait for piped input when the user gave no scenario argument, in ms. The wait is limited because a parent
- * process can leave a pipe open without ever writing to it.
- */
+/** A parent process can leave a pipe open without ever writing to it. */
 const pipeTimeoutMs = 2000;
 
 /**
- * Chooses which input to load. The first case that applies is used:
+ * Returns the input to load, or undefined if the flags define the cluster.
  *
- * 1. The user gave a `scenario` argument: returns it.
- * 2. The user gave `--servers`: returns undefined, because the flags define the cluster.
- * 3. Data is piped in: returns `-`.
- * 4. Other flags define the cluster: returns undefined.
- * 5. Otherwise, returns the default example.
- *
- * @param needsPipe if true, case 3 also applies to an empty pipe. `failing-command | zk-elect explain` then reports
- *   that the input is empty, instead of showing the default example.
+ * @param needsPipe makes an empty pipe count, so that `failing-command | zk-elect explain` does not show the example
  */
 export async function resolveInputName(
   scenario: string | undefined,
@@ -79,7 +64,6 @@ export async function resolveInputName(
   return describesCluster(flags) ? undefined : defaultScenario;
 }
 
-/** Loads a scenario and applies the flags, without validating the result. */
 export async function loadDescriptionWithFlags(
   name: string | undefined,
   flags: ScenarioFlags,
@@ -89,7 +73,6 @@ export async function loadDescriptionWithFlags(
   return applyFlags(base, flags);
 }
 
-/** Applies `--protocol` and `--set` to a scenario, validates it, and passes any warnings about it to `notify`. */
 export function buildCluster(base: Description, options: ProtocolOptions, notify: Notify): Cluster {
   const description = applyProtocolOptions(base, options);
   const cluster = normalize(description);
@@ -99,18 +82,14 @@ export function buildCluster(base: Description, options: ProtocolOptions, notify
   return cluster;
 }
 
-/** Loads an unvalidated scenario from a file, `-` or a built-in name. */
 export async function loadDescription(name: string, io: Io): Promise<Description> {
   return (await resolveBuiltin(name, io)) ?? readDescription(await readInputText(name, io), name);
 }
 
-/** The extensions to try if a scenario file is not found. For `demo`, the error can then suggest `demo.yaml`. */
+/** For `demo`, the error can suggest `demo.yaml`. */
 const scenarioExtensions: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
 
-/**
- * A command-line argument can be a scenario's name, or a whole scenario such as `servers: 3`. These parse errors
- * suggest that the user meant a whole scenario, so they are shown instead of "unknown scenario".
- */
+/** These errors suggest that an argument is a whole scenario, such as `servers: 3`, and not a mistyped name. */
 const scenarioErrors: readonly ErrorCode[0][] = [
   "expected",
   "leaderUnsaid",
@@ -119,12 +98,9 @@ const scenarioErrors: readonly ErrorCode[0][] = [
   "whichUnsaid",
 ];
 
-/**
- * Parses a scenario that is typed directly as a command-line argument, such as `S1 (1, 8), S2 (2, 9)` or `servers: 3`.
- */
 async function readInlineScenario(name: string): Promise<Description | undefined> {
   if (!/[\s,;:=(，；：（？。、]|\p{Script=Han}{4}/u.test(name)) return undefined;
-  // Remove the file, line and column from error locations, because they are useless for a command-line argument.
+  // A file, line and column are useless for a command-line argument.
   const withoutPosition = <T extends InputLocation>({ file, line, column, ...others }: T) => others;
   try {
     const description = await readDescription(name, "");
@@ -142,10 +118,7 @@ async function readInlineScenario(name: string): Promise<Description | undefined
 }
 
 /**
- * Loads a scenario that is not in a file. The argument is a built-in name, or a whole scenario such as `servers: 3`.
- * Returns undefined for `-` and for an existing file.
- *
- * @throws InputError with a suggestion if the argument is not recognized
+ * Loads a built-in scenario, or one that is typed as the argument. Returns undefined for `-` and for an existing file.
  */
 export async function resolveBuiltin(name: string, io: Io): Promise<Description | undefined> {
   const found = name === "-" ? "file" : find(name, io);
@@ -154,8 +127,7 @@ export async function resolveBuiltin(name: string, io: Io): Promise<Description 
   if (!known && !found) {
     const urlError = urlErrorCode(name);
     if (urlError) throw new InputError([{ file: name, fault: urlError }]);
-    // The user may have mistyped a file name, as in `@demo.yaml` or `file://demo.yaml`. Clean it up to suggest the real
-    // file.
+    // Suggest the real file for `@demo.yaml` or `file://demo.yaml`.
     const plain = name
       .trim()
       .replace(/^(?:@|file:\/\/)/, "")
@@ -196,7 +168,7 @@ function find(name: string, io: Io): ReturnType<Io["find"]> {
   }
 }
 
-/** Reads a file, or standard input for `-`. Stops as soon as the text exceeds the size limit for scenarios. */
+/** Stops as soon as the text exceeds the size limit for scenarios. */
 export async function readInputText(name: string, io: Io): Promise<string> {
   let text = "";
   for await (const chunk of readInputChunks(name, io)) {
@@ -206,7 +178,6 @@ export async function readInputText(name: string, io: Io): Promise<string> {
   return text;
 }
 
-/** Yields the text of a file, or of standard input for `-`, in chunks. A read error becomes an InputError. */
 export async function* readInputChunks(name: string, io: Io): AsyncGenerator<string> {
   try {
     yield* name === "-" ? io.stdin() : decodeStream(rejectUnreadableFormats(name, io.readBytes(name)));

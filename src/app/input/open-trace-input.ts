@@ -4,7 +4,7 @@ import { extractJsonLines, stripPasteArtifacts } from "../../text/clean-copied-t
 import { isHeader } from "../../trace/format/protocol-events.ts";
 import type { Gap } from "../../trace/read/detect-missing-lines.ts";
 
-/** How many characters at the start of the input are inspected to distinguish a trace from a scenario. */
+/** How many characters are inspected to tell a trace from a scenario. */
 const headLength = 4096;
 /**
  * Matches the start of a JSON trace: an object with a `type` field, which no scenario has. A trace with sorted keys
@@ -17,10 +17,7 @@ export function startsLikeTrace(head: string): boolean {
   return looksLikeTrace.test(extractJsonLines(stripPasteArtifacts(head.replace(/^\uFEFF/, ""))));
 }
 
-/**
- * Detects from the start of a text stream whether it is a trace. The returned `text` is the whole stream, including
- * that start.
- */
+/** The returned `text` is the whole stream, including the start that was inspected. */
 export async function detectTrace(
   chunks: AsyncIterator<string>,
 ): Promise<{ readonly isTrace: boolean; readonly text: AsyncIterable<string> }> {
@@ -37,12 +34,8 @@ export async function detectTrace(
 }
 
 /**
- * Opens a trace and reads its first line, which names the protocol. Returns the protocol and a stream of all lines.
- *
- * @param name the file name for error messages
  * @param brief whether to skip `send` and `receive` events
  * @param onGap called after the last line if lines are missing from the middle
- * @throws InputError if the input is not a trace
  */
 export async function openTrace(
   name: string,
@@ -50,7 +43,7 @@ export async function openTrace(
   brief: boolean,
   onGap: (gap: Gap) => void,
 ): Promise<Source> {
-  // Load the trace reader on demand, because creating its validation schemas is slow.
+  // Creating the reader's validation schemas is slow.
   const [{ readTraceInBatches }, { watchForGaps }, { eventSchemas }] = await Promise.all([
     import("../../trace/read/read-trace.ts"),
     import("../../trace/read/detect-missing-lines.ts"),

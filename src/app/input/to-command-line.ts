@@ -1,5 +1,3 @@
-/** Builds the command-line arguments that run a scenario again. */
-
 import { InputError } from "../../errors/input-error.ts";
 import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
@@ -12,8 +10,8 @@ import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
 import { builtin, normalize } from "../protocols/parse-scenario.ts";
 
 /**
- * Returns the command-line arguments that simulate this cluster again: a built-in scenario's name, or flags such as
- * `--servers`. If neither is possible, returns the scenario as a JSON string.
+ * Returns a built-in scenario's name, or flags such as `--servers`. If neither is possible, returns the scenario as
+ * JSON.
  */
 export function clusterToArguments(cluster: Cluster): readonly string[] | string {
   const text = toComparableText(cluster);
@@ -34,16 +32,14 @@ function tryBuild(make: () => Cluster): Cluster | undefined {
   }
 }
 
-/**
- * Converts a cluster to a string, so that two clusters can be compared. `title`, `source` and `expect` are left out.
- */
+/** Leaves out the fields that do not change the run. */
 function toComparableText(cluster: Cluster | undefined): string {
   if (!cluster) return "";
   const { title, source, expect, ...rest } = cluster;
   return JSON.stringify(serializeCluster(rest));
 }
 
-/** Returns the arguments that load the same scenario again, or undefined if it came from a pipe. */
+/** Returns undefined if the scenario came from a pipe. */
 export function buildRerunArguments(
   name: string | undefined,
   flags: ScenarioFlags,
@@ -57,7 +53,7 @@ export function isPipe(name: string): boolean {
   return name === "-" || /^\/(dev|proc)\//.test(name);
 }
 
-/** Converts a file name to a command-line argument. `-x` becomes `./-x`, so that it does not look like an option. */
+/** `-x` becomes `./-x`, so that it does not look like an option. */
 export function toInputArgument(name: string | undefined): string[] {
   if (name === undefined) return [];
   return [name.startsWith("-") ? `./${name}` : name];

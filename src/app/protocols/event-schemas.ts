@@ -4,9 +4,6 @@ import { zookeeperSchemas } from "../../trace/format/zookeeper-schemas.ts";
 import type { EventSchemas } from "../../trace/read/read-trace.ts";
 import { protocolExtensions, protocols } from "./registry.ts";
 
-/**
- * Loads the schemas that validate a protocol's events in a trace file. Returns an error code for an unknown protocol.
- */
 export const eventSchemas: EventSchemas = async (name) => {
   if (name === "zookeeper") return { own: zookeeperSchemas };
   const registered = Object.hasOwn(protocols, name) ? protocols[name] : undefined;

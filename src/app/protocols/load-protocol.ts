@@ -2,11 +2,7 @@ import type { ProtocolService } from "../../protocols/api/protocol-interface.ts"
 import { zookeeper } from "../../zookeeper/index.ts";
 import { protocols } from "./registry.ts";
 
-/**
- * Loads a protocol by the name used in scenarios and trace headers. The default is ZooKeeper's own election.
- *
- * @throws RangeError if there is no such protocol
- */
+/** @throws RangeError if there is no such protocol */
 export async function loadProtocol(name: string = zookeeper.name): Promise<ProtocolService> {
   if (name === zookeeper.name) return zookeeper;
   const registered = Object.hasOwn(protocols, name) ? protocols[name] : undefined;

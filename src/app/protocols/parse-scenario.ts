@@ -1,5 +1,3 @@
-/** Reads and looks up scenarios, with support for every protocol in the registry. */
-
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
@@ -32,10 +30,6 @@ export function builtin(name: string): Cluster | undefined {
   return description && normalize(description);
 }
 
-/**
- * Returns the built-in scenario names that contain the given words. If a name matches exactly, only that name is
- * returned.
- */
 export function findMatchingScenarios(words: string): readonly string[] {
   const names = builtinScenarios().map(({ name }) => name);
   if (names.includes(words)) return [words];
@@ -46,16 +40,12 @@ export function findMatchingScenarios(words: string): readonly string[] {
   return names.filter((name) => `-${name}-`.includes(`-${typed}-`));
 }
 
-/**
- * Returns the built-in scenario name that the user typed, ignoring case and separators. Example: `Five server restart`
- * gives `five-server-restart`.
- */
+/** Ignores case and separators: `Five server restart` gives `five-server-restart`. */
 export function findScenarioName(words: string): string | undefined {
   const [name, ...more] = findMatchingScenarios(words);
   return more.length === 0 && name?.length === words.trim().length ? name : undefined;
 }
 
-/** Returns the error for an unknown or ambiguous scenario name, with suggestions if there are any. */
 export function unknownScenarioErrorCode(name: string): ErrorCode {
   if (/^[\d,]+$/.test(name))
     return ["noScenarioNumber", quote(name), `--${name.includes(",") ? "zxid" : "servers"} ${name}`];
@@ -68,7 +58,6 @@ export function unknownScenarioErrorCode(name: string): ErrorCode {
   return meant.length > 0 ? ["noScenarioNear", quote(name), meant] : ["noScenario", quote(name)];
 }
 
-/** Returns a version of `read` that automatically gets `protocolExtensions` as its last argument. */
 function withExtensions<Arguments extends unknown[], Result>(
   read: (...given: [...Arguments, ProtocolExtensions]) => Result,
 ): (...given: Arguments) => Result {
@@ -89,7 +78,6 @@ export interface ProtocolOptions {
   readonly set?: readonly string[];
 }
 
-/** Returns an unvalidated scenario with `--protocol` and `--set` applied. */
 export function applyProtocolOptions(base: Description, { protocol, set = [] }: ProtocolOptions): Description {
   return applySettings(protocol === undefined ? base : settings.applyProtocol(base, protocol), set);
 }

@@ -1,13 +1,9 @@
 import { resolveProtocolAlias } from "../../errors/did-you-mean.ts";
 import { protocols } from "./registry.ts";
 
-/** Every protocol that can be compared, ZooKeeper first. */
 export const comparableProtocolNames: readonly string[] = ["zookeeper", ...Object.keys(protocols)];
 
-/**
- * Converts a protocol name or alias that the user typed, such as `Raft`, to the standard name. It does not check that
- * the protocol exists.
- */
+/** Does not check that the protocol exists. */
 export function resolveProtocolName(word: string): string {
   const name = word.toLowerCase().replace(/^\s+|[\s,]+$/g, "");
   return isComparable(name) ? name : resolveProtocolAlias(word);

@@ -6,7 +6,6 @@ import type {
   TableOptions,
 } from "../../protocols/api/protocol-interface.ts";
 
-/** Lists the options that the user gave and that only some protocols support, such as `--why-not`. */
 export function findRequestedFeatures(
   options: { readonly [Option in keyof ExplainOptions | keyof TableOptions]?: unknown },
 ): ProtocolQueryOption[] {
@@ -22,7 +21,6 @@ export function findRequestedFeatures(
   return asked.flatMap(([option, value]) => (value === undefined ? [] : [option]));
 }
 
-/** Throws an InputError if the user gave options that the protocol does not support, such as `--why-not`. */
 export function checkSupportedOptions(
   { name, questions }: ProtocolService,
   asked: readonly ProtocolQueryOption[],

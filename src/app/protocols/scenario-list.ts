@@ -6,7 +6,6 @@ interface Entry {
   readonly title: string | undefined;
 }
 
-/** The list of built-in scenarios. */
 export interface ScenariosDocument {
   readonly type: "scenarios";
   readonly version: 1;

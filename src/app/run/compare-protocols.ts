@@ -1,5 +1,3 @@
-/** Simulates one scenario with several election protocols, and compares the results. */
-
 import type { Comparison } from "../../compare/comparison-types.ts";
 import { findDifferences } from "../../compare/find-protocol-differences.ts";
 import type { Row } from "../../compare/results-per-protocol.ts";
@@ -21,7 +19,7 @@ import { traceHeader } from "../../simulation/trace-header.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import { checkProtocolSupport } from "../protocols/parse-scenario.ts";
 
-/** Upper limit of `--runs`. More runs would take minutes without improving the statistics. */
+/** More runs would take minutes without improving the statistics. */
 export const maxRuns = 100_000;
 
 export interface ComparedProtocol extends MeasuredRuns {
@@ -29,14 +27,7 @@ export interface ComparedProtocol extends MeasuredRuns {
   readonly decides: ProtocolService["decides"];
 }
 
-/**
- * Loads the protocols in `names`, and skips those that cannot run the cluster.
- *
- * @param description the input that the cluster was built from
- * @param required the protocols that must not be skipped
- * @param onSkipped called for each skipped protocol, with the reasons
- * @throws InputError if a protocol's settings are invalid, or a protocol in `required` cannot run the cluster
- */
+/** Skips the protocols that cannot run the cluster, unless they are `required`. */
 export async function loadComparedProtocols(
   names: readonly string[],
   cluster: Cluster,
@@ -66,12 +57,7 @@ function isInputMistake({ fault }: LocatedError): boolean {
   return !cannotRun.includes(fault[0]);
 }
 
-/**
- * Simulates the cluster with each protocol and compares the results.
- *
- * @param runs the number of runs with consecutive seeds, or undefined for a single run without statistics
- * @param progress called with the number of runs that a protocol has finished
- */
+/** @param runs the number of runs with consecutive seeds, or undefined for a single run without statistics */
 export function compareProtocols(
   protocols: readonly ComparedProtocol[],
   cluster: Cluster,
@@ -86,7 +72,6 @@ export function compareProtocols(
   return { header, rows, differences: findDifferences(rows, header.cluster), count, seeds };
 }
 
-/** Adds an offset to a seed, wrapping around after the largest seed. */
 function seedAfter(seed: number, offset: number): number {
   return (seed + offset) % (maxSeed + 1);
 }

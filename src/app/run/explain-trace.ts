@@ -1,6 +1,3 @@
-/**
- * Renders an election of any protocol as tables or as an explanation. The input is a trace, or a cluster to simulate.
- */
 import type {
   ExplainOptions,
   ExplainResult,
@@ -17,11 +14,6 @@ import { checkSupportedOptions, findRequestedFeatures } from "../protocols/proto
 
 export type { ExplainOptions, ExplainResult, ProtocolService, Source };
 
-/**
- * Creates a printer for a protocol's tables.
- *
- * @throws InputError for options that the protocol does not support
- */
 export async function createTables(
   protocol: ProtocolService,
   options: TableOptions,
@@ -31,11 +23,6 @@ export async function createTables(
   return protocol.tables(options, style);
 }
 
-/**
- * Explains an election. The input is a trace, or a cluster that is simulated first.
- *
- * @throws InputError if the protocol does not support an option, or an option names an unknown server or round
- */
 export async function explain(
   source: Source,
   options: ExplainOptions,

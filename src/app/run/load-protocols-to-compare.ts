@@ -20,11 +20,7 @@ interface ComparisonOptions {
   readonly set?: readonly string[];
 }
 
-/**
- * Loads a scenario and the protocols to compare. A protocol that cannot run the scenario is skipped with a notice.
- *
- * @throws InputError if the scenario is invalid, or a protocol that the user asked for cannot run it
- */
+/** A protocol that cannot run the scenario is skipped with a notice, unless the user asked for it. */
 export async function loadComparison(
   scenario: string | undefined,
   flags: ScenarioFlags,

@@ -1,5 +1,3 @@
-/** Converts server logs to a trace, so that `explain` and `quiz` can read them. */
-
 import { readFileHead } from "../../diagnose/input/peek.ts";
 import type { LogRecord } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
@@ -13,10 +11,7 @@ import { openLogFiles } from "../logs/open-log-files.ts";
 import type { LogContext } from "../logs/warnings.ts";
 import type { Source } from "./explain-trace.ts";
 
-/**
- * Returns true if a command-line argument names a directory, a readable archive or a glob pattern. The caller then
- * reads the argument as server logs, not as a scenario or a trace.
- */
+/** Such an argument is read as server logs, not as a scenario or a trace. */
 export function isDirectoryOrPattern(name: string, io: Io): boolean {
   if (name === "-") return io.archive?.(name) === "open";
   const found = io.find(name);
@@ -24,8 +19,8 @@ export function isDirectoryOrPattern(name: string, io: Io): boolean {
 }
 
 /**
- * Checks whether a file such as zk1.log really is a log, not a trace or a scenario. The check consumes bytes, so read
- * the file through the returned `io`.
+ * A file such as zk1.log may hold a trace or a scenario. The check consumes bytes, so read the file through the
+ * returned `io`.
  */
 export async function detectLogFile(name: string, io: Io): Promise<{ readonly isLog: boolean; readonly io: Io }> {
   if (name === "-" || !isLogName(name) || io.find(name) !== "file") return { isLog: false, io };
@@ -35,7 +30,7 @@ export async function detectLogFile(name: string, io: Io): Promise<{ readonly is
     const readBytes: Io["readBytes"] = (file) => (file === name ? allBytes : io.readBytes(file));
     return { isLog: !startsLikeTrace(head) && !describesServers.test(head), io: { ...io, readBytes } };
   } catch {
-    // If the file cannot be read, treat it as a log. The log reader then reports the error.
+    // The log reader reports the error.
     return { isLog: true, io };
   }
 }
@@ -44,15 +39,12 @@ export async function detectLogFile(name: string, io: Io): Promise<{ readonly is
 const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
 
 export interface NoElection {
-  /**
-   * Log records that show a server running in standalone mode, which explains why there was no election. Empty if no
-   * log could be read.
-   */
+  /** The records that show a standalone server. Empty if no log could be read. */
   readonly standalone: readonly LogRecord[];
 }
 
 /**
- * Converts logs to a trace. The trace has the last election that chose a leader, and any later elections.
+ * The trace has the last election that chose a leader, and any later ones.
  *
  * @param firstLogChunks the bytes of the first log, if the caller has already started to read it
  */

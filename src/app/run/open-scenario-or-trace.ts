@@ -14,19 +14,17 @@ import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
 import type { Source } from "./explain-trace.ts";
 import type { NoElection } from "./logs-to-trace.ts";
 
-/** The opened input of `explain` or `quiz`. */
 export interface ResolvedSource {
   readonly source: Source;
-  /** The command-line arguments that open this scenario or trace again. Undefined if it was read from a pipe. */
+  /** The arguments that open this input again. Undefined if it was read from a pipe. */
   readonly arguments: readonly string[] | undefined;
 }
 
 /**
- * Opens the input of `explain` or `quiz`: a trace, logs, a scenario file or a built-in scenario. `-` is standard input.
+ * Opens a trace, logs or a scenario.
  *
- * @param name the input, or undefined if the flags describe the cluster
- * @param others additional log files
- * @param flags changes to the scenario; they are rejected for a trace or logs
+ * @param name undefined if the flags describe the cluster
+ * @param others more log files
  */
 export async function resolveSource(
   name: string | undefined,
@@ -41,7 +39,7 @@ export async function resolveSource(
     arguments: buildRerunArguments(name, flags, options),
   });
   if (name === undefined) return cluster(undefined);
-  // Check for a built-in scenario first, to avoid loading the log readers, which is slow.
+  // Try a built-in scenario first, because loading the log readers is slow.
   const builtin = others.length === 0 ? builtinDescription(name) : undefined;
   if (builtin && context.io.find(name) === undefined) return cluster(builtin);
   const { mountLogArchives } = await import("../logs/open-log-files.ts");
@@ -78,7 +76,6 @@ async function* bytesOf(first: string, rest: AsyncIterator<string>): AsyncGenera
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield encoder.encode(next.value);
 }
 
-/** Rejects flags that change a scenario, such as `--fail`. They make no sense if the input is a trace or a log. */
 function checkFlags(flags: ScenarioFlags, options: ProtocolOptions): void {
   const given = new Set(flagsToArgv(flags, options).filter((word) => word.startsWith("--")));
   if (given.size > 0) throw new InputError([...given].map((path) => ({ path, fault: ["onlyScenario"] })));

@@ -6,7 +6,6 @@ import { loadProtocol } from "../protocols/load-protocol.ts";
 import type { Source } from "./explain-trace.ts";
 import { simulateTrace } from "./simulate.ts";
 
-/** Returns all lines of the input's trace. If the input is a scenario rather than a trace, simulates it first. */
 export async function collectTrace(source: Source): Promise<readonly NumberedTraceLine<AnyLine>[]> {
   const numberedLines: NumberedTraceLine<AnyLine>[] = [];
   if (source.kind === "trace") {
@@ -19,7 +18,6 @@ export async function collectTrace(source: Source): Promise<readonly NumberedTra
   return numberedLines;
 }
 
-/** Splits trace lines into the header, the events and the result. The lines must include the header. */
 export function toWholeTrace(numberedLines: readonly NumberedTraceLine<AnyLine>[]): WholeTrace {
   const lines = numberedLines.map(({ line }) => line);
   const events = lines.filter((line): line is AnyEvent => !isHeader(line) && !isResult(line));

@@ -19,20 +19,13 @@ interface TraceConsumer {
   line(line: AnyLine): void;
 }
 
-/**
- * Throws an InputError if the user passed a built-in scenario's name instead of a trace file. The error suggests
- * `simulate`.
- */
+/** A built-in scenario's name is no trace file. The error suggests `simulate`. */
 export function rejectScenarioName(name: string, io: Io): void {
   if (name === "-" || !builtinDescription(name) || io.find(name)) return;
   throw new InputError([{ fault: ["scenarioAsTrace", quote(name), formatShellCommand(["simulate", name])] }]);
 }
 
-/**
- * Reads a trace from a file or `-`, and passes each line to a consumer. Returns the last line, which is the result.
- *
- * @param createConsumer called with the protocol from the trace's header
- */
+/** Passes each line to a consumer, and returns the last one. */
 export async function readTraceFile(
   file: string,
   { io, notify }: Context,

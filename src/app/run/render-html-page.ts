@@ -6,10 +6,7 @@ import { darkStyle } from "../../render/picture/colours.ts";
 import { escapeXml } from "../../render/picture/svg.ts";
 
 /**
- * Renders a self-contained HTML page that plays election animations.
- *
- * @param animations the animation in each language
- * @param more extra data for the page. If it has a scenario (`description` or `scenarios`), the simulator is included
+ * Renders a self-contained page. If `more` has a scenario (`description` or `scenarios`), the simulator is included
  * too.
  */
 export type PageRenderer = (
@@ -24,11 +21,10 @@ export async function loadPageRenderer(): Promise<PageRenderer> {
   return (animations, language, more = {}) => pageHtml({ ...files, pack }, animations, language, more);
 }
 
-/** The JSON data in the HTML page is compressed if it has more than this many characters. */
+/** Longer JSON data is compressed. */
 const maxPlainDataLength = 60_000;
 
 interface Files extends Readonly<Record<"player" | "engine" | "style", string>> {
-  /** Compresses the HTML page's JSON data with gzip, and returns it as base64. */
   readonly pack: (text: string) => string;
 }
 

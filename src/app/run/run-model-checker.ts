@@ -1,5 +1,3 @@
-/** Implements `zk-elect check`: validates the options, explores every order of messages and formats the result. */
-
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { MessagePart } from "../../errors/message-parts.ts";
@@ -24,16 +22,10 @@ export {
   waitRules,
 };
 
-/** The largest number allowed in `--faults`, as in `--faults loss=9`. More faults make the search larger. */
 export const maxFaults = 9;
 const limits = { slow: [0, 210], states: [1, 200_000_000], walks: [1, 1_000_000_000], seed: [0, 2 ** 32 - 1] } as const;
 
-/**
- * Validates the options of `check`, and returns them unchanged.
- *
- * @param prefix the text before an option's name in errors: "--" on the command line
- * @throws InputError with every problem
- */
+/** @param prefix the text before an option's name in errors: "--" on the command line */
 export function validateCheckSettings(given: { readonly [Name in keyof CheckSettings]?: unknown }, prefix: string) {
   const errors: LocatedError[] = [];
   const report = (name: string, fault: ErrorCode) => errors.push({ path: `${prefix}${name}`, fault });
@@ -64,10 +56,6 @@ export function validateCheckSettings(given: { readonly [Name in keyof CheckSett
   return given as CheckSettings;
 }
 
-/**
- * Formats the result of `check` as text, Markdown or JSON. With `--format ndjson` or `--walks`, the JSON is a single
- * line.
- */
 export function formatCheck(result: CheckResult, cluster: Cluster, format: string, style: () => Style): string {
   if (format === "json" || format === "ndjson") {
     const document: CheckDocument = { ...result, violations: result.violations.map(({ trace, ...rest }) => rest) };

@@ -2,11 +2,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
 import type { ProtocolService } from "./explain-trace.ts";
-/**
- * Simulates a cluster and passes each trace line to `emit`: the header, the events and the result.
- *
- * @param keepsEvents true if `emit` stores the events for later use
- */
+/** @param keepsEvents true if `emit` stores the events for later use */
 export function simulateTrace(
   protocol: ProtocolService,
   cluster: Cluster,

@@ -36,7 +36,6 @@ type CheckOptions = Pick<ProtocolOptions, "set"> &
     readonly counterexample?: (typeof propertyNames)[number];
   };
 
-/** `zk-elect check [scenario]`: explores every order of messages in one election. */
 export const checkCommand: CommandDefinition<string | undefined, CheckOptions> = {
   define: () => {
     const addItems = (text: string, before: readonly string[] = []) => [...before, ...text.split(",")];
@@ -71,8 +70,7 @@ async function run(
   if (!counterexample && !reportFormats.some((known) => known === format)) {
     throw new InputError([{ path: `--format ${format}`, fault: ["goesOnlyWith", "--counterexample"] }]);
   }
-  // With `--walks`, `--seed` is only for choosing random message orders. Remove it from the scenario's flags, so that
-  // every seed explores the same starting state.
+  // With `--walks`, `--seed` only chooses the message orders. Every seed must explore the same starting state.
   const { seed, ...unseeded } = toScenarioFlags(options);
   const flags = walks === undefined ? toScenarioFlags(options) : unseeded;
   const settings = parseSettings(options, walks === undefined ? undefined : seed);
@@ -96,7 +94,7 @@ async function run(
 
 function parseSettings(options: CheckOptions, seed: string | undefined): CheckSettings {
   const { wait, slow, states, walks, faults = [], property, counterexample } = options;
-  // Convert only digits to a number. Other input stays a string, which the validation then rejects.
+  // Other input stays a string, which the validation rejects.
   const toNumber = (text: string | undefined) => (text !== undefined && /^\d+$/.test(text) ? Number(text) : text);
   const limits = faults.map((item) => {
     const [kind, ...limit] = item.split("=");
@@ -130,10 +128,7 @@ function checkWithProgress(
   }
 }
 
-/**
- * Prints a run that violates the property named in `--counterexample`, as a trace. If none was found, says so on
- * standard error.
- */
+/** If no run violates the property, says so on standard error. */
 async function printCounterexample(result: CheckResult, options: CheckOptions, context: CommandContext): Promise<void> {
   const { io, language } = context;
   const trace = result.violations[0]?.trace;

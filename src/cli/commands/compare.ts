@@ -50,7 +50,6 @@ function parseRuns(text: string): number {
   throw optionValueError("runs", ["integer", 1, maxRuns], text);
 }
 
-/** `zk-elect compare [scenario]`: simulates one scenario with several election protocols. */
 export const compareCommand: CommandDefinition<string | undefined, CompareOptions> = {
   define: () => addCompareOptions(new Command("compare").argument("[scenario]").allowExcessArguments()),
   run,

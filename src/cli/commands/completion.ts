@@ -1,11 +1,10 @@
-/** Shell completion. Each shell gets a short script that calls the program to list the candidates. */
 import { Argument, Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { langOption } from "../options/language-option.ts";
 
-/** The completion script for each shell. Each falls back to file names if the program suggests nothing. */
+/** Each script calls the program to list the candidates, and falls back to file names. */
 const scripts = {
   bash: `_zk_elect() {
   # COMP_WORDS is split at "=" too, so the line is split here, at spaces only.
@@ -42,7 +41,6 @@ compdef _zk_elect zk-elect
 
 const kinds = [...Object.keys(scripts), "words"] as (keyof typeof scripts | "words")[];
 
-/** Creates the command `zk-elect completion <shell>`, which prints a tab completion script. */
 export function completionCommand(program: Command, io: Io): Command {
   return new Command("completion")
     .addArgument(

@@ -23,7 +23,6 @@ interface Options extends TextOptions<(typeof formats)[number]> {
   until?: string;
 }
 
-/** `zk-elect diagnose PATH…`: reports what is wrong with an ensemble, from its logs, configurations and myid files. */
 export const diagnoseCommand: CommandDefinition<readonly string[], Options> = {
   define: () => {
     const command = new Command("diagnose")
@@ -37,7 +36,6 @@ export const diagnoseCommand: CommandDefinition<readonly string[], Options> = {
   run,
 };
 
-/** Parses a value of `--ignore`, such as `slow-disk,even-ensemble`, and adds it to the earlier values. */
 function parseKinds(text: string, before: readonly string[] = []): string[] {
   const known: readonly string[] = findingKinds;
   const kinds = text.split(",").map((kind) => kind.trim());

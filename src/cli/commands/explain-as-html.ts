@@ -9,13 +9,10 @@ import { createPagePrinter } from "../terminal/trace-printer.ts";
 
 type Tools = Parameters<typeof explain>[2];
 
-/** A line width so large that text is never wrapped, which leaves wrapping to the browser. */
+/** Leaves wrapping to the browser. */
 const unlimitedWidth = 10_000;
 
-/**
- * Renders an HTML page that animates the election, with the explanation below the animation. The page contains every
- * language.
- */
+/** The page animates the election, and shows the explanation below it in every language. */
 export async function renderExplanationPage(
   source: Source,
   options: Omit<ExplainOptions, "format">,
@@ -29,8 +26,7 @@ export async function renderExplanationPage(
   const why: Record<string, string> = {};
   let met = true;
   for (const language of languages) {
-    // The HTML page contains the explanation in every language, so the trace is read once per language. A stream cannot
-    // be read twice, so make a new one from the saved lines.
+    // A stream cannot be read twice, so make a new one for each language.
     const from: Source = source.kind === "cluster" ? source : { ...source, lines: once(numberedLines) };
     const own = await explain(
       from,

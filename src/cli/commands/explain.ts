@@ -32,7 +32,6 @@ interface ExplainOptions extends ProtocolOptions, ScenarioOptions, TextOptions<(
   server?: number[];
   round?: { from: number; to: number };
   brief?: true;
-  /** `--full`: show every comparison of two votes. */
   full?: true;
   step?: number;
   source?: true;
@@ -60,7 +59,6 @@ function parseSid(option: string): (text: string) => number {
   };
 }
 
-/** `zk-elect explain [input]`: explains why an election ended as it did. */
 export const explainCommand: CommandDefinition<readonly string[], ExplainOptions> = {
   define: () => addExplainOptions(new Command("explain").argument("[input...]")),
   run,

@@ -6,10 +6,7 @@ import type { Language } from "../../messages/languages.ts";
 import { helpTopicsOf } from "../../messages/translations.ts";
 import { langOption, resolveLanguage } from "../options/language-option.ts";
 
-/**
- * `zk-elect help [command]`: prints the help of a command or a topic. Commander's built-in help command is not used,
- * because it answers a typo with the whole help text.
- */
+/** Commander's own help command would answer a typo with the whole help text. */
 export function helpCommand(program: Command, io: Io): Command {
   return new Command("help")
     .argument("[command]")

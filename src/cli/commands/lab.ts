@@ -34,9 +34,6 @@ type LabOptions = TraceOutputOptions &
   ScenarioOptions &
   ProtocolOptions & { keep?: string; stay?: true; zookeeper?: string };
 
-/**
- * `zk-elect lab [scenario]`: runs a scenario on real ZooKeeper servers, and compares the result with the simulation.
- */
 export const labCommand: CommandDefinition<string | undefined, LabOptions> = {
   define: () => {
     const command = new Command("lab")
@@ -112,7 +109,6 @@ async function runOnServers(plan: Plan, options: LabOptions, context: CommandCon
   }
 }
 
-/** Prints the real servers' election and whether it matches the simulation. Returns the exit code. */
 async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context: CommandContext, notices: LogNotices) {
   const { io, language } = context;
   const folder = options.keep?.replace(/\/*$/, "/") ?? "";
@@ -123,23 +119,19 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   const intro = hasOnlySetupElection && verdict.kind === "agreement" ? `${messages.onlyPrelude}\n` : "";
   const report = intro + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
   const isTable = options.format === "table";
-  // Print whether the real servers matched the simulation. In formats other than the table, standard output is reserved
-  // for the trace, so use standard error. `--quiet` hides only the report of a match.
+  // In other formats, standard output is reserved for the trace. `--quiet` hides only the report of a match.
   if (!isTable) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
-  // The real servers behaved differently from the simulation. The table's last lines say so, but the user may miss them
-  // with `| head` or `--output`. So warn on standard error too.
+  // The user may miss the table's last lines with `| head` or `--output`.
   else if (verdict.kind === "contradiction" && !(io.stdout.isTTY && isStdout(options.output))) {
     notices.printError(messages.contradiction);
   }
   await writeOutput(io, options.output, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
-    // Omit the table if the only election was the one that set up the initial leader. That election did not use the
-    // scenario's zxids, so its table would confuse the user.
+    // The election that set up the initial leader did not use the scenario's zxids, so its table would confuse.
     const isOmitted = isTable && intro !== "";
     if (!isOmitted) for (const line of lines) printer.line(line);
     if (isTable) output.write(isOmitted ? report : `\n${report}`);
-    // With `--stay`, the servers keep running, and their network traffic passes through this process. A pager would
-    // block this process and so cut the servers off. Flushing now prevents the pager from opening.
+    // The servers' traffic passes through this process, so a pager would cut them off. Flushing prevents the pager.
     if (options.stay) output.flush();
   });
   return { agreement: exitCode.done, contradiction: exitCode.negative, unfinished: exitCode.undecided }[verdict.kind];

@@ -28,7 +28,6 @@ interface Options extends TextOptions<(typeof formats)[number]> {
   save: boolean;
 }
 
-/** `zk-elect learn [n]`: lists the lessons, or shows one with its questions. */
 export const learnCommand: CommandDefinition<string | undefined, Options> = {
   define: () => addTextOptions(new Command("learn").argument("[n]").option("--no-save"), formats),
   run,
@@ -116,7 +115,6 @@ function endBlocks({ number, more }: Lesson, language: Language): Block[] {
   ];
 }
 
-/** Runs one lesson after another on the terminal, until the user stops. */
 async function teach(first: number | undefined, options: Options, context: CommandContext): Promise<void> {
   const style = resolveStyle(options, context);
   const { io, language } = context;
@@ -141,7 +139,7 @@ async function teach(first: number | undefined, options: Options, context: Comma
   }
 }
 
-/** Returns the number of the lesson to open next. An unfinished lesson is opened again. */
+/** An unfinished lesson is opened again. */
 function nextAfter({ at, done }: LessonProgress): number {
   const next = done[at] === undefined ? at : at + 1;
   return Math.min(Math.max(next, 1), lessonIds.length);
@@ -161,7 +159,6 @@ function listBlocks(progress: LessonProgress, language: Language): Block[] {
   return [{ kind: "title", text: texts.title }, ...notes.map((note, at) => lessonEntry(at, language, note))];
 }
 
-/** Asks which lesson to open. Returns undefined if the user quits. */
 async function askForLesson(next: number, { screen, texts }: PromptSession): Promise<number | undefined> {
   const { prompt, unknown } = loadLessonMessages(texts.language);
   for (let text = `\n${prompt(next)}`; ; text = `${unknown(lessonIds.length)} `) {
@@ -172,10 +169,7 @@ async function askForLesson(next: number, { screen, texts }: PromptSession): Pro
   }
 }
 
-/**
- * Prints a lesson's text and its election table on one screen. The table's legend goes above the table if there is
- * room, and otherwise below it.
- */
+/** The legend goes above the table if that fits on the screen, and otherwise below it. */
 async function printLesson(text: string, electionTable: string, screen: Screen): Promise<void> {
   const [legend = "", table = "", ...footer] = electionTable.trimEnd().split("\n\n");
   const toText = (paragraphs: readonly string[]) => paragraphs.map((paragraph) => `\n${paragraph}\n`).join("");

@@ -23,7 +23,6 @@ import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-
 import { exitCode, reportError } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
-/** The default number of questions in a quiz about one election. */
 const questionsPerElection = 6;
 const questionsPerSheet = 10;
 
@@ -32,7 +31,6 @@ const formats = ["text", "markdown", "json"] as const;
 interface QuizOptions extends ScenarioOptions, TextOptions<(typeof formats)[number]> {
   random?: true;
   questions?: number;
-  /** The value of `--answers`: the letter of the chosen answer for each question, separated by commas. */
   answers?: string;
 }
 
@@ -52,13 +50,11 @@ function parseQuestions(text: string): number {
   throw optionValueError("questions", ["integer", 1, maxQuestions], text);
 }
 
-/** `zk-elect quiz [scenario]`: asks questions about an election on a terminal, or prints them as a sheet. */
 export const quizCommand: CommandDefinition<string | undefined, QuizOptions> = {
   define: () => addQuizOptions(new Command("quiz").argument("[scenario]")),
   run,
 };
 
-/** The questions of a quiz. `total` is the number of questions, or undefined for an endless quiz. */
 interface QuizPlan {
   readonly questions: AsyncIterable<QuizQuestion> | readonly QuizQuestion[];
   readonly total: number | undefined;
@@ -92,7 +88,6 @@ async function run(scenario: string | undefined, options: QuizOptions, context: 
   return isRight ? exitCode.done : exitCode.negative;
 }
 
-/** Builds a quiz about one election. Returns `NoElection` if the input is the log of a standalone server. */
 async function quizOnOneElection(
   scenario: string | undefined,
   options: QuizOptions,
@@ -104,8 +99,7 @@ async function quizOnOneElection(
   if ("standalone" in resolved) return resolved;
   const { source, arguments: words } = resolved;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
-  // The command-line arguments with which the user can simulate this election again. Undefined if the quiz is about a
-  // trace or about logs.
+  // Undefined if the quiz is about a trace or about logs.
   const rerunArguments = cluster && (words ?? clusterToArguments(cluster));
   const style = resolveStyle(options, context);
   const display = { language: style.messages.language, ascii: style.ascii };
@@ -151,11 +145,7 @@ async function firstOf<Item>(items: AsyncIterable<Item> | Iterable<Item>, limit:
   return first;
 }
 
-/**
- * Parses `--answers` into one answer per question. `-` skips a question.
- *
- * @throws InputError if there are more answers than questions, or an answer is not one of the choices
- */
+/** `-` skips a question. */
 function parseAnswers(text: string, questions: readonly QuizQuestion[]): (string | undefined)[] {
   const answers =
     text === ""
@@ -177,9 +167,6 @@ function parseAnswers(text: string, questions: readonly QuizQuestion[]): (string
   return questions.map((_, at) => (answers[at] === "-" ? undefined : answers[at] || undefined));
 }
 
-/**
- * Runs an interactive quiz: the multiple-choice questions, and then a free-text question about changing the scenario.
- */
 async function runSession(
   { questions, total, cluster, whatIf }: QuizPlan,
   session: PromptSession,

@@ -14,7 +14,6 @@ interface Options extends TextOptions<(typeof formats)[number]> {
   source?: true;
 }
 
-/** `zk-elect rules [term]`: prints the rules of the election, or the entry for one term. */
 export const rulesCommand: CommandDefinition<string | undefined, Options> = {
   define: () => addTextOptions(new Command("rules").argument("[term]").option("--myths").option("--source"), formats),
   run,
@@ -28,11 +27,6 @@ async function run(term: string | undefined, options: Options, context: CommandC
   return exitCode.done;
 }
 
-/**
- * Returns what `zk-elect rules` should print: the overview, one term, `--myths` or `--source`.
- *
- * @throws InputError if more than one of these was requested
- */
 function subjectOf(term: string | undefined, { myths, source }: Options): RulesSubject {
   const given = [...(term === undefined ? [] : [term]), ...(myths ? ["--myths"] : []), ...(source ? ["--source"] : [])];
   const [first, second] = given;

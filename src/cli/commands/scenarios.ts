@@ -24,7 +24,6 @@ interface Options {
   output?: string;
 }
 
-/** `zk-elect scenarios [name]`: lists the built-in scenarios, or prints one as YAML to copy and change. */
 export const scenariosCommand: CommandDefinition<string | undefined, Options> = {
   define: () => {
     const command = new Command("scenarios");
@@ -54,7 +53,7 @@ async function print(name: string | undefined, options: Options, language: Langu
 
 type Entry = ScenariosDocument["scenarios"][number];
 
-/** Formats the list of built-in scenarios as JSON: a bare array for `--json`, or an object for `--format document`. */
+/** A bare array for `--json`, and an object for `--format document`. */
 function listJson(scenarios: readonly Entry[], { format }: Options, language: Language): string {
   const document: ScenariosDocument = { type: "scenarios", version: 1, language, scenarios };
   return json(format === "json" ? scenarios : document);

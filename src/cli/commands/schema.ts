@@ -17,7 +17,6 @@ interface Options {
   output?: string;
 }
 
-/** `zk-elect schema [name]`: prints the JSON Schema of a format, or lists the formats. */
 export const schemaCommand: CommandDefinition<string | undefined, Options> = {
   define: () =>
     new Command("schema").argument("[name]").option("--json").addOption(outputOption()).addOption(langOption()),
@@ -31,10 +30,6 @@ async function run(name: string | undefined, options: Options, { io, language }:
   return exitCode.done;
 }
 
-/**
- * Lists the names of all JSON Schemas, each with a short description. With `--json`, returns every schema, keyed by
- * name.
- */
 async function listSchemas({ json: isJson }: Options, language: Language): Promise<string> {
   if (isJson) {
     const schemas = schemaNames.map(async (name) => [name, await loadJsonSchema(name)] as const);

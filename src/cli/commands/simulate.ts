@@ -15,7 +15,6 @@ import { printSimulateHints, summarizeEnding } from "../terminal/suggest-next-co
 import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
-/** `zk-elect simulate [scenario]`: simulates a scenario, and prints the election as tables or as a trace. */
 export const simulateCommand: CommandDefinition<string | undefined, SimulateOptions> = {
   define: () => {
     const command = new Command("simulate").argument("[scenario]").option("--play");

@@ -22,7 +22,6 @@ interface Options extends TextOptions<(typeof formats)[number]>, ConnectionOptio
   watch?: string | true;
 }
 
-/** `zk-elect status SERVERS…`: asks running servers for their state, and predicts the next leader. */
 export const statusCommand: CommandDefinition<readonly string[], Options> = {
   define: () => {
     const command = new Command("status")
@@ -45,10 +44,7 @@ function parseTimeout(text: string): number {
   throw optionValueError("timeout", ["milliseconds", 1, maxTimeoutMs], text);
 }
 
-/**
- * Parses the optional interval of `--watch`, in seconds. A value such as `zk1:2181` is returned as a server address
- * instead.
- */
+/** A value such as `zk1:2181` is no interval, but the first server. */
 function parseWatch(value: string | true): { readonly intervalMs: number; readonly servers: readonly string[] } {
   if (value === true) return { intervalMs: 1000, servers: [] };
   if (!/^-?\d*\.?\d+[a-z]{0,3}$/.test(value)) return { intervalMs: 1000, servers: [value] };
@@ -90,14 +86,12 @@ async function printScenario(
     io.stderr.write(`zk-elect: ${statusMessagesOf(language).yaml.impossible}\n`);
     return verdict === "problems" ? exitCode.negative : exitCode.undecided;
   }
-  // The generated scenario file includes these warnings as YAML comments. The user will not see those if the output is
-  // piped to another command, so print the warnings on standard error too.
+  // The YAML has these as comments, which nobody sees if it is piped to another command.
   for (const caveat of scenario.caveats) io.notes.write(`zk-elect: ${caveat}\n`);
   await writeOutput(io, options.output, (output) => output.write(scenario.yaml));
   return verdictCode[verdict];
 }
 
-/** Prints the status and then each change, until the user interrupts the program or closes the pipe. */
 async function printChanges(
   input: StatusInput,
   intervalMs: number,

@@ -7,7 +7,6 @@ import { addTraceOutputOptions, type TraceOutputOptions } from "../options/outpu
 import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
-/** `zk-elect table [trace]`: prints a saved trace the way `simulate` prints a run. */
 export const tableCommand: CommandDefinition<string | undefined, TraceOutputOptions> = {
   define: () => addTraceOutputOptions(new Command("table").argument("[trace]"), "json"),
   run,

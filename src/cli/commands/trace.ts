@@ -27,10 +27,7 @@ import { createTracePrinter } from "../terminal/trace-printer.ts";
 import { type Output, writeOutput } from "../terminal/write-output.ts";
 
 interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
-  /**
-   * The output format. `document` is JSON with `type` and `version` fields, and applies only to `--list` and
-   * `--replay`.
-   */
+  /** `document` is JSON with `type` and `version` fields, and applies only to `--list` and `--replay`. */
   format: Format | "document";
   isFormatExplicit: boolean;
   list?: true;
@@ -43,7 +40,6 @@ interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
   tz?: Zone;
 }
 
-/** `zk-elect trace LOG…`: converts the elections in logs of real servers to a trace. */
 export const traceCommand: CommandDefinition<readonly string[], TraceOptions> = {
   define: () => {
     const command = new Command("trace")
@@ -129,7 +125,6 @@ interface PrintJob {
   readonly selection: ElectionSelection;
 }
 
-/** Prints the selected elections in the chosen format, such as NDJSON or the election table. */
 async function printElectionTrace(
   { logs, selection, wanted, options, output, notices }: PrintJob,
   context: CommandContext,
@@ -147,8 +142,7 @@ async function printElectionTrace(
     options.all ? "all" : wanted,
     (line) => printer.line(line),
     (found, all) => checkElectionsFound(found, all, selection, "--"),
-    // For NDJSON, flush the output while the logs are still being read. Other formats are not usable until the trace is
-    // complete.
+    // Other formats are not usable until the trace is complete.
     format === "ndjson" ? () => output.flush() : undefined,
   );
   if (elections === 0) notices.note(messages.noElection);
@@ -170,15 +164,13 @@ async function printElectionList(job: PrintJob, { io, language }: CommandContext
     output.flush();
   });
   const isNone = tally.elections.length === 0;
-  // Print the whole list now, unless the callback above has already printed it row by row from live logs. An empty
-  // plain-text list gets no heading, because a script may count the lines.
+  // An empty plain-text list gets no heading, because a script may count the lines.
   if (printed === 0 && (format || !isNone)) output.write(formatElections(tally, language, format, width));
   notices.end();
   if (isNone) notices.note(notices.messages.noElection);
   return exitCode.done;
 }
 
-/** Implements `--replay`: prints where the logged votes disagree with the election algorithm. */
 async function printReplay(job: PrintJob, { language }: CommandContext): Promise<number> {
   const { options, output, notices } = job;
   const tally = await tallySelected(job);

@@ -1,7 +1,4 @@
-/**
- * A stream counts as idle after this many ms without data. Shorter pauses are normal even while a program is still
- * writing.
- */
+/** Shorter pauses are normal even while a program is still writing. */
 const idleMs = 1500;
 
 /**

@@ -13,7 +13,6 @@ import { createOutputFile, writeAll } from "./write-file.ts";
 
 const isWindows = process.platform === "win32";
 
-/** Creates the `Platform` for Node.js, backed by the process's streams and the real file system. */
 export function createNodeIo(): Platform {
   return {
     stdout: createStdout(),
@@ -67,7 +66,7 @@ function waitForStdinData(ms: number): ReturnType<Platform["waitForStdin"]> {
   });
 }
 
-/** Yields terminal input as soon as it is typed. It skips encoding detection, which would wait for more bytes. */
+/** Skips encoding detection, which would wait for more bytes. */
 async function* readTerminal(): AsyncGenerator<string> {
   process.stdin.setEncoding("utf8");
   for await (const text of process.stdin) yield String(text);
@@ -79,7 +78,7 @@ function programName(script: string): string {
   return isInstalled ? "zk-elect" : `node ${path.relative("", script)}`;
 }
 
-/** Returns whether a file descriptor is closed or is /dev/null. Both are common under systemd or cron. */
+/** Both are common under systemd or cron. */
 function isClosedOrNull(fd: number): boolean {
   try {
     return fs.fstatSync(fd).rdev === nullDevice() && nullDevice() !== undefined;
@@ -96,15 +95,13 @@ function nullDevice(): number | undefined {
   return fs.statSync("/dev/null", { throwIfNoEntry: false })?.rdev;
 }
 
-/**
- * Returns whether a descriptor is a terminal. It rules out pipes and files first, to avoid loading Node's tty module.
- */
+/** Rules out pipes and files first, to avoid loading Node's tty module. */
 function isTerminal(fd: 0 | 1 | 2): boolean {
   try {
     const { rdev } = fs.fstatSync(fd);
     if (rdev === 0 || rdev === nullDevice()) return false;
   } catch {
-    return false; // `fstat` fails if the file descriptor is closed.
+    return false;
   }
   const stream = fd === 0 ? process.stdin : fd === 1 ? process.stdout : process.stderr;
   return stream.isTTY === true;
@@ -167,11 +164,9 @@ function find(file: string): "file" | "directory" | undefined {
 }
 
 /**
- * Creates a writer for standard output or standard error. A terminal width of 0, as in some containers, counts as
- * unknown.
+ * A terminal width of 0, as in some containers, counts as unknown.
  *
- * @param stream returns `process.stdout` or `process.stderr`, which is needed only for a terminal. It is a
- *   function because just reading those properties switches a pipe to non-blocking mode.
+ * @param stream a function, because just reading `process.stdout` switches a pipe to non-blocking mode
  */
 function createSink(fd: 1 | 2, stream: () => NodeJS.WriteStream): Sink {
   const isTTY = isTerminal(fd);
@@ -185,10 +180,7 @@ function createStdout(): Terminal {
   return out.isTTY ? { ...out, rows: process.stdout.rows || undefined, page } : out;
 }
 
-/**
- * Shows text in the user's pager: ZK_ELECT_PAGER, or else PAGER, or else `less`. Returns false if the pager fails, or
- * if paging is off.
- */
+/** Returns false if the pager fails, or if paging is off. */
 async function page(text: string): Promise<boolean> {
   const { env } = process;
   // Windows has no `less`, and its `more` garbles UTF-8.
@@ -205,9 +197,6 @@ async function page(text: string): Promise<boolean> {
   return status === 0;
 }
 
-/**
- * Wraps an output stream so that write errors are ignored. If standard error fails, there is nowhere to report that.
- */
 function ignoreWriteErrors(to: Sink): Sink {
   const write = (text: string) => {
     try {
@@ -217,10 +206,7 @@ function ignoreWriteErrors(to: Sink): Sink {
   return { ...to, write };
 }
 
-/**
- * Returns the path of the file that stores lesson progress. A relative XDG_STATE_HOME is ignored, as the XDG
- * specification requires.
- */
+/** A relative XDG_STATE_HOME is ignored, as the XDG specification requires. */
 function stateFile(): string | undefined {
   const { XDG_STATE_HOME: given = "", HOME: home = "", LOCALAPPDATA: appData = "" } = process.env;
   const folder = [given, path.join(home, ".local/state"), appData].find((one) => path.isAbsolute(one));

@@ -5,7 +5,7 @@ import { connect, isIP, type Socket } from "node:net";
 import type { SecureContext } from "node:tls";
 import type { ClientOptions, Network, Reply, Request, Send } from "../../status/network.ts";
 
-/** The maximum size of a server's response, in bytes. A large real response (`mntr`) is typically about 20 KB. */
+/** A large real response (`mntr`) has about 20 KB. */
 export const maxResponseBytes = 1 << 20;
 
 export const nodeNetwork: Network = {
@@ -37,8 +37,7 @@ async function send(request: Request, timeoutMs: number, secureContext: SecureCo
       socket.on("data", (chunk) => exchange.add(chunk));
       socket.on("end", () => exchange.end());
       socket.on("error", (error) => exchange.fail(error));
-      // Send the four-letter command without a newline. The server reads only four bytes, and an extra byte can cause a
-      // connection reset.
+      // No newline: the server reads only four bytes, and an extra byte can cause a connection reset.
       socket.write(request.word);
       return;
     }
@@ -53,10 +52,6 @@ async function send(request: Request, timeoutMs: number, secureContext: SecureCo
   });
 }
 
-/**
- * Reads one response from a server, with a timeout and a size limit. A failure is classified by the phase in which it
- * occurs: connecting, TLS handshake or reading.
- */
 class Exchange {
   #phase: "connecting" | "handshake" | "open" = "connecting";
   #bytes = 0;
@@ -108,8 +103,7 @@ class Exchange {
 }
 
 /**
- * Returns an error's code, such as ECONNREFUSED. The error's message is not safe to print: it can quote the TLS
- * certificate, whose text the remote server controls.
+ * The error's message is not safe to print: it can quote the TLS certificate, whose text the remote server controls.
  */
 function errorCodeOf(error: unknown): string {
   return String((error as NodeJS.ErrnoException).code ?? "ERROR");

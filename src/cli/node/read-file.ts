@@ -1,16 +1,12 @@
-/** Reads files of any size in chunks. */
 import * as fs from "node:fs";
 
-/** Size of the first chunk, in bytes. It is large because the file type is detected from it. */
+/** Large, because the file type is detected from it. */
 const firstChunkBytes = 1 << 20;
-/** Size of each chunk after the first, in bytes: small enough to stay in the CPU cache while it is searched. */
+/** Small enough to stay in the CPU cache while it is searched. */
 const chunkBytes = 1 << 18;
 /** After this many chunks, reading pauses briefly so that Node can handle signals such as Ctrl-C. */
 const chunksPerTick = 32;
-/**
- * The number of chunks read so far, from all files together. Reading pauses every few chunks so that Node can handle
- * Ctrl-C. With a count per file, a long series of short files would never pause.
- */
+/** Counted over all files, so that a long series of short files pauses too. */
 let chunksRead = 0;
 
 /**
@@ -41,7 +37,7 @@ export async function* readFileBytes(file: string): AsyncGenerator<Uint8Array> {
   }
 }
 
-/** Chunk size for reading a byte range. It is small because many ranges may be read concurrently. */
+/** Small, because many ranges may be read concurrently. */
 const rangeChunkBytes = 1 << 17;
 
 /** Yields the bytes from offset `from` up to, but not including, `to`. Each chunk overwrites the previous one. */

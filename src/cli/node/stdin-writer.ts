@@ -1,4 +1,3 @@
-/** Uses Linux's /proc to detect whether another process writes to the pipe on standard input. */
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 
 /** The bits in a file's open flags that mean write access: O_WRONLY and O_RDWR. */
@@ -28,8 +27,7 @@ function parentOf(pid: string): string | undefined {
   return /^PPid:\s*(\d+)/m.exec(textOf(`/proc/${pid}/status`))?.[1];
 }
 
-// Lists a folder under /proc, or returns [] on any error. Errors are normal there: a process can exit at any time, and
-// other users' processes are not readable.
+// Errors are normal under /proc: a process can exit at any time, and other users' processes are not readable.
 
 function entries(folder: string): string[] {
   try {

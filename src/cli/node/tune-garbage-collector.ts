@@ -3,11 +3,9 @@
  * faster.
  */
 
-/**
- * The total input size in bytes above which the garbage collector is tuned. Smaller input needs little memory anyway.
- */
+/** Smaller input needs little memory anyway. */
 const tuningThresholdBytes = 4 << 20;
-/** The size limit, in bytes, for V8's young generation (the part of the heap for new objects). */
+/** For V8's young generation, the part of the heap for new objects. */
 const maxYoungBytes = 16_000_000;
 
 type V8 = typeof import("node:v8");
@@ -16,14 +14,10 @@ let v8: V8 | undefined;
 let bytesRead = 0;
 let isCapped = false;
 
-/**
- * Passes a stream through unchanged. If the input turns out to be large, it tunes V8's garbage collector to use less
- * memory.
- */
 export async function* limitHeapGrowth(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for await (const chunk of chunks) {
     if (bytesRead + chunk.length > tuningThresholdBytes) {
-      // Load node:v8 only for large input, because loading it takes several milliseconds.
+      // Loading node:v8 takes several milliseconds.
       v8 ??= await import("node:v8");
       if (bytesRead > tuningThresholdBytes) capYoungGeneration(v8);
       else collectSooner(v8);
@@ -40,7 +34,6 @@ function collectSooner({ setFlagsFromString }: V8): void {
   setFlagsFromString("--no-allocation-site-pretenuring");
 }
 
-/** Stops V8's heap for new objects (the young generation) from growing once it has reached `maxYoungBytes`. */
 function capYoungGeneration({ getHeapSpaceStatistics, setFlagsFromString }: V8): void {
   if (isCapped) return;
   const young = getHeapSpaceStatistics().find(({ space_name: name }) => name === "new_space");
@@ -49,16 +42,9 @@ function capYoungGeneration({ getHeapSpaceStatistics, setFlagsFromString }: V8):
   setFlagsFromString("--semi-space-growth-factor=1");
 }
 
-/**
- * The number of servers above which the garbage collector is tuned. Simulating such a large election allocates very
- * many short-lived objects.
- */
 const largeEnsemble = 200;
 
-/**
- * Tunes V8's garbage collector for simulating a large ensemble. Otherwise V8 may treat the many short-lived vote
- * messages as long-lived, which doubles time and memory.
- */
+/** V8 may treat the many short-lived votes of a large ensemble as long-lived, which doubles time and memory. */
 export async function prepareHeapFor(servers: number): Promise<void> {
   if (servers <= largeEnsemble) return;
   v8 ??= await import("node:v8");

@@ -1,9 +1,8 @@
-/** Synchronous writes to file descriptors, and atomic writes to output files. */
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { ClosedPipeError, type OutputFile } from "../../app/files/io.ts";
 
-/** Writes a whole string synchronously, so that the caller can catch errors such as a closed pipe or a full disk. */
+/** Synchronous, so that the caller can catch errors such as a closed pipe or a full disk. */
 export function writeAll(fd: number, text: string): void {
   const bytes = Buffer.from(text);
   for (let at = 0; at < bytes.length; ) {
@@ -26,10 +25,7 @@ export function createOutputFile(file: string): OutputFile {
   return found && !found.isFile() ? createDirect(file) : createAtomic(resolveSymlink(file), found?.mode);
 }
 
-/**
- * Returns the file that a symbolic link points to, even if that file does not exist yet. Writing there keeps the link
- * intact.
- */
+/** Follows the link even if its target does not exist yet. Writing there keeps the link intact. */
 function resolveSymlink(file: string): string {
   const isLink = fs.lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink();
   return isLink ? resolveSymlink(path.resolve(path.dirname(file), fs.readlinkSync(file))) : file;

@@ -12,14 +12,12 @@ const informalNames: Readonly<Record<string, string>> = {
   ...{ 繁體: "zh-TW", 繁體中文: "zh-TW", 正體中文: "zh-TW", english: "en", 英文: "en" },
 };
 
-/** Creates the `--lang` option. Every command has it, because every command can print errors. */
+/** Every command has `--lang`, because every command can print errors. */
 export function langOption(): Option {
   return new Option("--lang <language>").choices(languages).argParser((text: string) => {
-    // Also accept a locale name such as zh_CN.UTF-8.
     const language = parseLanguageName(normalizeLanguageName(text));
     if (language) return language;
-    // For an unknown two-letter code, list all languages. "Did you mean …?" would not help, because any two such codes
-    // look similar.
+    // "Did you mean …?" would not help, because any two-letter codes look similar.
     const isShort = text.length <= 2;
     const fault: ErrorCode = isShort
       ? ["unknownOf", "language", quote(text), languages]
@@ -28,7 +26,6 @@ export function langOption(): Option {
   });
 }
 
-/** Returns the `--lang` value if there is one, otherwise the language from ZK_ELECT_LANG or the locale. */
 export function resolveLanguage(lang: Language | undefined, env: Io["env"]): Language {
   return lang ?? languageOfLocale(env["ZK_ELECT_LANG"] || env["LC_ALL"] || env["LC_MESSAGES"] || env["LANG"] || "");
 }
@@ -44,7 +41,6 @@ export function languageFromArgv(argv: readonly string[], env: Io["env"]): Langu
   return resolveLanguage(parseLanguageName(normalizeLanguageName(asked.at(-1) ?? "")), env);
 }
 
-/** Strips a locale's charset and resolves informal names: `zh_CN.UTF-8` gives `zh_CN`, and `cn` gives `zh-CN`. */
 function normalizeLanguageName(text: string): string {
   const name = text.replace(/[.@].*/s, "");
   return informalNames[name.toLowerCase()] ?? name;

@@ -19,7 +19,6 @@ const formatsByExtension: Readonly<Record<string, readonly string[]>> = {
   jsonl: ["ndjson"],
 };
 
-/** Converts a format name that the user typed to one of the `known` formats. Example: `md` gives `markdown`. */
 export function resolveFormatName<T extends string>(typed: string, known: readonly T[]): T | undefined {
   const name = typed.toLowerCase();
   const others = Object.hasOwn(formatsByExtension, name) ? (formatsByExtension[name] ?? []) : [];

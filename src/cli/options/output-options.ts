@@ -16,7 +16,6 @@ import { resolveFormatName } from "./output-format.ts";
 export const traceOutputFormats = ["table", "markdown", "csv", "ndjson", "json", ...pictureFormats, "html"] as const;
 export type Format = (typeof traceOutputFormats)[number];
 
-/** The options of the commands that print an election as tables or as a trace. */
 export interface TraceOutputOptions {
   format: Format;
   output?: string;
@@ -26,18 +25,15 @@ export interface TraceOutputOptions {
   rounds?: { from: number; to: number };
   server?: number[];
   phases?: true;
-  /** `--messages`: show every message between the servers, instead of the summarized election table. */
   messages?: true;
-  /** `--full`: show every scenario step, even in a long scenario. */
   full?: true;
   step?: number;
 }
 
 /**
- * Adds the `TraceOutputOptions` to a command. If both `--json` and `--format` are given, the last one wins.
+ * If both `--json` and `--format` are given, the last one wins.
  *
  * @param json the format that `--json` selects
- * @param formats the formats that the command supports
  */
 export function addTraceOutputOptions(
   command: Command,
@@ -61,7 +57,6 @@ export function addTraceOutputOptions(
     .option("--no-color");
 }
 
-/** Options of the commands that print a report instead of a trace. */
 export interface TextOptions<Format extends string> {
   format: Format;
   output?: string;
@@ -70,13 +65,7 @@ export interface TextOptions<Format extends string> {
   lang?: Language;
 }
 
-/**
- * Adds options such as `--format` and `--output` to a command that prints a report. If both `--json` and `--format` are
- * given, the last one wins.
- *
- * @param formats the supported formats, default first. If `document` is not among them, `--format document` is accepted
- *   as an alias for `--format json`.
- */
+/** @param formats default first. If `document` is not among them, it is an alias for `json`. */
 export function addTextOptions(command: Command, formats: readonly [string, ...string[]]): Command {
   const all = [...new Set([...formats, "document"])];
   return command
@@ -108,7 +97,6 @@ export function optionValueError(option: string, expected: MessagePart, found: s
   return new InputError([{ path: `--${option}`, fault: ["expected", expected, ["written", quote(found)]] }]);
 }
 
-/** Returns a parser for `--format`. It also accepts a file extension, such as `md` for `markdown`. */
 export function formatParser<T extends string>(known: readonly T[]): (text: string) => T {
   return (text) => {
     const format = resolveFormatName(text, known);
@@ -119,7 +107,6 @@ export function formatParser<T extends string>(known: readonly T[]): (text: stri
   };
 }
 
-/** Returns a parser for a round or a range of rounds, such as `2` or `1-3`. `option` is the name used in errors. */
 export function roundsParser(option: string): (text: string) => { from: number; to: number } {
   return (text) => {
     const [, from, to] = /^(\d{1,9})(?:-(\d{1,9}))?$/.exec(toAsciiPunctuation(text)) ?? [];
@@ -143,10 +130,6 @@ export function parseSids(text: string): number[] {
 
 const pipeWidth = 80;
 
-/**
- * Returns the output style: language, width, symbols and colour. A terminal gets its own width, and a pipe or a file
- * gets 80 columns.
- */
 export function resolveStyle(
   options: Pick<TraceOutputOptions, "ascii" | "color" | "output">,
   { io, language }: { readonly io: Io; readonly language: Language },

@@ -3,7 +3,7 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { type ScenarioFlags, type StepFlag, stepFlags } from "../../scenario/flags/apply-flags.ts";
 
-/** Flags that may be given only once, each with its value placeholder for the help. */
+/** Each with its placeholder for the help. */
 const singleUseFlags = {
   servers: "<n|sids>",
   zxid: "<zxids>",
@@ -20,14 +20,11 @@ const singleUseFlags = {
 
 type SingleUseFlag = keyof typeof singleUseFlags;
 
-/**
- * The command-line flags that describe a scenario. Every value is an array, so that a repeated flag can be detected.
- */
+/** Every value is an array, so that a repeated flag can be detected. */
 export type ScenarioOptions = { readonly [Flag in SingleUseFlag]?: readonly string[] } & {
   readonly steps?: readonly StepFlag[];
 };
 
-/** Adds the flags that define or modify a scenario, such as `--servers` and `--fail`, to a command. */
 export function addScenarioOptions(command: Command): Command {
   const gather = (text: string, before: readonly string[] = []) => [...before, text];
   for (const [name, value] of Object.entries(singleUseFlags)) {
@@ -44,11 +41,6 @@ export function addScenarioOptions(command: Command): Command {
   return command;
 }
 
-/**
- * Converts parsed command-line options to scenario flags.
- *
- * @throws {InputError} if a flag such as `--servers` was given twice
- */
 export function toScenarioFlags(options: ScenarioOptions): ScenarioFlags {
   const flags: Record<string, string> = {};
   const faults: LocatedError[] = [];

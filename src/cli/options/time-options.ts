@@ -11,7 +11,6 @@ export function parseTimeOption(option: string, text: string | undefined, zone: 
   return moment;
 }
 
-/** `--tz`: the time zone of log timestamps that have none. */
 export function zoneOption(): Option {
   return new Option("--tz <zone>").argParser(parseZone);
 }

@@ -16,7 +16,6 @@ export function trackFreeRows(io: Io): { readonly io: Io; freeRows(): number } {
   const counted =
     <T>(print: (text: string) => T) =>
     (text: string) => {
-      // Measure no more than a screenful of long output.
       if (free > 0) free -= heightOf(text.split("\n", rows).join("\n"), columns);
       return print(text);
     };

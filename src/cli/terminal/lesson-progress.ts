@@ -35,7 +35,6 @@ function currentNumber(savedNumber: number, savedId: unknown): number {
   return ids.indexOf(savedId ?? idsOfOldFiles[savedNumber - 1]) + 1;
 }
 
-/** Loads the saved progress. A missing or invalid file counts as no progress. */
 export function loadProgress(io: Io): LessonProgress {
   const text = io.loadState();
   if (text === undefined) return noProgress;

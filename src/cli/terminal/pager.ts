@@ -61,9 +61,6 @@ export class Screen {
     this.#linesSinceInput += height;
   }
 
-  /**
-   * Prints long text one paragraph at a time. When the screen is full, it waits for Enter before the next paragraph.
-   */
   async printParagraphs(text: string): Promise<void> {
     for (const paragraph of splitIntoParagraphs(text)) await this.print(paragraph);
   }
@@ -87,12 +84,10 @@ export class Screen {
   }
 }
 
-/** Splits text before each empty line. */
 function splitIntoParagraphs(text: string): string[] {
   return text === "" ? [] : text.split(/(?<=[^\n]\n)(?=\n)/);
 }
 
-/** Yields typed input line by line, including a last line that has no newline. */
 async function* splitIntoLines(pieces: AsyncIterable<string>): AsyncGenerator<string> {
   let rest = "";
   for await (const piece of pieces) {

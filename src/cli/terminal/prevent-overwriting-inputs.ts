@@ -32,8 +32,7 @@ export function protectInputs(io: Io): Io {
       const outputFile = io.create(file);
       const commit = () => {
         try {
-          // The program may have read more input files since it created this output file. Check again that saving will
-          // not overwrite one of them.
+          // The program may have read more inputs since it created this file.
           check(file);
         } catch (error) {
           outputFile.discard();

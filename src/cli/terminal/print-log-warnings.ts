@@ -14,22 +14,18 @@ import type { CommandContext } from "../context.ts";
 import { formatLocatedError } from "./print-warnings.ts";
 import { ProgressLine } from "./progress-indicator.ts";
 
-/** The maximum number of log files for which the same warning is printed. Further files are only counted. */
+/** Further files are only counted. */
 const maxFilesPerWarning = 10;
 
 export function withLogNotices(context: CommandContext): CommandContext & LogContext {
   return { ...context, createLogListener: () => new LogNotices(context) };
 }
 
-/**
- * Formats the message "no election, because the servers ran standalone". `records` are the log lines that show this.
- */
 export function formatStandaloneNotice(records: NoElection["standalone"], language: Language): string {
   const [first] = records;
   return logMessagesOf(language).alone(sidsOf(records.filter(({ sid }) => sid >= 0)), `${first?.file}:${first?.line}`);
 }
 
-/** Prints notices about logs on standard error, one per line, and shows the progress of reading. */
 export class LogNotices implements LogListener {
   readonly messages: LogMessages;
   readonly progress: ProgressLine;

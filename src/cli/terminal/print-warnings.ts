@@ -12,7 +12,6 @@ export function formatLocatedError({ fault, ...place }: LocatedError, language: 
   return formatProblem({ ...place, message: formatErrorCode(fault, errorMessagesOf(language)) });
 }
 
-/** Formats a note for the user, such as "this column was skipped", as one line in the given language. */
 export function formatNotice(notice: Notice, language: Language): string {
   const messages = noticeMessagesOf(language);
   switch (notice.kind) {

@@ -14,7 +14,7 @@ export class ProgressLine {
     this.#io = io;
   }
 
-  /** Updates the progress line, at most once every 200 ms. `text` is called only if the line is redrawn. */
+  /** `text` is called only if the line is redrawn. */
   update(text: () => string): void {
     if (!this.#io.notes.isTTY || this.#isOver) return;
     const now = this.#io.elapsedMs();
@@ -24,13 +24,13 @@ export class ProgressLine {
     this.#io.notes.write(`\rzk-elect: ${text()}\u001b[K`);
   }
 
-  /** Erases the progress line. Call this before writing anything else to the terminal. */
+  /** Call this before writing anything else to the terminal. */
   clear(): void {
     if (this.#shown) this.#io.notes.write("\r\u001b[K");
     this.#shown = false;
   }
 
-  /** Erases the progress line and disables further updates, because the command's own output has started. */
+  /** Call this when the command's own output has started. */
   end(): void {
     this.clear();
     this.#isOver = true;

@@ -5,7 +5,6 @@ import type { Style } from "../../render/style.ts";
 import { blocksToText } from "../../render/terminal-text.ts";
 import type { Screen } from "./pager.ts";
 
-/** The terminal on which a quiz or lesson is running. */
 export interface PromptSession {
   readonly screen: Screen;
   readonly style: Style;
@@ -19,16 +18,11 @@ export interface Score {
   readonly stopped: boolean;
 }
 
-/** Prints blocks of text, and keeps them together on one screen if possible. */
 export function printBlocks({ screen, style }: PromptSession, blocks: readonly Block[]): Promise<void> {
   return screen.print(blocksToText(blocks, style));
 }
 
-/**
- * Asks each question, and explains the right answer after each reply.
- *
- * @param total the number of questions, or undefined if they never end
- */
+/** @param total undefined if the questions never end */
 export async function askQuestions(
   questions: AsyncIterable<QuizQuestion> | Iterable<QuizQuestion>,
   total: number | undefined,
@@ -49,10 +43,7 @@ export async function askQuestions(
   return { right, asked, stopped: false };
 }
 
-/**
- * Prompts for an answer and returns its letter. Returns "" if the user only presses Enter, and undefined if the user
- * quits.
- */
+/** Returns the answer's letter, "" if the user only presses Enter, and undefined if the user quits. */
 async function askForChoice({ choices }: QuizQuestion, session: PromptSession): Promise<string | undefined> {
   const { screen, texts } = session;
   const keys = choices.map(({ key }) => key);

@@ -11,7 +11,6 @@ import { formatLocatedError } from "./print-warnings.ts";
 /** The documented exit codes. Scripts depend on them, so they must not change. */
 export const exitCode = { done: 0, negative: 1, badInput: 2, bug: 3, undecided: 4 } as const;
 
-/** Prints an error, one line per problem, and returns the exit code. */
 export function reportError(error: unknown, io: Io, language: Language): number {
   if (error instanceof ClosedPipeError) return exitCode.done;
   const print = ({ fault, ...place }: LocatedError) => {

@@ -3,7 +3,6 @@ import type { Language } from "../../messages/languages.ts";
 import { noticeMessagesOf } from "../../messages/translations.ts";
 import { Screen } from "./pager.ts";
 
-/** The parts of a rendered election table. Each part ends with a newline. */
 interface TableParts {
   /** The first sentence, which names the winner. */
   readonly headline: string;

@@ -1,6 +1,5 @@
 /**
- * Prints suggestions for the next command to try, below the output of `simulate` and `explain`. They appear only on a
- * terminal, and only as many as fit on the screen below the answer.
+ * Suggests the next command below the output of `simulate` and `explain`: only on a terminal, and only as many as fit.
  */
 
 import type { Example } from "../../messages/help.en.ts";
@@ -17,7 +16,6 @@ import type { CommandContext } from "../context.ts";
 import { isStdout } from "../options/output-options.ts";
 import { formatExamples } from "../usage/help-format.ts";
 
-/** The facts about an election's result that are needed to suggest a command such as `explain --why-not 4`. */
 export interface ElectionEnding {
   readonly leader: number | null;
   /** The running voter with the highest sid, if it lost the election. Many users expect it to win. */
@@ -46,10 +44,6 @@ export function summarizeEnding(
   return { leader, highestLoser, highestDownVoter: largest(true) };
 }
 
-/**
- * After a command has run, zk-elect suggests what to try next. These are the user's arguments that it needs for those
- * suggestions.
- */
 interface CopiedArguments {
   /** The command-line arguments that name the scenario. Undefined if it came through a pipe. */
   readonly scenarioArguments: readonly string[] | undefined;
@@ -59,10 +53,6 @@ interface CopiedArguments {
 
 interface SimulateOutputInfo {
   readonly isZooKeeper: boolean;
-  /**
-   * True if the user passed `--messages` or a similar option to `simulate`. There is then no need to suggest
-   * `--messages`.
-   */
   readonly messages: boolean;
   /** The example cluster that `simulate` used because it was given no arguments. */
   readonly fromFlags: Cluster | undefined;
@@ -84,13 +74,7 @@ export function printSimulateHints(
   });
 }
 
-/**
- * Suggests commands to try next, such as `explain --why-not 4`, below the output of `explain`.
- *
- * @param ending the election's result, or undefined if the input cannot be simulated again
- * @param shown.picture the command to suggest for viewing the election as a table
- * @param shown.full true if the user passed `--full`
- */
+/** @param ending undefined if the input cannot be simulated again */
 export function printExplainHints(
   typed: CopiedArguments,
   ending: ElectionEnding | undefined,

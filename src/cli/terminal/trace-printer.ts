@@ -18,7 +18,7 @@ export interface TracePrinter {
   line(line: AnyLine): void;
 }
 
-/** Creates the printer for a format. JSON is written line by line; tables are written after the last line. */
+/** JSON is written line by line; tables are written after the last line. */
 export async function createTracePrinter(
   protocolService: ProtocolService,
   options: TraceOutputOptions & { readonly command?: string },
@@ -77,7 +77,6 @@ function jsonPrinter(output: Target): TracePrinter {
   };
 }
 
-/** Returns exit code 1 if the result does not match the scenario's `expect` field, and otherwise 0. */
 export function expectationExitCode(result: AnyResult): number {
   return result.expect === "failed" ? exitCode.negative : exitCode.done;
 }

@@ -3,9 +3,9 @@ import { ClosedPipeError, type Io, type OutputFile, type Terminal } from "../../
 import { InputError } from "../../errors/input-error.ts";
 import { isStdout } from "../options/output-options.ts";
 
-/** Output is buffered up to this many UTF-16 code units before it is written. */
+/** In UTF-16 code units. */
 const chunkSize = 1 << 16;
-/** Maximum output that is buffered for the pager, in UTF-16 code units. Longer output is written directly. */
+/** In UTF-16 code units. Longer output is written directly, without a pager. */
 const maxPagedSize = 1 << 20;
 
 /** A command's buffered output: standard output, or a file that appears only when it is complete. */
@@ -14,16 +14,10 @@ export class Output {
   readonly #file: OutputFile | undefined;
   readonly #name: string | undefined;
   #buffer = "";
-  /**
-   * The terminal on which long output is shown in a pager. Undefined if paging is off, or if output has already
-   * started.
-   */
+  /** Undefined if paging is off, or if output has already started. */
   #terminal: Terminal | undefined;
 
-  /**
-   * Opens the output. `beforeWrite` is called before each write to standard output, for example to erase a progress
-   * line.
-   */
+  /** @param beforeWrite called before each write to standard output, for example to erase a progress line */
   constructor(io: Io, file: string | undefined, beforeWrite: () => void = () => undefined) {
     const isPaged = io.stdout.rows !== undefined && io.env["ZK_ELECT_PAGER"] !== "";
     this.#terminal = isStdout(file) && isPaged ? io.stdout : undefined;
@@ -56,12 +50,10 @@ export class Output {
     this.flush();
   }
 
-  /** Gives the temporary output file its final name, after a successful run. */
   commit(): void {
     this.#guard(() => this.#file?.commit());
   }
 
-  /** Discards the output file after a failure, leaving any existing file unchanged. */
   abandon(): void {
     this.#file?.discard();
   }
@@ -76,11 +68,7 @@ export class Output {
   }
 }
 
-/**
- * Runs an action that writes output. An output file is kept only if the action succeeds.
- *
- * @param beforeWrite called before each write to standard output
- */
+/** An output file is kept only if the action succeeds. */
 export async function writeOutput<T>(
   io: Io,
   file: string | undefined,

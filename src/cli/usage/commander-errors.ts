@@ -5,7 +5,6 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 const suggestion = String.raw`(?:\n\(Did you mean (?:one of )?(?<near>.*)\?\))?`;
 
 interface MessageParts {
-  /** The name quoted in an error message from the Commander library, such as `--foo` in "unknown option '--foo'". */
   name?: string;
   near?: string;
   expected?: string;

@@ -18,10 +18,7 @@ export function groupCommands(program: Command): void {
   }
 }
 
-/**
- * Configures how a command prints its help. Commander does the layout. The messages come from `locales/` and are looked
- * up only when help is printed.
- */
+/** The messages are looked up only when help is printed. */
 export function createHelpConfiguration(command: Command, language: () => Language): HelpConfiguration {
   const texts = () => helpMessagesOf(language());
   const own = () => commandHelp(texts(), command.name());
@@ -52,7 +49,6 @@ export function createHelpConfiguration(command: Command, language: () => Langua
   };
 }
 
-/** Returns the help messages of a command, or undefined for the top-level program. */
 function commandHelp({ commands }: HelpMessages, name: string): CommandHelp | undefined {
   return Object.hasOwn(commands, name) ? commands[name as keyof typeof commands] : undefined;
 }

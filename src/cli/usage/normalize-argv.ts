@@ -1,4 +1,3 @@
-/** Rewrites common variants of command-line arguments to the form that Commander expects. */
 import type { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
 
@@ -8,7 +7,6 @@ const typographicDashes = /^(?:[\u2013\u2014\uff0d]{1,2}|\u2014-|-\u2014)(?=[a-z
 const quietWords: readonly string[] = ["-q", "--quiet"];
 const helpWords: readonly string[] = ["-h", "--help"];
 
-/** Joins `--color never` into the single argument `--color=never`. */
 function joinColorValues(words: readonly string[]): readonly string[] {
   const isWhen = (at: number) =>
     /^--colou?r$/.test(words[at - 1] ?? "") && /^(?:always|never|auto)$/.test(words[at] ?? "");
@@ -73,7 +71,6 @@ const synonyms: readonly (readonly string[])[] = [
 /** Options that are never reported as unknown. They are silently dropped for a command that does not support them. */
 const ignorableOptions: readonly string[] = ["--ascii", "--no-color"];
 
-/** Other common ways to ask for the version. */
 const versionWords: readonly string[] = ["-v", "version"];
 
 /** Replaces option aliases with the real options. Example: `--csv` becomes `--format csv`. */

@@ -1,6 +1,5 @@
 import { starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 
-/** ZooKeeper's built-in scenarios as `zk-elect scenarios` lists them: by topic, and the simplest first. */
 export const scenarioGroups = [
   { topic: "start", names: starterScenarios },
   {

@@ -7,7 +7,6 @@ import { protocolExtensions } from "../../app/protocols/registry.ts";
 import { lessonIds } from "../../app/teaching/lessons.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 
-/** Returns the sorted shell completions for the last, partly typed word. */
 export async function findCompletions(words: readonly string[], program: Command): Promise<string[]> {
   const partial = words.at(-1) ?? "";
   const before = words.slice(0, -1);

@@ -1,6 +1,3 @@
-/**
- * Handles a term or question typed in place of a command: `zk-elect quorum`, `zk-elect "why an odd number of servers"`.
- */
 import { CommanderError } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
@@ -9,10 +6,6 @@ import { formatShellCommand } from "../../text/shell-quote.ts";
 import { resolveStyle } from "../options/output-options.ts";
 import { addSuggestion } from "./suggest-option.ts";
 
-/**
- * Adds a suggestion to a usage error. If the user typed a term or question instead of a command, suggests the command
- * that can answer it.
- */
 export async function addCommandSuggestion(error: unknown, argv: readonly string[], io: Io): Promise<unknown> {
   const end = argv.findIndex((word) => word.startsWith("-"));
   const words = end === -1 ? argv : argv.slice(0, end);

@@ -1,4 +1,3 @@
-/** Suggests corrections for unknown commands, options and arguments. */
 import { CommanderError } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { isLogName } from "../../app/files/recognize-log-files.ts";
@@ -13,10 +12,7 @@ const scenarioOptions = `servers zxid epoch observers leader down start fail res
 const outputOptions = "format json output lang ascii no-color";
 
 /**
- * The option names of each command, except `--help`, for suggesting a correction to a mistyped option.
- *
- * They are repeated here so that making a suggestion does not have to load every command's module. A test checks that
- * this list matches the commands.
+ * Repeated here, so that a suggestion does not load every command. A test checks that the list matches the commands.
  */
 export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   Object.entries({
@@ -39,11 +35,7 @@ export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> =
   }).map(([command, options]) => [command, options.split(" ")]),
 );
 
-/**
- * Returns an error that suggests a correction, or the original error if there is no suggestion.
- *
- * @param argv the arguments, starting with the command if there is one
- */
+/** Returns the original error if there is no suggestion. */
 export function addSuggestion(error: unknown, argv: readonly string[], io: Io): unknown {
   const fault =
     error instanceof InputError
@@ -127,8 +119,7 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
   const field = Object.hasOwn(scenarioOnlyFields, long) ? scenarioOnlyFields[long] : undefined;
   if (field && optionNamesByCommand[name]?.includes("servers")) return ["fieldAsOption", quote(`--${long}`), ...field];
   if (owners.length > 0) return ["optionOf", quote(option), owners];
-  // Find similar option names here instead of using Commander's "did you mean". This search also knows synonyms, such
-  // as `--crash` for `--fail`.
+  // Unlike Commander's "did you mean", this search knows synonyms, such as `--crash` for `--fail`.
   const fault = unknownNameErrorCode("option", long, optionNamesByCommand[name] ?? []);
   const near = fault[0] === "unknownNear" && option.startsWith("--") ? fault[3] : [];
   return near.length > 0
@@ -136,10 +127,7 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
     : ["unknown", "option", quote(option)];
 }
 
-/**
- * Users may type an option such as `--weight`, although `weight` can only be set in a scenario file. This maps each
- * such option to the field's name, and to a built-in scenario that uses the field.
- */
+/** Fields that only a scenario file can set, each with a built-in scenario that uses it. */
 const scenarioOnlyFields: Readonly<Record<string, readonly [field: string, example: string]>> = {
   title: ["title", "late-joiner"],
   expect: ["expect", "late-joiner"],
@@ -157,7 +145,6 @@ function toSetOption(option: string, argv: readonly string[]): string | undefine
   return field === undefined || value === undefined ? undefined : `--set ${field}=${value}`;
 }
 
-/** Matches the option names that other tools use for the input file. */
 const inputFileOption = /^--?(?:f\w*|i|in|input|c|config|conf|scenario|cluster|from)$/;
 
 function suggestFileArgument(file: string, [name = ""]: readonly string[]): ErrorCode {
