@@ -21,6 +21,7 @@ export {
 } from "./library/explain.ts";
 export type { Files } from "./library/in-memory-files.ts";
 export { type DiagnoseOptions, diagnose, type TraceLogsOptions, traceLogs } from "./library/logs.ts";
+export type { Settings, TextOptions } from "./library/options.ts";
 export type {
   ClusterDescription,
   LinkDescription,
@@ -29,10 +30,9 @@ export type {
   ServerDescription,
   StepDescription,
   ZxidText,
-} from "./library/scenario-argument-types.ts";
+} from "./library/scenario.ts";
 export { type Run, run, simulate, simulateProtocol } from "./library/simulate.ts";
 export { readTrace, traceText } from "./library/traces.ts";
-export type { Settings, TextOptions } from "./library/validate-options.ts";
 export type { Language } from "./messages/languages.ts";
 export { builtinScenarios } from "./scenario/importers/builtin-scenarios.ts";
 export type { Action, Cluster, LocalizedText, Network, Server, Step, Timing } from "./scenario/model/cluster.ts";

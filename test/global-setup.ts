@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { isBuilt } from "../src/build/install-and-build-if-needed.mjs";
+import { isBuilt } from "../src/build/checkout.mjs";
 
 /** Bundles the program if it is out of date, because some tests run it as its users do. */
 export default function setup(): void {

@@ -1,9 +1,9 @@
 /** Checks the table in docs/limits.md against the constants that the program enforces. A new limit needs a row in both. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { maxFaults } from "../src/app/check.ts";
+import { maxRuns } from "../src/app/compare.ts";
 import { maxBytesWithoutText } from "../src/app/files/reject-binary-streams.ts";
-import { maxRuns } from "../src/app/run/compare-protocols.ts";
-import { maxFaults } from "../src/app/run/run-model-checker.ts";
 import { maxTargets } from "../src/app/status/addresses.ts";
 import { maxQuestions } from "../src/cli/commands/quiz.ts";
 import { maxResponseBytes } from "../src/cli/node/network.ts";

@@ -2,7 +2,7 @@
 // Installs the dependencies and builds the checkout, if needed. npm runs this script before `npm start` and `npm test`,
 // and as `prepare` during an install from a git URL.
 import { fileURLToPath } from "node:url";
-import { setUp } from "./install-and-build-if-needed.mjs";
+import { setUp } from "./checkout.mjs";
 
 try {
   setUp(fileURLToPath(new URL("../..", import.meta.url)));

@@ -1,9 +1,20 @@
+import type { Command } from "commander";
 import type { Io } from "../app/files/io.ts";
 import type { Context } from "../app/input/caller.ts";
 import type { Language } from "../messages/languages.ts";
+import { heightOf } from "../render/text-width.ts";
 import { resolveLanguage } from "./options/language-option.ts";
-import { trackFreeRows } from "./terminal/free-rows.ts";
 import { formatNotice } from "./terminal/print-warnings.ts";
+
+/** A command parses options, calls `app/`, prints, and returns an exit code. */
+export interface CommandDefinition<Argument, Options> {
+  define(): Command;
+  /** Chooses the format if none was given, for a command whose default depends on its input and output. */
+  defaultFormat?(argument: Argument, options: Options, context: CommandContext): string;
+  /** Throws an InputError for bad input. */
+  run(argument: Argument, options: Options, context: CommandContext, command: Command): Promise<number>;
+}
+
 export interface CommandContext extends Context {
   /** The language from `--lang`, or else from the environment. */
   readonly language: Language;
@@ -19,5 +30,33 @@ export function createContext(untracked: Io, lang: Language | undefined): Comman
     language,
     freeRows,
     notify: (notice) => io.notes.write(`zk-elect: ${formatNotice(notice, language)}\n`),
+  };
+}
+
+/** The shell's next prompt. That of cmd.exe, like many others, takes two rows. */
+const promptHeight = 2;
+
+/**
+ * Wraps an `Io` to count what it prints on a terminal. `freeRows` returns how many more rows can be printed before the
+ * first one scrolls out of sight.
+ */
+function trackFreeRows(io: Io): { readonly io: Io; freeRows(): number } {
+  const { stdout, notes } = io;
+  const { rows, columns, page } = stdout;
+  if (rows === undefined) return { io, freeRows: () => Number.POSITIVE_INFINITY };
+  let free = rows - promptHeight;
+  const counted =
+    <T>(print: (text: string) => T) =>
+    (text: string) => {
+      if (free > 0) free -= heightOf(text.split("\n", rows).join("\n"), columns);
+      return print(text);
+    };
+  return {
+    io: {
+      ...io,
+      stdout: { ...stdout, write: counted(stdout.write), ...(page && { page: counted(page) }) },
+      notes: notes.isTTY ? { ...notes, write: counted(notes.write) } : notes,
+    },
+    freeRows: () => free,
   };
 }

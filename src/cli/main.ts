@@ -2,18 +2,18 @@ import { Command } from "commander";
 import manifest from "../../package.json" with { type: "json" };
 import type { Platform, Sink } from "../app/files/io.ts";
 import type { Language } from "../messages/languages.ts";
-import type { CommandDefinition } from "./command.ts";
 import { completionCommand } from "./commands/completion.ts";
 import { helpCommand } from "./commands/help.ts";
+import type { CommandDefinition } from "./context.ts";
 import { createContext } from "./context.ts";
 import { languageFromArgv } from "./options/language-option.ts";
 import { checkOptionCombinations } from "./options/option-combinations.ts";
 import { inferFormatFromFileName } from "./options/output-format.ts";
-import { protectInputs } from "./terminal/prevent-overwriting-inputs.ts";
+import { protectInputs } from "./protect-inputs.ts";
 import { reportError } from "./terminal/report-error.ts";
 import { createHelpConfiguration, groupCommands } from "./usage/help-format.ts";
 import { moveCommandFirst, resolveOptionAliases } from "./usage/normalize-argv.ts";
-import { addCommandSuggestion } from "./usage/suggest-command.ts";
+import { addCommandSuggestion } from "./usage/suggest.ts";
 
 type AnyCommand = CommandDefinition<unknown, object>;
 

@@ -1,6 +1,6 @@
-import { validateCheckSettings } from "../app/run/run-model-checker.ts";
+import { validateCheckSettings } from "../app/check.ts";
 import { type CheckResult, type CheckSettings, checkElection } from "../zookeeper/check/check-election.ts";
-import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario-argument-types.ts";
+import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 
 /** Options for checking an election from code. Each field is named after a command-line option of `zk-elect check`. */
 export interface CheckOptions extends CheckSettings, Pick<ScenarioOptions, "set"> {}

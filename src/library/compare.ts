@@ -1,18 +1,17 @@
-import { comparableProtocolNames } from "../app/protocols/protocol-names.ts";
 import {
   type ComparedProtocol,
   compareProtocols as compareSystems,
   formatComparison,
   loadComparedProtocols,
   maxRuns,
-} from "../app/run/compare-protocols.ts";
+} from "../app/compare.ts";
+import { comparableProtocolNames } from "../app/protocols/registry.ts";
 import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { pathToLocation } from "../errors/field-path.ts";
 import { InputError } from "../errors/input-error.ts";
 import { serializeCluster } from "../scenario/normalize/to-json.ts";
-import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario-argument-types.ts";
-import { createStyle } from "./text-output-options.ts";
-import { type TextOptions, validateFormat } from "./validate-options.ts";
+import { createStyle, type TextOptions, validateFormat } from "./options.ts";
+import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 
 const formats = ["text", "markdown", "csv", "json"] as const;
 

@@ -6,7 +6,7 @@ import { traceHeader } from "../simulation/trace-header.ts";
 import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
 import type { AnyEvent, AnyResult, OwnEvent, ProtocolEvent, ProtocolResult } from "../trace/format/protocol-events.ts";
 import { simulate as simulateZooKeeper } from "../zookeeper/simulation/simulate.ts";
-import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario-argument-types.ts";
+import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 
 /**
  * Simulates a scenario under ZooKeeper's election.

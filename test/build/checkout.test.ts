@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { setUp } from "../../src/build/install-and-build-if-needed.mjs";
+import { setUp } from "../../src/build/checkout.mjs";
 
 describe("setting up a checkout", () => {
   let root = "";

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import type { OutputFile, Platform as Surroundings } from "../../src/app/files/io.ts";
 import { main } from "../../src/cli/main.ts";
-import { createNodeIo } from "../../src/cli/node/files-and-streams.ts";
+import { createNodeIo } from "../../src/cli/node/platform.ts";
 import type { ByteSource } from "../../src/formats/archives/byte-stream.ts";
 import type { Network } from "../../src/status/network.ts";
 

@@ -2,9 +2,9 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { type ComparedProtocol, loadComparedProtocols } from "../../src/app/compare.ts";
 import { builtin } from "../../src/app/protocols/parse-scenario.ts";
-import { comparableProtocolNames } from "../../src/app/protocols/protocol-names.ts";
-import { type ComparedProtocol, loadComparedProtocols } from "../../src/app/run/compare-protocols.ts";
+import { comparableProtocolNames } from "../../src/app/protocols/registry.ts";
 import { InputError } from "../../src/errors/input-error.ts";
 import { builtinDescription, builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";

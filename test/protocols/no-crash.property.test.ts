@@ -1,7 +1,7 @@
 /** Tests that no valid scenario ends in an internal error (exit code 3), under any protocol, command or format. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { comparableProtocolNames } from "../../src/app/protocols/protocol-names.ts";
+import { comparableProtocolNames } from "../../src/app/protocols/registry.ts";
 import { serializeStep } from "../../src/scenario/normalize/to-json.ts";
 import { run } from "../cli/fake-io.ts";
 import { property, runs } from "../property-runs.ts";

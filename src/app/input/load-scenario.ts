@@ -16,15 +16,16 @@ import { formatShellCommand } from "../../text/shell-quote.ts";
 import { fileError } from "../files/file-errors.ts";
 import type { Io } from "../files/io.ts";
 import { urlErrorCode } from "../files/reject-url.ts";
-import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
 import {
   applyProtocolOptions,
+  findIgnoredFields,
+  findProtocolSettings,
   findScenarioName,
   normalize,
+  type ProtocolOptions,
   unknownScenarioErrorCode,
 } from "../protocols/parse-scenario.ts";
-import type { Context, Notify } from "./caller.ts";
-import { findIgnoredFieldNotices } from "./ignored-field-warnings.ts";
+import type { Context, Notice, Notify } from "./caller.ts";
 
 export const defaultScenario = "five-server-restart";
 
@@ -185,4 +186,24 @@ export async function* readInputChunks(name: string, io: Io): AsyncGenerator<str
     if (error instanceof InputError) throw error;
     throw fileError(name, error);
   }
+}
+
+export function findIgnoredFieldNotices(
+  { data, implied = [] }: Description,
+  protocols: readonly string[],
+  set: readonly string[] = [],
+): Notice[] {
+  const groups = new Map<string, { readonly protocols: string[]; readonly fields: readonly string[] }>();
+  for (const protocol of protocols) {
+    const fields = findIgnoredFields(data, protocol).filter((name) => !implied.includes(name));
+    const key = [...fields].sort().join();
+    const group = groups.get(key) ?? { protocols: [], fields };
+    group.protocols.push(protocol);
+    groups.set(key, group);
+  }
+  const forOthers = findProtocolSettings(set).filter(({ protocol }) => !protocols.includes(protocol));
+  const ignoredByAll = { protocols, fields: [...new Set(forOthers.map(({ name }) => name))] };
+  return [...groups.values(), ignoredByAll]
+    .filter(({ fields }) => fields.length > 0)
+    .map((group) => ({ kind: "ignored-fields", ...group }));
 }

@@ -12,9 +12,9 @@ import type { Mistake, Question } from "../../teaching/quiz/questions/question-t
 import { quizMessagesOf } from "../../teaching/translations.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
 import { TraceView, type WholeTrace } from "../../trace/trace-view.ts";
+import type { Source } from "../explain.ts";
 import { normalize } from "../protocols/parse-scenario.ts";
-import type { Source } from "../run/explain-trace.ts";
-import { collectTrace, toWholeTrace } from "../run/read-or-simulate-trace.ts";
+import { collectTrace, toWholeTrace } from "../simulate.ts";
 import { generateRandomElection } from "./random-quiz-scenario.ts";
 
 export type { RenderedQuestion };

@@ -1,7 +1,7 @@
 import type { ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
-import { explain } from "../run/explain-trace.ts";
+import { explain } from "../explain.ts";
 
 /** A free-text quiz question: which change to the scenario makes server `sid` the leader? */
 export interface WhatIfQuestion {

@@ -1,7 +1,4 @@
 import { Command, Option } from "commander";
-import { defaultScenario, loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
-import { loadProtocol } from "../../app/protocols/load-protocol.ts";
-import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import {
   type CheckResult,
   type CheckSettings,
@@ -12,14 +9,15 @@ import {
   propertyNames,
   validateCheckSettings,
   waitRules,
-} from "../../app/run/run-model-checker.ts";
+} from "../../app/check.ts";
+import { defaultScenario, loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
+import { loadProtocol } from "../../app/protocols/load-protocol.ts";
+import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import type { CommandDefinition } from "../command.ts";
-import type { CommandContext } from "../context.ts";
+import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
-import { setOption } from "../options/protocol-options.ts";
-import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
+import { addScenarioOptions, type ScenarioOptions, setOption, toScenarioFlags } from "../options/scenario-options.ts";
 import { ProgressLine } from "../terminal/progress-indicator.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";

@@ -1,21 +1,36 @@
 import { Command, Option } from "commander";
-import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import {
-  comparableProtocolNames,
-  parseProtocolNames,
-  resolveProtocolName,
-} from "../../app/protocols/protocol-names.ts";
-import { compareProtocols, formatComparison, maxRuns } from "../../app/run/compare-protocols.ts";
-import { loadComparison } from "../../app/run/load-protocols-to-compare.ts";
+  type ComparedProtocol,
+  compareProtocols,
+  formatComparison,
+  loadComparedProtocols,
+  maxRuns,
+} from "../../app/compare.ts";
+import type { Context } from "../../app/input/caller.ts";
+import {
+  defaultScenario,
+  describesCluster,
+  findIgnoredFieldNotices,
+  loadDescriptionWithFlags,
+  resolveInputName,
+} from "../../app/input/load-scenario.ts";
+import {
+  applySettings,
+  findProtocolSettings,
+  normalizeForAnyProtocol,
+  type ProtocolOptions,
+} from "../../app/protocols/parse-scenario.ts";
+import { comparableProtocolNames, parseProtocolNames, resolveProtocolName } from "../../app/protocols/registry.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { compareMessagesOf } from "../../messages/translations.ts";
-import type { CommandDefinition } from "../command.ts";
-import type { CommandContext } from "../context.ts";
+import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { findScenarioNotices } from "../../scenario/warnings/index.ts";
+import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
-import { setOption } from "../options/protocol-options.ts";
-import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
+import { addScenarioOptions, type ScenarioOptions, setOption, toScenarioFlags } from "../options/scenario-options.ts";
 import { ProgressLine } from "../terminal/progress-indicator.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
@@ -84,4 +99,42 @@ async function run(
     output.write(formatComparison(comparison, systems, options.format, () => resolveStyle(options, context))),
   );
   return exitCode.done;
+}
+
+interface ComparisonOptions {
+  /** The names of the protocols to compare. Default: every protocol that can run the scenario. */
+  readonly protocols?: readonly string[];
+  readonly set?: readonly string[];
+}
+
+/** A protocol that cannot run the scenario is skipped with a notice, unless the user asked for it. */
+async function loadComparison(
+  scenario: string | undefined,
+  flags: ScenarioFlags,
+  { protocols, set = [] }: ComparisonOptions,
+  context: Context,
+): Promise<{ readonly cluster: Cluster; readonly systems: readonly ComparedProtocol[] }> {
+  const { io, notify } = context;
+  const input = await resolveInputName(scenario, flags, context);
+  const description = applySettings(await loadDescriptionWithFlags(input, flags, io), set);
+  const cluster = normalizeForAnyProtocol(description);
+  for (const notice of findScenarioNotices(description, cluster)) notify(notice);
+  const required = new Set([...(protocols ?? []), ...findProtocolSettings(set).map(({ protocol }) => protocol)]);
+  const systems = await loadComparedProtocols(
+    protocols ?? comparableProtocolNames,
+    cluster,
+    description,
+    required,
+    (protocol, errors) => notify({ kind: "protocol-skipped", protocol, errors }),
+  );
+  // Do not warn about ignored fields in the default example, because the user did not write it.
+  const isDefault = scenario === undefined && input === defaultScenario && !describesCluster(flags);
+  const written = isDefault ? { ...description, data: {} } : description;
+  for (const notice of findIgnoredFieldNotices(
+    written,
+    systems.map(({ name }) => name),
+    set,
+  ))
+    notify(notice);
+  return { cluster, systems };
 }

@@ -57,7 +57,7 @@ export function completionCommand(program: Command, io: Io): Command {
         io.stdout.write(scripts[kind]);
         return;
       }
-      const { findCompletions } = await import("../usage/shell-completion-candidates.ts");
+      const { findCompletions } = await import("../usage/completions.ts");
       for (const word of await findCompletions(command.args.slice(1), program)) io.stdout.write(`${word}\n`);
     });
 }

@@ -1,13 +1,12 @@
 import { Command, Option } from "commander";
+import { explain } from "../../app/explain.ts";
 import { resolveInputName } from "../../app/input/load-scenario.ts";
+import { resolveSource } from "../../app/input/open-source.ts";
 import { clusterToArguments } from "../../app/input/to-command-line.ts";
 import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
-import { explain } from "../../app/run/explain-trace.ts";
-import { resolveSource } from "../../app/run/open-scenario-or-trace.ts";
 import { normalizeSidList } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import type { CommandDefinition } from "../command.ts";
-import type { CommandContext } from "../context.ts";
+import type { CommandContext, CommandDefinition } from "../context.ts";
 import {
   addTextOptions,
   optionValueError,
@@ -17,11 +16,15 @@ import {
   roundsParser,
   type TextOptions,
 } from "../options/output-options.ts";
-import { addProtocolOptions } from "../options/protocol-options.ts";
-import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
+import {
+  addProtocolOptions,
+  addScenarioOptions,
+  type ScenarioOptions,
+  toScenarioFlags,
+} from "../options/scenario-options.ts";
+import { printExplainHints, summarizeEnding } from "../terminal/hints.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
-import { printExplainHints, summarizeEnding } from "../terminal/suggest-next-commands.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
 const explainFormats = ["text", "markdown", "json", "document", "html"] as const;
@@ -86,7 +89,7 @@ async function run(inputs: readonly string[], options: ExplainOptions, context: 
   };
   const { text, met, outcome } =
     format === "html"
-      ? await (await import("./explain-as-html.ts")).renderExplanationPage(source, options, tools, context)
+      ? await (await import("../terminal/explanation-page.ts")).renderExplanationPage(source, options, tools, context)
       : await explain(source, { ...options, format }, tools);
   await writeOutput(io, options.output, (to) => to.write(text));
   if (format === "text" && !brief && whyNot === undefined && whatIf === undefined) {

@@ -15,16 +15,14 @@ import { judgeRun } from "../../lab/verdict.ts";
 import { tableMessagesOf } from "../../messages/translations.ts";
 import { serializeStep } from "../../scenario/normalize/to-json.ts";
 import { pairZxid } from "../../zxid.ts";
-import type { CommandDefinition } from "../command.ts";
-import type { CommandContext } from "../context.ts";
+import type { CommandContext, CommandDefinition } from "../context.ts";
 import {
   addTraceOutputOptions,
   isStdout,
   optionValueError,
   type TraceOutputOptions,
 } from "../options/output-options.ts";
-import { setOption } from "../options/protocol-options.ts";
-import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
+import { addScenarioOptions, type ScenarioOptions, setOption, toScenarioFlags } from "../options/scenario-options.ts";
 import { LogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";

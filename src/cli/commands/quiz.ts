@@ -1,9 +1,9 @@
 import { Command, Option } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { resolveInputName } from "../../app/input/load-scenario.ts";
+import { resolveSource } from "../../app/input/open-source.ts";
 import { clusterToArguments } from "../../app/input/to-command-line.ts";
-import type { NoElection } from "../../app/run/logs-to-trace.ts";
-import { resolveSource } from "../../app/run/open-scenario-or-trace.ts";
+import type { NoElection } from "../../app/logs/to-trace.ts";
 import { QuizFormatter } from "../../app/teaching/format-quiz.ts";
 import { createQuiz, generateRandomQuiz, type QuizQuestion } from "../../app/teaching/generate-quiz.ts";
 import { createWhatIfQuestion, tryChange, type WhatIfQuestion } from "../../app/teaching/what-if-quiz-question.ts";
@@ -13,14 +13,13 @@ import type { Block } from "../../render/document.ts";
 import { renderBlocks } from "../../render/text-or-markdown.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import type { CommandDefinition } from "../command.ts";
-import type { CommandContext } from "../context.ts";
+import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import { Screen } from "../terminal/pager.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
 import { exitCode, reportError } from "../terminal/report-error.ts";
+import { Screen } from "../terminal/screen.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
 const questionsPerElection = 6;

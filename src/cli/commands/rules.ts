@@ -1,8 +1,7 @@
 import { Command } from "commander";
 import { formatRules, type RulesSubject } from "../../app/teaching/render-election-rules.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { CommandDefinition } from "../command.ts";
-import type { CommandContext } from "../context.ts";
+import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";

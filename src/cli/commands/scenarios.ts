@@ -1,6 +1,6 @@
 import { Command, Option } from "commander";
+import type { ScenariosDocument } from "../../app/json-output-types.ts";
 import { builtin, findMatchingScenarios } from "../../app/protocols/parse-scenario.ts";
-import type { ScenariosDocument } from "../../app/protocols/scenario-list.ts";
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
@@ -9,8 +9,7 @@ import { noticeMessagesOf } from "../../messages/translations.ts";
 import { localizeText } from "../../render/headings.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { serializeCluster } from "../../scenario/normalize/to-json.ts";
-import type { CommandDefinition } from "../command.ts";
-import type { CommandContext } from "../context.ts";
+import type { CommandContext, CommandDefinition } from "../context.ts";
 import { langOption } from "../options/language-option.ts";
 import { formatParser, outputOption } from "../options/output-options.ts";
 import { exitCode } from "../terminal/report-error.ts";

@@ -3,15 +3,18 @@ import { defaultScenario, loadCluster, resolveInputName } from "../../app/input/
 import { buildRerunArguments } from "../../app/input/to-command-line.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
-import { simulateTrace } from "../../app/run/simulate.ts";
+import { simulateTrace } from "../../app/simulate.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import type { CommandDefinition } from "../command.ts";
-import type { CommandContext } from "../context.ts";
+import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTraceOutputOptions, isStdout, type TraceOutputOptions } from "../options/output-options.ts";
-import { addProtocolOptions } from "../options/protocol-options.ts";
-import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import { printSimulateHints, summarizeEnding } from "../terminal/suggest-next-commands.ts";
+import {
+  addProtocolOptions,
+  addScenarioOptions,
+  type ScenarioOptions,
+  toScenarioFlags,
+} from "../options/scenario-options.ts";
+import { printSimulateHints, summarizeEnding } from "../terminal/hints.ts";
 import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 

@@ -4,8 +4,7 @@ import { formatStatusScenario, queryStatus, type StatusResult, watchStatus } fro
 import { InputError } from "../../errors/input-error.ts";
 import { renderChanges, renderStatus } from "../../status/report.ts";
 import { statusMessagesOf } from "../../status/translations.ts";
-import type { CommandDefinition } from "../command.ts";
-import type { CommandContext } from "../context.ts";
+import type { CommandContext, CommandDefinition } from "../context.ts";
 import {
   addTextOptions,
   isStdout,

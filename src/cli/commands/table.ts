@@ -1,8 +1,7 @@
 import { Command } from "commander";
-import { readTraceFile, rejectScenarioName } from "../../app/run/read-trace-file.ts";
+import { readTraceFile, rejectScenarioName } from "../../app/input/read-trace.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { CommandDefinition } from "../command.ts";
-import type { CommandContext } from "../context.ts";
+import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTraceOutputOptions, type TraceOutputOptions } from "../options/output-options.ts";
 import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";

@@ -53,3 +53,11 @@ export function toScenarioFlags(options: ScenarioOptions): ScenarioFlags {
   if (faults.length > 0) throw new InputError(faults);
   return { ...flags, ...(options.steps && { steps: options.steps }) };
 }
+
+export function addProtocolOptions(command: Command): Command {
+  return command.option("--protocol <name>").addOption(setOption());
+}
+
+export function setOption(): Option {
+  return new Option("--set <option=value>").argParser((text: string, before: string[] = []) => [...before, text]);
+}

@@ -1,6 +1,6 @@
 import type { Io } from "../../app/files/io.ts";
+import type { NoElection } from "../../app/logs/to-trace.ts";
 import type { LogContext, LogListener, LogNotice } from "../../app/logs/warnings.ts";
-import type { NoElection } from "../../app/run/logs-to-trace.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";
 import type { LogWarning } from "../../logs/model/log-record-types.ts";

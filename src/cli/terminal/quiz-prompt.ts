@@ -3,7 +3,7 @@ import type { QuizQuestion } from "../../app/teaching/generate-quiz.ts";
 import type { Block } from "../../render/document.ts";
 import type { Style } from "../../render/style.ts";
 import { blocksToText } from "../../render/terminal-text.ts";
-import type { Screen } from "./pager.ts";
+import type { Screen } from "./screen.ts";
 
 export interface PromptSession {
   readonly screen: Screen;

@@ -1,7 +1,7 @@
 import type { Io } from "../../app/files/io.ts";
 import type { Language } from "../../messages/languages.ts";
 import { noticeMessagesOf } from "../../messages/translations.ts";
-import { Screen } from "./pager.ts";
+import { Screen } from "./screen.ts";
 
 interface TableParts {
   /** The first sentence, which names the winner. */

@@ -6,7 +6,7 @@ import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findLogs, openLog } from "../../../src/app/files/find-log-files.ts";
 import { isLogName } from "../../../src/app/files/recognize-log-files.ts";
-import { createNodeIo } from "../../../src/cli/node/files-and-streams.ts";
+import { createNodeIo } from "../../../src/cli/node/platform.ts";
 import { InputError } from "../../../src/errors/input-error.ts";
 import type { LogWarning } from "../../../src/logs/model/log-record-types.ts";
 

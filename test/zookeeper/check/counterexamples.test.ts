@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { InputError } from "../../../src/errors/input-error.ts";
 import { type CheckOptions, check } from "../../../src/library/check.ts";
-import type { Scenario } from "../../../src/library/scenario-argument-types.ts";
+import type { Scenario } from "../../../src/library/scenario.ts";
 import { readTrace, traceText } from "../../../src/library/traces.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { GapFinder } from "../../../src/trace/read/detect-missing-lines.ts";

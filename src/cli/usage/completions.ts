@@ -2,8 +2,7 @@ import type { Command, Option } from "commander";
 import { findingKinds } from "../../app/diagnose/re-export-finding-kinds.ts";
 import { termNames } from "../../app/input/glossary-term-names.ts";
 import { schemaNames } from "../../app/json-schemas.ts";
-import { comparableProtocolNames } from "../../app/protocols/protocol-names.ts";
-import { protocolExtensions } from "../../app/protocols/registry.ts";
+import { comparableProtocolNames, protocolExtensions } from "../../app/protocols/registry.ts";
 import { lessonIds } from "../../app/teaching/lessons.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 

@@ -8,7 +8,7 @@ import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/c
 import type { Description } from "../scenario/model/unvalidated-scenario.ts";
 import { serializeCluster } from "../scenario/normalize/to-json.ts";
 import { isValueTooDeep, maxDepth } from "../text/limit-json-nesting.ts";
-import { normalizeSettings, type Settings } from "./validate-options.ts";
+import { normalizeSettings, type Settings } from "./options.ts";
 
 /** A zxid: a 64-bit number, a hexadecimal string such as `"0x100000008"`, or `"1:8"` for epoch and counter. */
 export type ZxidText = number | bigint | string;

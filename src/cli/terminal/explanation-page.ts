@@ -1,11 +1,11 @@
+import type { ExplainOptions } from "../../app/explain.ts";
+import { type ExplainResult, explain, type Source } from "../../app/explain.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
-import { plainStyle } from "../../app/run/default-output-style.ts";
-import type { ExplainOptions } from "../../app/run/explain-trace.ts";
-import { type ExplainResult, explain, type Source } from "../../app/run/explain-trace.ts";
-import { collectTrace } from "../../app/run/read-or-simulate-trace.ts";
+import { collectTrace } from "../../app/simulate.ts";
 import { languages } from "../../messages/languages.ts";
+import { plainStyle } from "../../render/plain-style.ts";
 import type { CommandContext } from "../context.ts";
-import { createPagePrinter } from "../terminal/trace-printer.ts";
+import { createPagePrinter } from "./trace-printer.ts";
 
 type Tools = Parameters<typeof explain>[2];
 

@@ -5,10 +5,9 @@ import { guardAgainstBinary } from "../../app/files/reject-binary-streams.ts";
 import { gunzipBounded } from "../../formats/archives/archive-size-limit.ts";
 import type { ByteSource } from "../../formats/archives/byte-stream.ts";
 import { decodeBytes, decodeStream } from "../../text/detect-encoding.ts";
-import { markIdlePeriods } from "./detect-idle-stdin.ts";
+import { limitHeapGrowth, prepareHeapFor } from "./heap.ts";
 import { readFileBytes, readFileRange } from "./read-file.ts";
-import { hasPipeWriter } from "./stdin-writer.ts";
-import { limitHeapGrowth, prepareHeapFor } from "./tune-garbage-collector.ts";
+import { hasPipeWriter, markIdlePeriods } from "./stdin.ts";
 import { createOutputFile, writeAll } from "./write-file.ts";
 
 const isWindows = process.platform === "win32";

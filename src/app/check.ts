@@ -1,16 +1,16 @@
-import type { ErrorCode } from "../../errors/error-codes.ts";
-import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
-import { quote } from "../../errors/quote-value.ts";
-import { isMapping } from "../../formats/object-type-guards.ts";
-import type { Style } from "../../render/style.ts";
-import { renderBlocks } from "../../render/text-or-markdown.ts";
-import type { Cluster } from "../../scenario/model/cluster.ts";
-import { defaultNetwork } from "../../scenario/model/defaults.ts";
-import { type CheckResult, type CheckSettings, checkElection } from "../../zookeeper/check/check-election.ts";
-import { describeCoverage, renderCheckReport } from "../../zookeeper/check/report.ts";
-import { type CheckDocument, faultKinds, propertyNames, waitRules } from "../../zookeeper/check/result-types.ts";
-import { checkMessagesOf } from "../../zookeeper/check/translations.ts";
+import type { ErrorCode } from "../errors/error-codes.ts";
+import { InputError, type LocatedError } from "../errors/input-error.ts";
+import type { MessagePart } from "../errors/message-parts.ts";
+import { quote } from "../errors/quote-value.ts";
+import { isMapping } from "../formats/object-type-guards.ts";
+import type { Style } from "../render/style.ts";
+import { renderBlocks } from "../render/text-or-markdown.ts";
+import type { Cluster } from "../scenario/model/cluster.ts";
+import { defaultNetwork } from "../scenario/model/defaults.ts";
+import { type CheckResult, type CheckSettings, checkElection } from "../zookeeper/check/check-election.ts";
+import { describeCoverage, renderCheckReport } from "../zookeeper/check/report.ts";
+import { type CheckDocument, faultKinds, propertyNames, waitRules } from "../zookeeper/check/result-types.ts";
+import { checkMessagesOf } from "../zookeeper/check/translations.ts";
 
 export {
   type CheckResult,

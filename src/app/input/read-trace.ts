@@ -7,13 +7,13 @@ import { readDescription } from "../../scenario/importers/read-scenario-text.ts"
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
 import { isHeader, isResult } from "../../trace/format/protocol-events.ts";
+import type { ProtocolService } from "../explain.ts";
 import type { Io } from "../files/io.ts";
 import { looksLikeLog } from "../files/recognize-log-files.ts";
-import type { Context } from "../input/caller.ts";
-import { readInputChunks, readInputText } from "../input/load-scenario.ts";
 import { eventSchemas } from "../protocols/event-schemas.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
-import type { ProtocolService } from "./explain-trace.ts";
+import type { Context } from "./caller.ts";
+import { readInputChunks, readInputText } from "./load-scenario.ts";
 
 interface TraceConsumer {
   line(line: AnyLine): void;

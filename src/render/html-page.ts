@@ -1,9 +1,9 @@
-import { type Language, languages } from "../../messages/languages.ts";
-import { pageMessagesOf } from "../../messages/translations.ts";
-import type { Animation } from "../../render/animation/animation-types.ts";
-import type { PageData } from "../../render/animation/html-page-data.ts";
-import { darkStyle } from "../../render/picture/colours.ts";
-import { escapeXml } from "../../render/picture/svg.ts";
+import { type Language, languages } from "../messages/languages.ts";
+import { pageMessagesOf } from "../messages/translations.ts";
+import type { Animation } from "./animation/animation-types.ts";
+import type { PageData } from "./animation/html-page-data.ts";
+import { darkStyle } from "./picture/colours.ts";
+import { escapeXml } from "./picture/svg.ts";
 
 /**
  * Renders a self-contained page. If `more` has a scenario (`description` or `scenarios`), the simulator is included

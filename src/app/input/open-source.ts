@@ -5,14 +5,14 @@ import { builtinDescription } from "../../scenario/importers/builtin-scenarios.t
 import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
 import { maxLength } from "../../scenario/model/limits.ts";
 import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
+import type { Source } from "../explain.ts";
 import { looksLikeLog } from "../files/recognize-log-files.ts";
-import { buildCluster, readInputChunks, resolveBuiltin } from "../input/load-scenario.ts";
-import { detectTrace, openTrace } from "../input/open-trace-input.ts";
-import { buildRerunArguments, isPipe, toInputArgument } from "../input/to-command-line.ts";
+import type { NoElection } from "../logs/to-trace.ts";
 import type { LogContext } from "../logs/warnings.ts";
 import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
-import type { Source } from "./explain-trace.ts";
-import type { NoElection } from "./logs-to-trace.ts";
+import { buildCluster, readInputChunks, resolveBuiltin } from "./load-scenario.ts";
+import { detectTrace, openTrace } from "./open-trace.ts";
+import { buildRerunArguments, isPipe, toInputArgument } from "./to-command-line.ts";
 
 export interface ResolvedSource {
   readonly source: Source;
@@ -43,7 +43,7 @@ export async function resolveSource(
   const builtin = others.length === 0 ? builtinDescription(name) : undefined;
   if (builtin && context.io.find(name) === undefined) return cluster(builtin);
   const { mountLogArchives } = await import("../logs/open-log-files.ts");
-  const { detectLogFile, isDirectoryOrPattern, openLogsAsSource } = await import("./logs-to-trace.ts");
+  const { detectLogFile, isDirectoryOrPattern, openLogsAsSource } = await import("../logs/to-trace.ts");
   const { isLog, io } = await detectLogFile(name, await mountLogArchives([name, ...others], undefined, context));
   const openAsLogs = async (firstLogChunks?: AsyncIterable<Uint8Array>) => {
     checkFlags(flags, options);

@@ -3,13 +3,13 @@ import type { LogRecord } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { isSentence } from "../../scenario/importers/prose/is-sentence.ts";
 import type { AnyLine } from "../../trace/format/protocol-events.ts";
+import type { Source } from "../explain.ts";
 import type { Io } from "../files/io.ts";
 import { headLength, isLogName } from "../files/recognize-log-files.ts";
-import { startsLikeTrace } from "../input/open-trace-input.ts";
-import { traceElections } from "../logs/elections.ts";
-import { openLogFiles } from "../logs/open-log-files.ts";
-import type { LogContext } from "../logs/warnings.ts";
-import type { Source } from "./explain-trace.ts";
+import { startsLikeTrace } from "../input/open-trace.ts";
+import { traceElections } from "./elections.ts";
+import { openLogFiles } from "./open-log-files.ts";
+import type { LogContext } from "./warnings.ts";
 
 /** Such an argument is read as server logs, not as a scenario or a trace. */
 export function isDirectoryOrPattern(name: string, io: Io): boolean {
