@@ -7,20 +7,9 @@ import type { Style } from "../render/style.ts";
 import { renderBlocks } from "../render/text-or-markdown.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { defaultNetwork } from "../scenario/model/defaults.ts";
-import { type CheckResult, type CheckSettings, checkElection } from "../zookeeper/check/check-election.ts";
-import { describeCoverage, renderCheckReport } from "../zookeeper/check/report.ts";
+import { type CheckResult, type CheckSettings } from "../zookeeper/check/check-election.ts";
+import { renderCheckReport } from "../zookeeper/check/report.ts";
 import { type CheckDocument, faultKinds, propertyNames, waitRules } from "../zookeeper/check/result-types.ts";
-import { checkMessagesOf } from "../zookeeper/check/translations.ts";
-
-export {
-  type CheckResult,
-  type CheckSettings,
-  checkElection,
-  checkMessagesOf,
-  describeCoverage,
-  propertyNames,
-  waitRules,
-};
 
 export const maxFaults = 9;
 const limits = { slow: [0, 210], states: [1, 200_000_000], walks: [1, 1_000_000_000], seed: [0, 2 ** 32 - 1] } as const;

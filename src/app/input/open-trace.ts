@@ -42,7 +42,7 @@ export async function openTrace(
   text: AsyncIterable<string>,
   brief: boolean,
   onGap: (gap: Gap) => void,
-): Promise<Source> {
+): Promise<Source & { readonly kind: "trace" }> {
   // Creating the reader's validation schemas is slow.
   const [{ readTraceInBatches }, { watchForGaps }, { eventSchemas }] = await Promise.all([
     import("../../trace/read/read-trace.ts"),

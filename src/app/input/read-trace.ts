@@ -6,14 +6,14 @@ import { builtinDescription } from "../../scenario/importers/builtin-scenarios.t
 import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
-import { isHeader, isResult } from "../../trace/format/protocol-events.ts";
+import { isResult } from "../../trace/format/protocol-events.ts";
 import type { ProtocolService } from "../explain.ts";
 import type { Io } from "../files/io.ts";
 import { looksLikeLog } from "../files/recognize-log-files.ts";
-import { eventSchemas } from "../protocols/event-schemas.ts";
 import { loadProtocol } from "../protocols/load-protocol.ts";
 import type { Context } from "./caller.ts";
 import { readInputChunks, readInputText } from "./load-scenario.ts";
+import { openTrace } from "./open-trace.ts";
 
 interface TraceConsumer {
   line(line: AnyLine): void;
@@ -31,19 +31,13 @@ export async function readTraceFile(
   { io, notify }: Context,
   createConsumer: (protocol: ProtocolService) => Promise<TraceConsumer>,
 ): Promise<AnyResult> {
-  // Load the trace reader on demand, because creating its validation schemas is slow.
-  const [{ readTraceInBatches }, { watchForGaps }] = await Promise.all([
-    import("../../trace/read/read-trace.ts"),
-    import("../../trace/read/detect-missing-lines.ts"),
-  ]);
-  const batches = readTraceInBatches(readInputChunks(file, io), undefined, eventSchemas);
-  let consumer: TraceConsumer | undefined;
   let result: AnyResult | undefined;
   try {
-    for await (const batch of watchForGaps(batches, (gap) => notify({ kind: "trace-gap", gap }))) {
+    const source = await openTrace(file, readInputChunks(file, io), false, (gap) => notify({ kind: "trace-gap", gap }));
+    const consumer = await createConsumer(await loadProtocol(source.protocol));
+    for await (const batch of source.lines) {
       for (const { line } of batch) {
-        if (isHeader(line)) consumer = await createConsumer(await loadProtocol(line.protocol));
-        consumer?.line(line);
+        consumer.line(line);
         if (isResult(line)) result = line;
       }
     }

@@ -1,20 +1,14 @@
 import { Command, Option } from "commander";
-import {
-  type CheckResult,
-  type CheckSettings,
-  checkElection,
-  checkMessagesOf,
-  describeCoverage,
-  formatCheck,
-  propertyNames,
-  validateCheckSettings,
-  waitRules,
-} from "../../app/check.ts";
+import { formatCheck, validateCheckSettings } from "../../app/check.ts";
 import { defaultScenario, loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
+import { type CheckResult, type CheckSettings, checkElection } from "../../zookeeper/check/check-election.ts";
+import { describeCoverage } from "../../zookeeper/check/report.ts";
+import { propertyNames, waitRules } from "../../zookeeper/check/result-types.ts";
+import { checkMessagesOf } from "../../zookeeper/check/translations.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, setOption, toScenarioFlags } from "../options/scenario-options.ts";

@@ -10,7 +10,7 @@ import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
 import { LogNotices } from "../terminal/print-log-warnings.ts";
-import { exitCode } from "../terminal/report-error.ts";
+import { exitCode, verdictCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
 const formats = ["text", "markdown", "json", "github"] as const;
@@ -64,5 +64,3 @@ async function run(paths: readonly string[], options: Options, context: CommandC
   );
   return readErrors.length > 0 ? exitCode.badInput : verdictCode[diagnosis.verdict.kind];
 }
-
-const verdictCode = { healthy: exitCode.done, problems: exitCode.negative, undecided: exitCode.undecided } as const;

@@ -12,7 +12,7 @@ import {
   resolveStyle,
   type TextOptions,
 } from "../options/output-options.ts";
-import { exitCode } from "../terminal/report-error.ts";
+import { exitCode, verdictCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
 const formats = ["text", "json", "yaml"] as const;
@@ -51,8 +51,6 @@ function parseWatch(value: string | true): { readonly intervalMs: number; readon
   if (seconds >= 0.1 && seconds <= 3600) return { intervalMs: Math.round(seconds * 1000), servers: [] };
   throw optionValueError("watch", ["seconds", 0.1, 3600], value);
 }
-
-const verdictCode = { healthy: exitCode.done, problems: exitCode.negative, undecided: exitCode.undecided } as const;
 
 async function run(servers: readonly string[], options: Options, context: CommandContext): Promise<number> {
   const { io } = context;

@@ -11,6 +11,8 @@ import { formatLocatedError } from "./print-warnings.ts";
 /** The documented exit codes. Scripts depend on them, so they must not change. */
 export const exitCode = { done: 0, negative: 1, badInput: 2, bug: 3, undecided: 4 } as const;
 
+export const verdictCode = { healthy: exitCode.done, problems: exitCode.negative, undecided: exitCode.undecided };
+
 export function reportError(error: unknown, io: Io, language: Language): number {
   if (error instanceof ClosedPipeError) return exitCode.done;
   const print = ({ fault, ...place }: LocatedError) => {

@@ -1,6 +1,7 @@
 import { CommanderError } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { isLogName } from "../../app/files/recognize-log-files.ts";
+import { parseProtocolNames } from "../../app/protocols/registry.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
@@ -25,7 +26,6 @@ export async function addCommandSuggestion(error: unknown, argv: readonly string
 async function findCommandFor(words: readonly string[], io: Io): Promise<string[] | undefined> {
   if (words.length === 0) return undefined;
   const text = words.join(" ");
-  const { parseProtocolNames } = await import("../../app/protocols/registry.ts");
   if (words.length > 1 && parseProtocolNames(words)) return ["compare", ...words];
   const { loadDescription } = await import("../../app/input/load-scenario.ts");
   if (await succeeds(() => loadDescription(text, io))) return ["simulate", text];
