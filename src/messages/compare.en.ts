@@ -5,7 +5,6 @@ import { list, plural, pluralForm } from "./grammar.en.ts";
 import { groupByWatchPattern } from "./herd-effect.ts";
 import { splitWriteOutcomes } from "./lost-writes.ts";
 
-/** One message function per kind of difference. The type ensures that every language covers every kind. */
 type DifferenceMessages = {
   readonly [K in NarratedDifference["kind"]]: (difference: Extract<NarratedDifference, { kind: K }>) => string;
 };
@@ -17,12 +16,11 @@ const fates = {
   open: "left them undecided",
 };
 
-/** Formats groups of protocols, for example "raft and zookeeper kept them; kafka-controller lost them". */
+/** "raft and zookeeper kept them; kafka-controller lost them" */
 function formatProtocolGroups<T>(groups: readonly Group<T>[], text: (is: T) => string): string {
   return groups.map(({ protocols, is }) => `${list(protocols)} ${text(is)}`).join("; ");
 }
 
-/** Returns a phrase such as "raft protocol" or "zookeeper and raft protocols". */
 const nameProtocols = (protocols: readonly string[]) =>
   `${list(protocols)} ${pluralForm(protocols, "protocol", "protocols")}`;
 
@@ -76,7 +74,6 @@ const difference: DifferenceMessages = {
   },
 };
 
-/** The English messages of `compare`. The other languages have the same keys. */
 export const texts = {
   columns: {
     protocol: "protocol",
@@ -93,7 +90,6 @@ export const texts = {
     runs: "runs",
     histogram: "ms without a leader",
   },
-  /** The legend below the protocol comparison table, keyed by column. */
   meaning: {
     without: "time in which no server believed it was the leader",
     service: "time after a failure in which no leader could do its work",
@@ -107,10 +103,7 @@ export const texts = {
   },
   ofSteps: (steps: readonly number[]) =>
     `"To step ${steps.join(", ")}" means that the period lasted until that step of the scenario.`,
-  /**
-   * `compare --runs` simulates many seeds, but its first two tables show only one run. This sentence names that run's
-   * seed.
-   */
+  /** `compare --runs` simulates many seeds, but its first two tables show only one run. */
   ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
   believing: "A server shown in brackets wrongly believes that it is still the leader.",
   /**
@@ -123,10 +116,6 @@ export const texts = {
   nothing: "-",
   toTheEnd: "to the end",
   never: "never",
-  /**
-   * Returns the text that the `compare` table shows instead of a duration, such as "to step 3". This example means that
-   * a problem, such as having two leaders, lasted until the scenario's third step.
-   */
   toStep: (step: number) => `to step ${step}`,
   attempts: (count: number, unit: NonNullable<Row["attempts"]>["unit"]) => plural(count, unit),
   write: {
@@ -142,10 +131,6 @@ export const texts = {
     "the server with the highest epoch; on a tie, the highest zxid, then the highest server id (ZooKeeper 3.4 to 3.9)",
 
   differences: "What differs",
-  /**
-   * Goes with the heading "What differs" when `compare` made several runs. It says which run the listed differences
-   * come from.
-   */
   withSeed: (seed: number) => `with seed ${seed}`,
   difference,
 
@@ -154,18 +139,12 @@ export const texts = {
   medianAndWorst: "cells show median / worst, times in ms",
   single: (protocols: readonly string[]) =>
     `This scenario involves no randomness for the ${nameProtocols(protocols)}, so one run is enough.`,
-  /**
-   * Says that the random seed made no difference for these protocols: `compare --runs` got the same result with every
-   * seed.
-   */
   alike: (protocols: readonly string[]) =>
     `Randomness has no effect on ${list(protocols)}: every run has the same leader and the same time without a leader.`,
-  /** Says how often each server won across several simulations: "leader S3: 7 runs, leader S2: 3 runs". */
   led: (leaders: Runs["leaders"]) =>
     leaders
       .map(({ leader, runs }) => `${leader === null ? "no leader" : `leader S${leader}`}: ${plural(runs, "run")}`)
       .join(", "),
-  /** Lists what happened to the uncommitted writes, with the number of runs: "write: kept in 7 runs, lost in 3 runs". */
   became: (writes: Runs["writes"]): string =>
     `write: ${writes.map(({ write, runs }) => `${texts.write[write]} in ${plural(runs, "run")}`).join(", ")}`,
 
@@ -174,5 +153,4 @@ export const texts = {
     `note: ${protocol} is skipped, because it cannot run this scenario: ${why}`,
 };
 
-/** The `compare` messages that every language must provide. */
 export type CompareMessages = typeof texts;

@@ -8,10 +8,6 @@ import { splitWriteOutcomes } from "./lost-writes.ts";
 const fates = { kept: "保留", lost: "丢失", split: "部分保留", open: "尚无定论" };
 const units = { round: "轮", term: "个 term", attempt: "次", turn: "任" };
 
-/**
- * Lists which protocols had which result, in Chinese. Example: 「raft、zookeeper 保留；kafka-controller 丢失」 ("raft,
- * zookeeper: kept; kafka-controller: lost").
- */
 function formatProtocolGroups<T>(groups: readonly Group<T>[], text: (is: T) => string): string {
   return groups.map(({ protocols, is }) => `${list(protocols)} ${text(is)}`).join("；");
 }

@@ -24,38 +24,32 @@ import { type CandidateCount, isOneVoteEach } from "./vote-count-types.ts";
 const writes = (count: number) => plural(count, "write");
 const them = (count: number) => pluralForm(count, "it", "them");
 
-/** A group of writes that a message mentions. `text` lists their zxids, such as "9 and 10". */
+/** `text` lists the zxids, such as "9 and 10". */
 interface WriteList {
   readonly text: string;
   readonly count: number;
 }
 
 /**
- * What the zxids in an election's votes represent:
- * - `writes`: client writes.
- * - `nothing`: the servers have no data, so all zxids are 0.
- * - `epoch`: the start of an epoch in which nothing was written.
+ * What the zxids in the votes stand for: client writes, no data (all are 0), or the start of an epoch without writes.
  */
 type ZxidMeaning = "writes" | "nothing" | "epoch";
 
-/** The field that decides which of two votes is better. */
 export type BetterBy = "peerEpoch" | "zxid" | "sid";
 
 /** The reason why a server did not become the leader, although it was the previous leader or had a better vote. */
 export type PassedOverReason =
   /**
-   * Why a server with a good claim to lead lost the election:
    * - `late`: it started only after the election.
    * - `back`: it was down during the election, and came back later.
    * - `led`: it was the previous leader, but was down during the election.
-   * - `early`: its vote arrived too early, while the later winner was still FOLLOWING.
+   * - `early`: its vote arrived while the later winner was still FOLLOWING.
    * - `leading`: it was still LEADING, so it did not vote.
    * - `uncounted`: the winner did not count its vote, for some other reason.
-   * - `weightless`: it has weight 0.
    */
   | { readonly kind: "late" | "back" | "led" | "early" | "leading" | "uncounted" | "weightless" }
   | { readonly kind: "slow"; readonly latency: Span }
-  /** A network partition isolated the server. `side` is the number of votes on its side of the partition. */
+  /** `side` counts the votes on its side of the partition. */
   | { readonly kind: "cut-off"; readonly side: Support };
 
 const staysLeader = "A leader stays until it fails or loses its majority.";
@@ -82,20 +76,15 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
   }
 }
 
-/** Explains why some lost writes may already have been confirmed to clients. */
 interface PossiblyConfirmedWrites {
   /**
-   * Why writes that are now lost may have been committed earlier:
    * - `quorum`: a quorum of servers had the writes.
-   * - `observer`: an observer had the writes, and observers receive only committed writes.
-   * - `members`: the servers without data may be new members. Among the old members, a majority had the writes.
+   * - `observer`: an observer had them, and observers receive only committed writes.
+   * - `members`: the servers without data may be new members, and a majority of the old members had the writes.
    */
   readonly why: "quorum" | "observer" | "members";
   readonly empty: readonly number[];
-  /**
-   * True if the writes were lost although no disk was wiped. A real ensemble gets into such a state only through a
-   * ZooKeeper bug.
-   */
+  /** No disk was wiped. A real ensemble gets into such a state only through a ZooKeeper bug. */
   readonly isOddStart: boolean;
 }
 
@@ -126,7 +115,7 @@ interface FailedLeaderChoice {
   readonly sids: readonly number[];
   readonly leader: number | undefined;
   readonly reason: StateReason;
-  /** True if network faults prevent the server that this group voted for (`leader`) from reaching a quorum. */
+  /** Network faults keep `leader` from reaching a quorum. */
   readonly isCutOff: boolean;
 }
 
@@ -143,7 +132,6 @@ function failedChoiceText({ sids, leader, reason, isCutOff }: FailedLeaderChoice
   return `${who} ${pluralForm(sids, "counts", "count")} enough votes for S${leader}, but ${why}, so ${who} ${startsAgain}`;
 }
 
-/** Returns the election table's row label for a scenario step, such as "S3 fails". */
 function stepText(action: StepAction, leader: number | undefined): string {
   const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
   const act = (value: unknown, one: string, many: string) =>
@@ -167,15 +155,10 @@ function stepText(action: StepAction, leader: number | undefined): string {
   return Array.isArray(partition) ? "the network splits" : "a step";
 }
 
-/** The English messages of the election table. */
 export const texts = {
   server: (sid: number) => `S${sid}`,
-  /** The heading of a column that stands for several servers, such as "S1-S4". */
   columns: (sids: readonly number[]) => serverLabel(sids),
-  /**
-   * Words for a server's state in a cell of the election table. Tables for ZooKeeper use its official state names, such
-   * as FOLLOWING, in place of "follows".
-   */
+  /** Tables for ZooKeeper use its state names, such as FOLLOWING, in place of "follows". */
   holding: {
     follows: "follows",
     observes: "observes",
@@ -189,7 +172,7 @@ export const texts = {
   },
   itself: "itself",
   votesHeading: "votes",
-  /** Formats the votes per candidate, such as "S2: 3, S1: 1". `counts` is sorted with the highest count first. */
+  /** `counts` is sorted, with the highest count first. */
   count: (counts: readonly CandidateCount[], maxCandidates: number, check: string) => {
     if (isOneVoteEach(counts)) return "1 each";
     const texts = counts.slice(0, maxCandidates).map(({ vote, have, unit, isEnough }) => {
@@ -198,45 +181,29 @@ export const texts = {
     return `${texts.join(", ")}${counts.length > maxCandidates ? " …" : ""}`;
   },
 
-  /**
-   * Says how many votes a candidate has, such as "3 of 5 votes". Pictures and animations of an election show this text.
-   */
   votes: ({ have, of: total, unit, guessed }: Support) =>
     guessed ? plural(have, "vote") : `${have} of ${total} ${unit}`,
-  /**
-   * Labels the pause at the end of an election, when servers wait in case a better vote arrives. Returns two lines of
-   * text.
-   */
   waited: (ms: number): readonly string[] => [`${duration(ms)} pass:`, "no better vote comes"],
 
-  /** The legend of the election picture: what a solid blue and a solid orange shape mean. */
   filled: {
     leader: "Solid blue: the leader at the end.",
     comparison: "Solid orange: the closest comparison that a vote won.",
   },
 
-  // Labels for the rows of the election table.
+  // Row labels.
   first: "at first",
   step: stepText,
-  /** Appends "S4 joins" to a row label of the election table, or only "and joins" if the label already names S4. */
+  /** `same`: `text` already names these servers. */
   joins: (text: string, sids: readonly number[], same: boolean) =>
     `${text}${same ? " and" : `: ${shortServers(sids)}`} ${pluralForm(sids, "joins", "join")}`,
-  /**
-   * Labels the row in which servers become LOOKING: the time of day for real logs, or a delay such as "200 ms later".
-   */
+  /** `at` is the time of day, for real logs. */
   looking: (afterMs: number, at: string | undefined) => at ?? `${duration(afterMs)} later`,
-  /** The row label for servers that cannot follow the leader because their epoch or data is newer. */
   ahead: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "is", "are")} ahead of the leader`,
-  /** Labels a row that shows a scenario step and its whole election, such as "S3 fails: S2 wins". */
   wins: (text: string, leader: number) => `${text}: S${leader} wins`,
   moreSteps: (from: number, to: number) =>
     from === to ? `step ${from} is hidden; use --full` : `steps ${from} to ${to} are hidden; use --full`,
-  /** Tells the user that a sequence diagram shows only some of the messages. */
   someMessages: (drawn: number, total: number) => `${drawn} of ${total} messages are drawn (use --full to draw all)`,
-  /**
-   * Labels a round of votes, such as "round 2". If a new election starts in this round, `newElectionEpoch` is its
-   * election epoch.
-   */
+  /** `newElectionEpoch` is set if a new election starts in this round. */
   round: (round: number, newElectionEpoch?: number) =>
     `round ${round}${newElectionEpoch === undefined ? "" : `, election ${newElectionEpoch}`}`,
   elected: (leader: number) => `S${leader} is elected`,
@@ -246,10 +213,7 @@ export const texts = {
     `${time}: ${shortServers(sids)} ${pluralForm(sids, "gives", "give")} up`,
   goDown: (time: string, sids: readonly number[]) =>
     `${time}: ${shortServers(sids)} ${pluralForm(sids, "stops", "stop")}`,
-  /**
-   * Labels the election table row in which servers accept a leader: "S1 chooses S3", or "S1 joins S3" if S3 was elected
-   * without S1.
-   */
+  /** `isJoin`: the leader was elected without these servers. */
   joined: (sids: readonly number[], leader: number | undefined, isJoin: boolean) => {
     if (leader === undefined) return `${shortServers(sids)} decide`;
     const verb = isJoin ? pluralForm(sids, "joins", "join") : pluralForm(sids, "chooses", "choose");
@@ -257,16 +221,10 @@ export const texts = {
   },
   nobody: "nobody is elected",
   noNewLeader: "no new leader",
-  /** The row label for logs that end in the middle of an election. */
   logsEnd: "the logs end",
-  /** The row label which says that the preceding rows repeat at a fixed interval. */
   again: (ms: number) => `again every ${duration(ms)}`,
   lastWrite: "last zxid",
   epoch: "epoch",
-  /**
-   * Builds the legend that explains the abbreviated cells of a narrow table. Each of the `parts` explains one
-   * abbreviation.
-   */
   shortCells: (parts: readonly string[]) => `In the cells below, ${parts.join("; ")}.`,
   shortVote: (leader: number) => `"S${leader}" means a vote for S${leader}`,
   shortFollower: (arrow: string, leader: number) => `"${arrow}S${leader}" means FOLLOWING S${leader}`,
@@ -274,7 +232,7 @@ export const texts = {
   sides: (sides: readonly (readonly number[])[]) =>
     `the network splits: ${sides.map((side) => serverLabel(side)).join(" | ")}`,
 
-  // Messages that are printed above the election table.
+  // Above the table.
   headline: (subject: string | undefined, outcome: string) =>
     subject === undefined
       ? `${capitalize(outcome)}.`
@@ -283,10 +241,8 @@ export const texts = {
   sentences: (texts: readonly string[]) => texts.join(" "),
   failsWithLeader: (leader: number, others: readonly number[]) =>
     others.length === 0 ? `Leader S${leader} fails` : `Leader S${leader} fails together with ${shortServers(others)}`,
-  /** Describes the server start or restart that caused an election in real logs. */
   startsUp: (sids: readonly number[], again: boolean) =>
     `${shortServers(sids)} ${again ? pluralForm(sids, "restarts", "restart") : pluralForm(sids, "starts", "start")}`,
-  /** Describes how the leader was lost before an election, such as "Leader S3 goes down". */
   leaderLeaves: (leader: number, how: "exits" | "down" | "silent" | "gives-up") =>
     `Leader S${leader} ${{ exits: "stops", down: "goes down", silent: "falls silent", "gives-up": "gives up" }[how]}`,
   leaderDeserted: (leader: number) => `Leader S${leader} loses its majority`,
@@ -308,21 +264,13 @@ export const texts = {
     open: "the logs end before a leader is elected",
     unknown: "the logs do not show who the leader is",
   },
-  /** The row label that lists the ensemble's members after a reconfiguration. */
   members: (at: string | undefined, sids: readonly number[]) =>
     `${at === undefined ? "" : `${at}: `}members now ${shortServers(sids)}`,
-  /**
-   * States how many votes are needed after a reconfiguration. `voters` are the voting servers of the new configuration.
-   */
   neededSince: (voters: readonly number[], { need }: Support) =>
     `After the membership change, ${pluralForm(voters, "the only voter is", "the voters are")} ${shortServers(voters)}, so ${need} vote${pluralForm(need, " is", "s are")} needed.`,
-  /** Reports servers that are running but are not in the ensemble's server list. */
   strangers: (sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "is not a member and has", "are not members and have")} no vote.`,
-  /**
-   * States how many servers there are and how many votes a leader needs. `groups` lists the servers of each group if
-   * the quorum is hierarchical.
-   */
+  /** `groups` is for a hierarchical quorum. */
   needed: (
     voters: number,
     { observers, weightless }: { readonly observers: number; readonly weightless: readonly number[] },
@@ -364,8 +312,7 @@ export const texts = {
   network: formatNetwork,
   chosenDelays: "The message delays in this run were chosen by zk-elect check.",
 
-  // Messages that are printed below the election table.
-  /** Explains why servers changed their votes, such as "S1 changed its vote to S2: higher zxid (8 > 7)". */
+  // Below the table.
   reason: (
     rule: BetterBy | "restart",
     sids: readonly number[],
@@ -381,10 +328,7 @@ export const texts = {
     const changed = `${shortServers(sids)} changed ${pluralForm(sids, "its vote", "their votes")}`;
     return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
   },
-  /**
-   * Returns a one-line summary for below the election table. It is used if votes changed in several elections, and
-   * always for the same reason, such as a higher zxid.
-   */
+  /** For votes that changed in several elections, always for the same reason. */
   always: (rule: BetterBy | "restart", held: ZxidMeaning) =>
     ({
       peerEpoch: "Votes always changed to a server with a higher epoch",
@@ -396,7 +340,6 @@ export const texts = {
     isOver
       ? `${shortServers(sids)} were LEADING at the same time for ${duration(ms)}.`
       : `${shortServers(sids)} are LEADING at the same time.`,
-  /** Explains that two servers in state LEADING are not a split brain, because only one can have a majority. */
   overlapMeaning: (isLog: boolean) =>
     `${isLog ? "If all servers have the same member list, only" : "Only"} one leader can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
   lateVotes: (sids: readonly number[], leader: number, isPast: boolean) =>
@@ -412,24 +355,14 @@ export const texts = {
   range: (from: string, to: string) => `${from} to ${to}`,
   sends: (leader: number, sids: readonly number[], { text, count }: WriteList, snapshot: boolean) =>
     `${shortServers(sids)} lacked the ${pluralForm(count, "write with zxid", "writes with zxids")} ${text} and got ${them(count)} ${snapshot ? "in a snapshot " : ""}from S${leader}.`,
-  /** The summary sentence for a leader that sent several followers their missing writes. */
   sendsAll: (leader: number, sids: readonly number[], maxMissingWrites: number) =>
     `S${leader} sent ${shortServers(sids)} the writes that they were missing (at most ${maxMissingWrites} per server).`,
-  /**
-   * The sentence about servers that voted again because another server was already in a later election (a higher
-   * electionEpoch).
-   */
   newerElection: (sids: readonly number[], epoch: number, sidInNewerElection: number | undefined) =>
     `${sidInNewerElection === undefined ? "Another server" : `S${sidInNewerElection}`} was already in election ${epoch}, so ${shortServers(sids)} moved to that election and voted again. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
-  /** Describes a step in which the same failed election repeats forever. */
   repeats: (ms: number, choices: readonly FailedLeaderChoice[]) =>
     `This repeats forever, every ${duration(ms)}: ${choices.map(failedChoiceText).join("; ")}.`,
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `${shortServers(sids)} got zxid ${zxid} from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}. That zxid marks the start of an epoch, not a write.`,
-  /**
-   * Explains how a single client write in `epoch` would affect the election. All voters would then have the same zxid,
-   * so the highest sid would win.
-   */
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `S${wins} would ${isSame ? "also win" : "win instead"} if all voters had received a write in epoch ${epoch}. Their zxids would then be equal, so the highest server id would decide.`,
   deleted: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
@@ -438,19 +371,11 @@ export const texts = {
       ? `${deletes}. ${doubtText(doubt, written.count)}`
       : `${deletes}: no other server ever had ${them(written.count)}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
-  /**
-   * Explains that a deleted write is still visible to clients. The server removed the write from its log, but not from
-   * its snapshot (ZOOKEEPER-1549).
-   */
   staysInTree: (written: WriteList, sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}. But the last snapshot still contains ${write(written)}, so clients that read from ${shortServers(sids)} keep seeing ${them(written.count)} (ZOOKEEPER-1549).`,
-  /** Reports a server that fails the epoch check at startup, in QuorumPeer.loadDataBase. */
+  /** The server fails the epoch check in QuorumPeer.loadDataBase. */
   cannotStart: (sid: number, zxid: string) =>
     `S${sid} does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid ${zxid}). It exits at once and does not vote.`,
-  /**
-   * Explains why an uncommitted write reappears. The leader still has the write in memory, so the write gets into the
-   * snapshot that the leader sends to followers.
-   */
   comesBack: (written: WriteList, leader: number, sids: readonly number[]) =>
     `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still has ${pluralForm(written.count, "the write", "the writes")} in memory, and includes ${them(written.count)} in the snapshot that it sends to ${shortServers(sids)}.`,
   lost: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
@@ -460,17 +385,12 @@ export const texts = {
       ? `${lost}, although ${had}. ${doubtText(doubt, written.count)}`
       : `${lost}: only ${had}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
-  /**
-   * Explains a loss of committed writes (ZOOKEEPER-4643). A server that lacked the writes won the election, because
-   * votes are compared by epoch first and by zxid second.
-   */
   undone: (written: WriteList, leader: number, left: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${left.length > 0 ? ` A leftover copy remains only on ${shortServers(left)}.` : ""} S${leader} lacked ${pluralForm(written.count, "the write", "the writes")} but won, because S${leader} had a higher epoch, which counts more than the zxid. This loss can happen if a server saves a new epoch and crashes before it saves the data. The bug is ZOOKEEPER-4643, in releases up to 3.8.4 and 3.9.1.`,
   survived: (written: WriteList, leader: number, sids: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not lost: ${shortServers(sids)} had already logged ${them(written.count)}, and the new leader S${leader} is one of these servers.`,
   open: (written: WriteList, sids: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not committed: only ${shortServers(sids)} ${pluralForm(sids, "has", "have")} ${them(written.count)}, and no client has been told that ${pluralForm(written.count, "it", "they")} succeeded.`,
-  /** Reports committed writes that are lost because the disks of the servers in `wiped` were erased. */
   committedLost: (written: WriteList, wiped: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded. ${shortServers(wiped)} had ${them(written.count)}, but ${pluralForm(wiped, "its disk was", "their disks were")} erased.`,
   kept: "Every write that reached a majority is kept.",
@@ -478,7 +398,6 @@ export const texts = {
   expected: (leader: number | null) =>
     leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,
   noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,
-  /** Printed below the table for one scenario step, when the ensemble is unavailable after that step. */
   noServiceNow: "Clients cannot write now.",
   noServiceAnyMore: "From then on clients cannot write.",
 };

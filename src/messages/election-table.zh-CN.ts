@@ -85,7 +85,6 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
   }
 }
 
-/** The simplified Chinese messages of the election table. */
 export const texts: ElectionTableMessages = {
   server: (sid) => `S${sid}`,
   columns: (sids) => serverLabel(sids),

@@ -1,6 +1,5 @@
 import type { MessagePartCatalog } from "./error-message-types.ts";
 
-/** English phrases that error messages are built from: expected values, found values and system errors. */
 export const phrases: MessagePartCatalog = {
   written: (text) => text,
 
@@ -76,10 +75,7 @@ export const phrases: MessagePartCatalog = {
   hexZxid: 'a lower-case hexadecimal zxid ("0x…") of at most 64 bits',
   fromZero: "a number of 0 or more",
 
-  /**
-   * Passes the operating system's error message through unchanged. Used for error codes that have no message of their
-   * own here.
-   */
+  /** For the error codes that have no message of their own here. */
   system: (text) => text,
   ENOENT: "no such file or directory",
   EISDIR: "this path is a directory; expected a file",

@@ -1,6 +1,5 @@
 import type { MessagePartCatalog } from "./error-message-types.ts";
 
-/** Chinese names of the JSON types, keyed by the names that the validator uses. */
 const types = new Map([
   ["number", "数字"],
   ["string", "字符串"],
@@ -12,7 +11,6 @@ const types = new Map([
 const suchAs = (example: string) => `（例如 ${example}）`;
 const integer = (min: number, max: number) => `${min} 到 ${max} 的整数`;
 
-/** Simplified Chinese phrases that error messages are built from. */
 export const phrasesZhCN: MessagePartCatalog = {
   written: (text) => text,
 

@@ -14,9 +14,8 @@ const countElections = (total: number) => (total === 0 ? "no elections" : plural
 const didYouMean = (words: readonly string[]) =>
   `did you mean ${words.length > 1 ? "one of " : ""}${words.join(", ")}?`;
 
-/** English messages for every input error, keyed by error code. */
 export const texts: ErrorMessages = {
-  // Errors about a whole file.
+  // A whole file.
   emptyFile: "this input is empty",
   empty: "this input is empty; expected a scenario (JSON, YAML or zoo.cfg)",
   notUtf8: "this line is not valid UTF-8; save the file as UTF-8",
@@ -53,7 +52,7 @@ export const texts: ErrorMessages = {
   notWritten: (reason) => `cannot write to standard output: ${formatPart(reason)}`,
   cannotWrite: (reason) => `cannot write: ${formatPart(reason)}`,
 
-  // Errors in parsing an input, mostly syntax errors in JSON, YAML and tables.
+  // Syntax of JSON, YAML and tables.
   badJson: (expected, found) => `not valid JSON: expected ${formatPart(expected)}, found ${formatPart(found)}`,
   badJsonText: "not valid JSON: a string is unterminated or has an invalid escape",
   deepJson: (max) => `not valid JSON: more than ${max} levels deep`,
@@ -83,7 +82,7 @@ export const texts: ErrorMessages = {
   maybeZxids: (column) =>
     `the column ${column} may contain zxids. If it does, rename the column to zxid. Otherwise, remove the column`,
 
-  // Errors in a scenario's fields and values.
+  // A scenario's fields and values.
   unknown: (kind, word) => `unknown ${kind} ${word}`,
   unknownOf: (kind, word, known) => `unknown ${kind} ${word}; known: ${known.join(", ")}`,
   fieldOf: (field, owner) => `the field ${field} is not allowed at the top level; it belongs inside ${owner}`,
@@ -108,8 +107,7 @@ export const texts: ErrorMessages = {
     `the heartbeat interval is ${heartbeat} ms; expected less than the shortest electionTimeout, ${least} ms`,
   intervalsReversed: (min, max) => `minNotificationInterval (${min}) is larger than maxNotificationInterval (${max})`,
 
-  // The following messages are about references to something that does not exist, invalid server lists, and a server's
-  // inconsistent epochs or zxids.
+  // References, server lists, epochs and zxids.
   noStep: (step, total) => `no step ${step}; ${total === 0 ? "the scenario has no steps" : `the last one is ${total}`}`,
   noRound: (round, last) => `no round ${round}; ${last === 0 ? "no vote was cast" : `the last one is ${last}`}`,
   noServer: (sid, known) =>
@@ -151,7 +149,7 @@ export const texts: ErrorMessages = {
   committedAhead: (zxid, leader) =>
     `zxid ${zxid} is marked as committed, but the leader, server ${leader}, does not have it`,
 
-  // The following messages are about invalid Kafka partitions in a scenario.
+  // Kafka and Elasticsearch.
   partitionTaken: (name, index) => `the name ${name} is already used by partitions[${index}]`,
   notReplica: (sid, replicas) =>
     `server ${sid} has no replica of this partition; the servers with a replica are: ${sidsText(replicas)}`,
@@ -160,11 +158,10 @@ export const texts: ErrorMessages = {
   tooFewBrokers: (factor, brokers) =>
     `a replication factor of ${factor} needs that many servers, but the cluster has ${brokers}`,
 
-  // The following message is about an Elasticsearch scenario that cannot elect its first master.
   tooFewEligible: (need, have) =>
     `electing the initial master needs ${need} master-eligible nodes, but the cluster has ${have}`,
 
-  // Errors in a zoo.cfg file.
+  // zoo.cfg.
   notInZooCfg: "this is a scenario field, not a zoo.cfg setting; use a flag or a scenario file instead",
   commentBehind: "a comment after a value becomes part of the value; move the comment to its own line",
   noServerLine: "no server.N line was found, so this is a standalone server, which has no election",
@@ -177,8 +174,7 @@ export const texts: ErrorMessages = {
   inOtherGroup: (sid, group) => `server ${sid} is already in group ${group}`,
   weightAgain: (sid) => `server ${sid} already has a weight`,
 
-  // The following messages are about a scenario's steps and initial leader, scenarios written in sentences, and the
-  // limits of the simulation.
+  // Steps, the initial leader, sentences, and the limits of the simulation.
   listedTwice: (sid) => `server ${sid} is in this list twice`,
   startUnclear: (found) =>
     `${formatPart(found)} is ambiguous. To start the servers together, write start: [1, 2]. To start them in turn, use one step per server`,
@@ -231,7 +227,7 @@ export const texts: ErrorMessages = {
   waitTraceTooLong: (step, ms, maxLines) =>
     `step ${step} lasts ${ms} ms, which would add too many lines to the trace (the limit is ${maxLines}); reduce \`wait\` or \`for\` in that step`,
 
-  // Errors in command-line arguments, and in the logs and archives that the arguments name.
+  // Arguments, logs and archives.
   noServers: "no servers given; pass --servers, a file, or the name of a built-in scenario",
   flagTwice: (first, second) => `this option is given twice, as ${first} and as ${second}; give it only once`,
   valueCount: (values, servers, sids) =>
@@ -309,7 +305,7 @@ export const texts: ErrorMessages = {
     `too many arguments for ${command}; expected ${plural(expected, "argument")} but got ${found}`,
   wrongUsage: (text) => text,
 
-  // Errors of the `status` command.
+  // `status`.
   noAddress: "no server address was given; for example, run zk-elect status zk1:2181,zk2:2181,zk3:2181",
   tooManyAddresses: (found, max) => `${found} addresses were given; expected at most ${max}`,
   notWithWatch: (option) =>
@@ -318,7 +314,7 @@ export const texts: ErrorMessages = {
   keyWithoutCert: "--key needs --cert",
   unusableKey: (code) => `cannot use --cert with this key (${code}); expected a matching key without a passphrase`,
 
-  // Error messages for an invalid trace file.
+  // Trace files.
   headless: (header) =>
     `the trace is missing its header line, ${header}; if you filter a trace, keep its first line (the header) and its last line (the result)`,
   otherDocument: (type) =>

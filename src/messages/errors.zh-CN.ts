@@ -26,7 +26,6 @@ const unknown: Record<UnknownNameKind, string> = {
   term: "未知术语",
 };
 
-/** Simplified Chinese messages for every input error, keyed by error code. */
 export const texts: ErrorMessages = {
   emptyFile: "内容为空",
   empty: "内容为空，应为场景描述（JSON、YAML 或 zoo.cfg）",

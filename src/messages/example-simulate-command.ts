@@ -1,2 +1,1 @@
-/** An example command. Errors suggest it when they cannot understand the user's description of a cluster. */
 export const flagExample = "zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5";

@@ -1,11 +1,11 @@
-/** Adds thousands separators: 10207 becomes "10,207". */
+/** 10207 becomes "10,207". */
 export function formatThousands(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
 export type Span = readonly [least: number, most: number];
 
-/** Formats a range as "200 to 208", using the given separator, or as "200" if both ends are equal. */
+/** "200 to 208", or "200" if both ends are equal. */
 export function formatSpan([least, most]: Span, separator: string): string {
   return least === most ? String(least) : `${least}${separator}${most}`;
 }
@@ -23,7 +23,6 @@ export function expandExponent(text: string): string | undefined {
 const quarterMs = 900_000;
 /** The largest difference between time zones (UTC-12 and UTC+14), in quarter hours. */
 const maxQuarters = 104;
-/** The largest drift expected between synchronized clocks, in ms. */
 const maxDriftMs = 5000;
 
 /**

@@ -1,15 +1,10 @@
-/** Language-independent helpers for formatting lists of servers. */
-
-/** Joins items with commas, and with `lastSeparator` before the final item: "1, 2 and 4". */
+/** "1, 2 and 4" */
 export function joinList(items: readonly (string | number)[], lastSeparator: string): string {
   if (items.length < 2) return items.join("");
   return `${items.slice(0, -1).join(", ")}${lastSeparator}${items.at(-1)}`;
 }
 
-/**
- * Returns sorted server names. Four or more consecutive sids become a range, such as "S1-S4" if `rangeSeparator` is
- * "-".
- */
+/** Sorts the sids. Four or more consecutive ones become a range, such as "S1-S4". */
 export function formatServerRanges(sids: readonly number[], rangeSeparator: string): string[] {
   const sorted = [...new Set(sids)].sort((a, b) => a - b);
   const texts: string[] = [];
@@ -23,22 +18,22 @@ export function formatServerRanges(sids: readonly number[], rangeSeparator: stri
   return texts;
 }
 
-/** Formats sids for a table cell: "S1,S2,S4". */
+/** "S1,S2,S4" */
 export function serverCell(sids: readonly number[]): string {
   return formatServerRanges(sids, "-").join(",");
 }
 
-/** Formats sids for a label: "S1-S5 S7". */
+/** "S1-S5 S7" */
 export function serverLabel(sids: readonly number[]): string {
   return formatServerRanges(sids, "-").join(" ");
 }
 
-/** Formats sids for a label without sorting them: "S3 S1 S2". */
+/** "S3 S1 S2" */
 export function orderedLabel(sids: readonly number[]): string {
   return sids.map((sid) => `S${sid}`).join(" ");
 }
 
-/** Formats one side of a network partition compactly: "S1-S3" or "S4 S5". */
+/** "S1-S3", "S4 S5" */
 export function formatPartitionSide(sids: readonly number[]): string {
   const sorted = [...sids].sort((a, b) => a - b);
   const isRun = sorted.length > 2 && sorted.every((sid, at) => sid === (sorted[0] ?? 0) + at);

@@ -1,7 +1,6 @@
 import { servers } from "./grammar.zh-CN.ts";
 import type { ExplanationMessages } from "./headings.en.ts";
 
-/** Simplified Chinese headings and helpers that the explanations of all protocols share. */
 export const texts: ExplanationMessages = {
   happened: "经过",
   whyNot: "为什么不是其他服务器",

@@ -1,11 +1,10 @@
-/** An example command line and a short note about it. The note may be empty. */
 export type Example = readonly [command: string, note: string];
 
-/** The `--help` text of one command. Arguments and options are keyed by name, without the leading `--`. */
+/** Arguments and options are keyed by name, without the leading `--`. */
 export interface CommandHelp {
   readonly description: string;
   readonly arguments: Readonly<Record<string, string>>;
-  /** Descriptions of the command's own options. They override the shared descriptions. */
+  /** These override the shared descriptions. */
   readonly options: Readonly<Record<string, string>>;
   readonly examples: readonly Example[];
 }
@@ -13,9 +12,8 @@ export interface CommandHelp {
 const input = "a trace, server logs, a scenario file, a built-in scenario, or - for standard input";
 const scenario = "a scenario file (YAML, JSON, zoo.cfg), a built-in scenario, or - for standard input";
 
-/** English help messages. Their type defines the keys for the other languages. */
 export const texts = {
-  /** Translations of the section headings that the Commander library prints, and the groups of commands. */
+  /** The headings that Commander prints, and the groups of commands. */
   titles: {
     "Usage:": "Usage:",
     "Arguments:": "Arguments:",
@@ -28,10 +26,8 @@ export const texts = {
   examples: "Examples:",
   choices: (names: readonly string[]) => `choices: ${names.join(", ")}`,
   byDefault: (value: string) => `default: ${value}`,
-  /** Formats the details that follow an option's description, such as its choices. */
   extra: (texts: readonly string[]) => ` (${texts.join("; ")})`,
 
-  /** The description of each schema in the list that `zk-elect schema` prints. */
   schemas: {
     cluster: "a scenario file, as read by simulate, explain and compare",
     trace: "one line of the output of simulate --json or of the trace command",
@@ -63,7 +59,6 @@ export const texts = {
     ] as readonly Example[],
   },
 
-  /** Descriptions of the options that several commands share. */
   options: {
     version: "print the version",
     quiet: "hide notes, hints and progress (works with every command)",
@@ -354,7 +349,6 @@ export const texts = {
   } satisfies Record<string, CommandHelp>,
 };
 
-/** The help messages that every language must define. */
 export type HelpMessages = Omit<typeof texts, "commands"> & {
   readonly commands: Readonly<Record<keyof typeof texts.commands, CommandHelp>>;
 };

@@ -4,7 +4,6 @@ import type { HelpMessages } from "./help.en.ts";
 const input = "trace、真实服务器的日志、场景文件、内置场景的名称，或 -（标准输入）";
 const scenario = "场景文件（YAML、JSON、zoo.cfg）、内置场景的名称，或 -（标准输入）";
 
-/** Simplified Chinese help messages. */
 export const texts: HelpMessages = {
   titles: {
     "Usage:": "用法：",

@@ -1,13 +1,8 @@
 import type { Group } from "../compare/protocol-difference-types.ts";
 
 /**
- * Splits protocols by whether they have a herd effect, where one change in ZooKeeper wakes up many servers. Returns two
- * lists of protocol names:
- * - `herd`: all servers watch the same znode.
- * - `line`: the servers form a queue, and each watches only its predecessor's znode.
- *
- * @param groups the protocols, grouped by the number of watches that they trigger. The last group has the fewest, and
- *   becomes `line`.
+ * Splits groups that are sorted by their number of watches. In the last, which has the fewest, each server watches only
+ * its predecessor (`line`). In the others, all watch the same znode (`herd`).
  */
 export function groupByWatchPattern(groups: readonly Group<number>[]): readonly [herd: string[], line: string[]] {
   const names = (of: readonly Group<number>[]) => of.flatMap(({ protocols }) => protocols);

@@ -5,10 +5,7 @@ interface MessageModule<Texts> {
 }
 
 interface LanguageEntry<Code> {
-  /**
-   * Matches the names for this language in `--lang` or in a locale, such as `zh_CN` (without `.UTF-8`). When a name
-   * matches several entries of the language list, the later entry is used.
-   */
+  /** Matches `--lang` or a locale such as `zh_CN` (without `.UTF-8`). If several entries match, the last one wins. */
   readonly called: RegExp;
   /** Gives the messages that this language lacks, converted to `script` if that is set. */
   readonly fallback?: Code;
@@ -30,7 +27,6 @@ function defineLanguages<Code extends string>(all: Readonly<Record<Code, Languag
   return all;
 }
 
-/** Returns the language that a name refers to, or undefined. For example, `zh` and `zh_CN` both give zh-CN. */
 export function parseLanguageName(name: string): Language | undefined {
   return languages.findLast((language) => languageTable[language].called.test(name));
 }
@@ -42,11 +38,7 @@ export function languageOfLocale(locale: string): Language {
   return parseLanguageName(name) ?? parseLanguageName(withoutRegion) ?? "en";
 }
 
-/**
- * Creates a function that returns the messages for a language, or for its fallback if there is no translation.
- *
- * @param modules one module per language; English is required
- */
+/** The lookup returns a language's messages, or those of its fallback if there is no translation. */
 export function createMessageLookup<Texts>(
   modules: { readonly en: MessageModule<Texts> } & { readonly [Code in Language]?: MessageModule<Texts> },
 ): (language: Language) => Texts {

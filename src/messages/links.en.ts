@@ -2,7 +2,6 @@ import { formatSpan } from "./format-numbers.ts";
 import { capitalize, list } from "./grammar.en.ts";
 import { type LinkName, parseNetworkLinks, type SlowLinks } from "./network-link-names.ts";
 
-/** Describes a network link: "from S1 to S2", "between S1 and S2". */
 export function formatLink({ from, to, both }: LinkName): string {
   if (both && from !== undefined && to !== undefined) return `between S${from} and S${to}`;
   // With only one server given, `both` means all links to and from that server.
@@ -10,7 +9,6 @@ export function formatLink({ from, to, both }: LinkName): string {
   return [from === undefined ? [] : [`from S${from}`], to === undefined ? [] : [`to S${to}`]].flat().join(" ");
 }
 
-/** Maximum number of links to list by name. Longer lists are only counted. */
 const maxNamedLinks = 4;
 
 export function formatLinks(links: readonly LinkName[]): string {
@@ -23,7 +21,6 @@ function slowText({ links, latency, loss }: SlowLinks): string {
   return `messages ${formatLinks(links)} ${[takes, gets].filter((text) => text !== undefined).join(", and ")}`;
 }
 
-/** Describes a scenario's slow, lossy and cut links in sentences. Returns "" if there are none. */
 export function formatNetwork(network: unknown): string {
   const { slow, cut } = parseNetworkLinks(network);
   const texts = [...slow.map(slowText), ...(cut.length > 0 ? [`messages ${formatLinks(cut)} never arrive`] : [])];

@@ -2,7 +2,6 @@ import { formatSpan } from "./format-numbers.ts";
 import { list } from "./grammar.zh-CN.ts";
 import { type LinkName, parseNetworkLinks, type SlowLinks } from "./network-link-names.ts";
 
-/** Describes a network link in Chinese: 「S1 到 S2」 (from S1 to S2), 「S1 与 S2 之间」 (between S1 and S2). */
 export function linkText({ from, to, both }: LinkName): string {
   if (both && from !== undefined && to !== undefined) return `S${from} 与 S${to} 之间`;
   if (both) return `S${from ?? to} 收发`;
@@ -10,13 +9,9 @@ export function linkText({ from, to, both }: LinkName): string {
   return to === undefined ? `S${from} 发出` : `S${from} 到 S${to}`;
 }
 
-/** Maximum number of links to list by name. Longer lists are only counted. */
 const maxNamedLinks = 4;
 
-/**
- * Names network links between servers in Chinese, or only counts them if there are many. A result that ends in a digit
- * gets a trailing space, to separate it from the Chinese text after it.
- */
+/** A result that ends in a digit gets a space, because Chinese text follows. */
 export function linksText(links: readonly LinkName[]): string {
   return links.length > maxNamedLinks ? `${links.length} 条链路上` : list(links.map(linkText)).replace(/\d$/, "$& ");
 }
@@ -27,7 +22,6 @@ function slowText({ links, latency, loss }: SlowLinks): string {
   return `${linksText(links)}的消息${[takes, gets].filter((text) => text !== undefined).join("，")}`;
 }
 
-/** Describes a scenario's slow, lossy and cut links in sentences. Returns "" if there are none. */
 export function networkText(network: unknown): string {
   const { slow, cut } = parseNetworkLinks(network);
   const texts = [...slow.map(slowText), ...(cut.length > 0 ? [`${linksText(cut)}的消息无法送达`] : [])];

@@ -2,10 +2,7 @@ import type { LogWarning } from "../logs/model/log-record-types.ts";
 import { formatZoneDifference } from "./format-numbers.ts";
 import { plural, pluralForm, serverList, servers } from "./grammar.en.ts";
 
-/**
- * A server's action in an election: it votes, it decides, or it does nothing. `trace --replay` prints both the logged
- * action and the action that the algorithm expects.
- */
+/** `trace --replay` prints both the logged action and the one that the algorithm expects. */
 export type FormattedAction =
   | { readonly kind: "vote"; readonly vote: string; readonly election: number }
   | { readonly kind: "decide"; readonly state: string; readonly leader: number | null }
@@ -13,7 +10,7 @@ export type FormattedAction =
 
 const repeatCount = (count: number) => (count > 1 ? ` (${count} times in this log)` : "");
 
-/** The warning kinds that are printed as "note". They describe how a log was read, and do not indicate a defect. */
+/** Printed as "note": they say how a log was read, and indicate no defect. */
 export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Set([
   "guessed",
   "no-time",
@@ -60,7 +57,6 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
       : "skipped the configuration in this archive, because the configuration outside the archive is probably newer. To read the skipped file, name the archive directly on the command line",
 };
 
-/** English messages for reading logs, listing elections and `trace --replay`. */
 export const texts = {
   warning: ({ kind, args }: Pick<LogWarning, "kind" | "args">) =>
     `${informationalWarningKinds.has(kind) ? "note" : "warning"}: ${warnings[kind](...args)}`,
@@ -74,22 +70,12 @@ export const texts = {
   },
   inferred: (sids: readonly number[]) =>
     `note: members inferred from the logs: ${servers(sids)}; pass --config for the exact list`,
-  /**
-   * Suggests that some servers have weight 0 in zoo.cfg. The logs show that their votes should have won by epoch, zxid
-   * or sid, yet no other server adopted those votes.
-   */
   weightless: (sids: readonly number[]) =>
     `note: ${servers(sids)} had a better vote, but no other server adopted it. This suggests that zoo.cfg defines groups and gives ${servers(sids)} weight 0. Pass zoo.cfg with --config so that quorums are counted correctly`,
-  /** Says how many more files have the same warning, such as "3 more files: …". */
   moreFiles: (count: number, text: string) => `${plural(count, "more file", "more files")}: ${text}`,
   configured: (file: string) => `note: members read from ${file}`,
-  /**
-   * Warns that the user's zoo.cfg files disagree about the members. `folder` is the folder that was searched for those
-   * files, if any.
-   */
   differ: (folder: string | undefined) =>
     `note: the configuration files${folder === undefined ? "" : ` in the folder ${folder}`} disagree about the ensemble's members; run zk-elect diagnose for details`,
-  /** Warns that servers run standalone. `place` is the log line that shows this, as `file:line`. */
   alone: (sids: readonly number[], place: string) => {
     const [first, second] = sids;
     const who =
@@ -101,7 +87,6 @@ export const texts = {
     `note: the logs disagree with the election algorithm in ${plural(count, "place")}; use --replay for details`,
   picked: (shown: number, total: number) =>
     `note: showing ${shown} of ${plural(total, "election")}; use --list to list them, or --all to show them all`,
-  /** Tells the user that the logs contain several elections, and that `explain` shows only the last one. */
   last: (total: number) =>
     `note: showing the last of ${total} elections. To list them, run "zk-elect trace … --list". To explain another one, run "zk-elect trace … --election N | zk-elect explain"`,
   reading: (megabytes: number) => `reading: ${megabytes} MB`,
@@ -144,5 +129,4 @@ function formatAction(text: FormattedAction, form: "does" | "to"): string {
   }
 }
 
-/** The log messages that every language must define. */
 export type LogMessages = typeof texts;

@@ -37,7 +37,6 @@ const warnings: Record<
     `跳过了压缩包中的 ${count} 份配置，因为压缩包外的配置很可能更新；如需读取，请直接指定该压缩包`,
 };
 
-/** Simplified Chinese messages for reading logs, listing elections and `trace --replay`. */
 export const texts: LogMessages = {
   warning: ({ kind, args }) => `${informationalWarningKinds.has(kind) ? "注意" : "警告"}：${warnings[kind](...args)}`,
   skew: (sid, ms, other) => {

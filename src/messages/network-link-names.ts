@@ -1,24 +1,20 @@
-/** A network link to name in a message, such as "from S1 to S2". */
-
 export interface LinkName {
-  /** The sid of the sending server. Absent means "from any server". */
+  /** Absent means "from any server". */
   readonly from?: number;
   readonly to?: number;
-  /** Set if the link is meant in both directions. */
   readonly both?: true;
 }
 
-/** A group of links that have the same latency and loss. */
 export interface SlowLinks {
   readonly links: readonly LinkName[];
-  /** The latency range in ms. */
+  /** In ms. */
   readonly latency?: readonly [min: number, max: number];
   readonly loss?: number;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Parses a list of links, skipping invalid ones. The links 1→2 and 2→1 become one link with `both` set. */
+/** Skips invalid links. The links 1→2 and 2→1 become one link with `both` set. */
 export function parseLinkNames(value: unknown): LinkName[] {
   const names: LinkName[] = [];
   for (const { from, to } of objectsIn(value)) {
@@ -31,7 +27,7 @@ export function parseLinkNames(value: unknown): LinkName[] {
   return names;
 }
 
-/** Extracts the slow links and the cut links from a scenario's unvalidated `network` field. */
+/** `network` is the scenario's field, not validated. */
 export function parseNetworkLinks(network: unknown): {
   readonly slow: readonly SlowLinks[];
   readonly cut: readonly LinkName[];

@@ -1,17 +1,14 @@
 import { anyServer, list, pluralForm, servers } from "./grammar.en.ts";
 
-/**
- * An ambiguous zxid such as "2:8" for server 2. It is read as `epoch:counter`, but the user may have meant `sid:zxid`.
- */
+/** "2:8" for server 2 is read as `epoch:counter`, but the user may have meant `sid:zxid`. */
 interface ZxidPair {
   readonly text: string;
   readonly sid: string;
   readonly counter: string;
 }
 
-/** English notes and hints, which the CLI prints besides a command's result. */
 export const texts = {
-  /** Captions of the follow-up commands that are suggested below an election. */
+  /** Captions of the commands that are suggested below an election. */
   next: {
     why: (leader: number | null, rival: number | undefined) =>
       leader === null
@@ -25,9 +22,7 @@ export const texts = {
     term: "look up a term, such as recvset",
     picture: "show the votes as a table",
   },
-  /** The prompt of `simulate --play`, below the rows that are shown so far. */
   play: (row: number, total: number) => `Row ${row} of ${total} (Enter: next row; a number: go to that row; q: stop) `,
-  /** The prompt after each full screen of output. */
   continue: "(Enter: continue, q: stop) ",
   afterTrace: `
   zk-elect explain …       explain the result
@@ -35,27 +30,18 @@ export const texts = {
   zk-elect diagnose …      find problems and their fixes
   zk-elect trace … --json  print the trace for other programs
 `,
-  /** Lists the scenario fields or `--set` options that the given protocols ignore. */
   ignored: (protocols: readonly string[], what: readonly string[]) =>
     `note: ${list(protocols)} ${pluralForm(protocols, "ignores", "ignore")} ${list(what)} in your input`,
-  /** Tells the user that some zoo.cfg settings are ignored, because the simulator does not support those features. */
   unsimulated: (settings: readonly string[]) =>
     `note: ${list(settings)} ${pluralForm(settings, "is", "are")} ignored: ${pluralForm(settings, "this feature is", "these features are")} not simulated`,
-  /** Lists the table columns or server fields that were ignored. The names are already quoted. */
+  /** The names are already quoted. */
   unread: (columns: readonly string[]) =>
     `note: the ${pluralForm(columns, "column or field", "columns or fields")} ${list(columns)} ${pluralForm(columns, "is", "are")} ignored`,
-  /** Shows how a scenario written in sentences was understood, as the equivalent command or flags. */
   readAs: (command: string) => `note: your text was understood as: ${command}`,
-  /**
-   * The user wrote a vote as three bare numbers, such as (1, 8, 3). This note says which field zk-elect took each
-   * number to be.
-   */
   votesAs: (vote: string, order: string) =>
     `note: the vote ${vote} is read as ${order}. If that is wrong, copy ${order} to a new line above the votes, and correct the order`,
-  /** Reports the sids that were assigned to servers named by letters: A is S1, B is S2, and so on. */
   lettered: (names: readonly string[], sids: readonly string[]) =>
     `note: your ${pluralForm(names, "server", "servers")} ${list(names)} ${pluralForm(names, "is", "are")} called ${list(sids.map((sid) => `S${sid}`))} here; if votes tie, the server with the highest number (sid) wins`,
-  /** The headings above ZooKeeper's scenarios in `zk-elect scenarios`. */
   scenarioGroups: {
     start: "Start here:",
     winner: "Who wins, and how many votes it takes:",
@@ -63,52 +49,31 @@ export const texts = {
     timing: "Timing changes the result:",
     writes: "Writes and synchronization:",
   },
-  /** Says which zxid was assumed for the servers whose zxid the user wrote as "-" (unknown). */
   assumedZxid: (sids: readonly number[], zxid: string) => {
     const names = list(sids.map((sid) => `S${sid}`));
     return `note: the last write (zxid) of ${names} is not given; assuming ${zxid}, the highest zxid among the other servers`;
   },
-  /** Warns that real ZooKeeper rejects a configuration with observers and only one voter (QuorumPeerConfig). */
+  /** QuorumPeerConfig makes this check. */
   observersAlone: (sid: number) =>
     `note: a real S${sid} would not start: ZooKeeper rejects a configuration that has observers but only one participant, unless standaloneEnabled=false`,
-  /** Warns that followers have a newer epoch or zxid than the initial leader. */
   aheadOfLeader: (sids: readonly number[], leader: number, by: "epoch" | "zxid") =>
     `note: ${list(sids.map((sid) => `S${sid}`))} ${pluralForm(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}. This cannot happen in a real ensemble, because followers get all their data from the leader`,
-  /** Warns that the user's table of servers may lack the servers that are down. */
   leftOut: (sids: readonly number[], total: number) =>
     `note: the ${sids.length} servers in the table are assumed to be the whole ensemble. If the ensemble has ${total} servers and the others are down, add --servers ${total} --start ${sids.join("+")}`,
-  /**
-   * Warns that the user probably meant `--servers`, which defines an ensemble. `--server` only selects which servers to
-   * show, and the user gave no scenario to select from.
-   */
   serverOfExample: (sids: readonly number[]) =>
     `note: --server ${sids.join(",")} does not define an ensemble: it selects ${list(sids.map((sid) => `S${sid}`))} in the default example. To define your own ensemble, use --servers`,
   noEffect: (option: string, mode: string) => `note: ${option} has no effect with ${mode}`,
   needsTerminal: (option: string) => `note: ${option} has no effect unless both input and output are a terminal`,
-  /** Tells the user that zk-elect stopped waiting for data on standard input. */
   silentPipe: (seconds: number) =>
     `note: standard input is ignored, because no data arrived within ${seconds} s; to wait longer, pass - as the file name`,
-  /**
-   * Warns that a zxid is read as decimal, although it looks like the hexadecimal number in a file name such as
-   * log.100000001.
-   */
   bareHex: (zxid: string) =>
     `note: the zxid ${zxid} is read as decimal; if it is hexadecimal, as in the names of transaction log files, write 0x${zxid}`,
-  /**
-   * The user passed `--fail`, but did not say which server leads at the start. This note explains that an election
-   * therefore runs first, before any server fails.
-   */
   failWithoutLeader:
     "note: no leader was given, so the servers elect one before --fail takes effect. After this first election, all servers have the same zxid. To skip the first election, name the initial leader with --leader",
   alreadyFailed: (sids: readonly number[], all: readonly number[]) =>
     `note: no leader was given, so the failure comes before any election, as with --down ${sids.join(",")}. To elect a leader first, add --start ${all.join("+")}`,
-  /**
-   * Points out that servers in one `start` step start simultaneously. The user may have expected them to start one
-   * after another.
-   */
   startsTogether: (sids: readonly number[]) =>
     `note: a single start step starts the servers together; to start them in turn, use one step per server or --start ${sids.join(",")}`,
-  /** Explains the order in which Kubernetes starts the servers. There is one message per `PodOrder`. */
   pods: {
     inOrder: (sids: readonly number[]) =>
       `note: the pods start one after another (podManagementPolicy: OrderedReady). The simulation assumes that a pod becomes ready even if the ensemble has no leader yet. To start the pods together, use --start ${sids.join("+")}`,
@@ -117,27 +82,18 @@ export const texts = {
     joining: (sids: readonly number[]) =>
       `note: the Kubernetes operator starts S${sids[0]} as a one-server ensemble, and then the other servers join. To start all servers together, use --start ${sids.join("+")}`,
   },
-  /** Reports servers that a manifest lists as members but does not start. */
   off: (sids: readonly number[]) =>
     `note: ${servers(sids)} ${pluralForm(sids, "is", "are")} in the list of servers, but the file starts no container for ${pluralForm(sids, "it", "them")}`,
-  /** Reports members that have no container in the file and are assumed to run elsewhere. */
   elsewhere: (sids: readonly number[], others: readonly number[]) =>
     `note: the file has no container for ${anyServer(sids)}, so zk-elect assumes that ${servers(sids)} ${pluralForm(sids, "runs", "run")} elsewhere. To start only the other servers, use --start ${others.join("+")}`,
-  /**
-   * Warns about a likely misuse of `--zxid`. In "1:8,2:8", the number before each colon is an epoch, but the user may
-   * have meant it as a server id.
-   */
   sidsAsEpochs: ({ text, sid, counter }: ZxidPair, counters: readonly string[]) =>
     `note: the zxid ${text} is read as epoch ${sid}, counter ${counter}. If you meant that S${sid} has zxid ${counter}, leave out the server ids, and list the zxids in server order: --zxid ${counters.join(",")}`,
-  /** Warns that lines were removed from a trace, for example by grep. */
   gap: (sid: number, line: number) =>
     `note: lines are missing from the trace before line ${line}, including a change on S${sid}; the output may be wrong`,
   votesMissing: (votes: number, total: number) =>
     `note: lines are missing from the trace, so the output may be wrong. The trace shows only ${votes} of the ${total} votes that were received`,
-  /** Reports that a truncated trace is simulated again from the scenario in its header. */
   runAgain: (line: number) =>
     `the trace is cut off after line ${line}, so the scenario in the trace's header is simulated again`,
 };
 
-/** The notices that every language must define. */
 export type NoticeMessages = typeof texts;

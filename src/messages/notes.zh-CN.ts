@@ -1,7 +1,6 @@
 import { list, servers, serversInOrder } from "./grammar.zh-CN.ts";
 import type { NoticeMessages } from "./notes.en.ts";
 
-/** Simplified Chinese notes and hints, which the CLI prints besides a command's result. */
 export const texts: NoticeMessages = {
   next: {
     why: (leader, rival) => {

@@ -8,10 +8,7 @@ export interface SyncTimeout {
   readonly tickTime: number;
 }
 
-/**
- * The texts for the phases of an outage, such as detecting the failure and voting. Each function takes the phase's
- * duration in ms, already formatted.
- */
+/** Each function takes the phase's duration in ms, already formatted. */
 export interface OutagePhaseMessages {
   readonly noticed: (ms: string, patience: string) => string;
   readonly tooFew: (ms: string) => string;
@@ -21,30 +18,18 @@ export interface OutagePhaseMessages {
   readonly serving: (ms: string, leader: number) => string;
 }
 
-/**
- * Summarizes outages that the ensemble could not end by itself. Each lasted until a scenario step brought servers back
- * or repaired the network.
- */
+/** Outages that lasted until a scenario step brought servers back or repaired the network. */
 export interface RevivedOutages {
-  /** The servers whose start, restart or resumption ended the outage. Empty if this summary covers several outages. */
+  /** The servers whose return ended the outage. Empty if there were several outages. */
   readonly sids: readonly number[];
-  /** True if every outage ended because servers came back, and none because the network was repaired. */
+  /** No outage ended because the network was repaired. */
   readonly endedByServers: boolean;
-  /**
-   * How long the outage continued after the servers came back or the network was repaired, in ms. For several outages,
-   * the longest such time.
-   */
+  /** How long the outage continued after that step. For several outages, the longest such time. */
   readonly ms: string;
   readonly times: number;
   readonly areAllEqual: boolean;
 }
 
-/**
- * Splits outages into two groups, which are reported differently:
- * - `revived`: one summary of the outages that have a `revival`, which is a scenario step that ended the outage by
- *   bringing servers back or repairing the network.
- * - `timed`: a list of all other outages.
- */
 export function splitOutages(outages: readonly Outage[]) {
   return { timed: outages.filter(({ revival }) => !revival), revived: summarizeRevivedOutages(outages) };
 }
@@ -64,16 +49,11 @@ function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | u
 }
 
 export interface OutageTotal {
-  /**
-   * The outage time to print, in ms. If all outages were equally long, this is the length of one. Otherwise it is their
-   * sum.
-   */
+  /** The length of one outage if all were equally long, and otherwise their sum. */
   readonly ms: string;
   readonly times: number;
   readonly areAllEqual: boolean;
-  /**
-   * True if the real outage may be longer than `ms`. A timeout shows when a failure was noticed, but not when it began.
-   */
+  /** A timeout shows when a failure was noticed, but not when it began. */
   readonly isLowerBound: boolean;
 }
 
@@ -90,7 +70,6 @@ export function sumOutages(outages: readonly Outage[]): OutageTotal {
   };
 }
 
-/** Describes the phases of an outage in order, omitting those that took no time. */
 export function formatOutagePhases(
   outage: Outage,
   timeout: SyncTimeout | undefined,

@@ -31,16 +31,13 @@ function revivedText({ sids, endedByServers, ms, times, areAllEqual }: RevivedOu
   return `until ${who} ${what}${after}${times === 1 ? "" : ` (${times} times)`}`;
 }
 
-/**
- * English messages about how long clients could not write. ZooKeeper's election table and short explanation share them.
- */
+/** Shared by ZooKeeper's election table and its short explanation. */
 export const texts = {
   noService: (outages: readonly Outage[]) => {
     const { timed, revived } = splitOutages(outages);
     const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
     return `clients could not write ${texts.join(", and again ")}`;
   },
-  /** Describes one outage and how long each of its phases took. */
   outage: (outage: Outage, patience?: SyncTimeout) =>
     `${texts.noService([outage])}: ${formatOutagePhases(outage, patience, parts).join(", ")}`,
 };

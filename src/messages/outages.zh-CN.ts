@@ -32,7 +32,6 @@ function revivedText({ sids, endedByServers, ms, times, areAllEqual }: RevivedOu
   return `中断${times === 1 ? "，" : ` ${times} 次，每次`}直到${who}恢复${endedByServers ? "" : "连接"}${time}`;
 }
 
-/** Simplified Chinese messages about how long clients could not write. */
 export const texts: OutageMessages = {
   noService: (outages) => {
     const { timed, revived } = splitOutages(outages);

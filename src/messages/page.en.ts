@@ -1,15 +1,11 @@
-/** English labels of the interactive HTML page. The page replaces placeholders such as `{name}`. */
+/** The page replaces placeholders such as `{name}`. */
 export const texts = {
-  /** The language's own name, shown in the list of languages. */
   name: "English",
   language: "Language",
-  /**
-   * The page's default heading. It is used if a run has no title and zk-elect cannot derive one, such as "S3 fails". It
-   * is shown until the animation reaches the result.
-   */
+  /** The heading before the result, if a run has no title and none can be derived. */
   untitled: "Leader election",
 
-  // Labels of the buttons that move through the animation.
+  // Moving through the animation.
   back: "Back",
   next: "Next",
   play: "Play",
@@ -19,10 +15,10 @@ export const texts = {
   contents: "Choose a step of the scenario, or start with the first step.",
   keys: "← or PageUp: back · → or PageDown: next · Home: first · End: last · Space: play · p: quiz me",
 
-  // Labels in the drawing of the cluster.
+  // The cluster.
   cluster: "Cluster",
   electionTable: "Election table: the state of each server, step by step",
-  /** The label for a server's last zxid. Keep it short: it is drawn on the edge of the server's circle. */
+  /** Keep it short: it is drawn on the edge of the server's circle. */
   log: "log {zxid}",
   logMeaning: "“log” is the zxid of a server's last write.",
   arrowMeaning: "“→” points to the leader that a server follows.",
@@ -42,17 +38,14 @@ export const texts = {
   known: "Votes known to this server:",
   source: "In FastLeaderElection.lookForLeader:",
 
-  // Labels for the quiz on the HTML page.
+  // The quiz.
   ask: "Quiz me",
-  /**
-   * A quiz question. `{name}` is the server, `{own}` is its current vote, and `{vote}` is the vote that it receives.
-   */
   askVote: "The vote of {name} is {own}, and it receives the vote {vote}. What is its vote now?",
   askLeader: "Who will be the leader?",
   right: "Right.",
   wrong: "Wrong.",
 
-  // Labels of the controls that change the scenario. `{name}` is the selected server.
+  // Changing the scenario.
   tryIt: "Click a server to change what happens to it at this point in the run.",
   start: "Start {name}",
   fail: "Fail {name}",
@@ -72,7 +65,7 @@ export const texts = {
   badZxid: "This scenario cannot start with that zxid. Enter a zxid such as 9 or 1:9.",
   skippedChanges: "Some changes to the scenario in this URL could not be applied and were skipped.",
 
-  // Labels of the controls that share or export a run.
+  // Sharing.
   share: "Share",
   link: "Link to this moment",
   command: "Command that repeats this run",
@@ -84,7 +77,7 @@ export const texts = {
   savePng: "Save as PNG",
   close: "Close",
 
-  // Labels of the controls that select an example or a lesson.
+  // Choosing an example or a lesson.
   scenario: "Example or lesson",
   examples: "Examples",
   lessons: "Lessons",

@@ -2,15 +2,11 @@ import { formatThousands } from "./format-numbers.ts";
 import { formatPartitionSide } from "./format-server-lists.ts";
 import { capitalize, pluralForm, shortServers } from "./grammar.en.ts";
 
-/**
- * English labels for the table that shows an election step by step, for protocols other than ZooKeeper's own. An
- * `office` parameter in these messages is the protocol's word for its leader: leader, controller or master.
- */
+/** For the protocols other than ZooKeeper's own. `office` is the protocol's word: leader, controller or master. */
 export const texts = {
-  /** Cell text for a running server that has no leader. */
+  /** The cell of a running server that has no leader. */
   waits: "waits",
   cutOff: "cut off",
-  /** Row label for a network partition, listing its sides. */
   split: (sides: readonly (readonly number[])[]) => `split ${sides.map(formatPartitionSide).join(" | ")}`,
   elected: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "is", "are")} elected`,
   stepsDown: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "steps", "step")} down`,
@@ -25,13 +21,9 @@ export const texts = {
   several: (office: string, sids: readonly number[]) =>
     `${shortServers(sids)} are ${sids.length === 2 ? "both" : "all"} ${office}s in the end`,
 
-  /**
-   * Reports that several servers were leaders at once. `ms` is the duration, or undefined if the overlap lasts until
-   * the run ends.
-   */
   overlap: (office: string, sids: readonly number[], ms: number | undefined) =>
     `${shortServers(sids)} ${ms === undefined ? "are" : "were"} ${office}s at the same time ${ms === undefined ? "until the run ends" : `for ${formatThousands(ms)} ms`}.`,
-  /** Reports the time without a leader. `times` holds the duration of each period, in ms. */
+  /** `times` holds the length of each period, in ms. */
   vacancy: (office: string, times: readonly number[]) => {
     const [first = 0] = times;
     if (times.length === 1) return `No ${office} for ${formatThousands(first)} ms.`;

@@ -3,7 +3,6 @@ import { formatPartitionSide } from "./format-server-lists.ts";
 import { padAfterChinese, padBeforeChinese, padWithinChinese, servers } from "./grammar.zh-CN.ts";
 import type { ProtocolElectionTableMessages } from "./protocol-table.en.ts";
 
-/** Simplified Chinese messages of the election table, shared by all protocols except ZooKeeper's own. */
 export const texts: ProtocolElectionTableMessages = {
   waits: "等待",
   cutOff: "被隔离",

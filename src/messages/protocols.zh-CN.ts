@@ -1,7 +1,6 @@
 import { list, padAfterChinese, servers } from "./grammar.zh-CN.ts";
 import type { ProtocolMessages } from "./protocols.en.ts";
 
-/** Simplified Chinese messages shared by the tables and explanations of all protocols except ZooKeeper's own. */
 export const texts: ProtocolMessages = {
   leader: "Leader",
   servers: (count) => `${count} 台服务器`,

@@ -23,21 +23,18 @@ import {
 import { formatLinks } from "./links.en.ts";
 import { parseLinkNames } from "./network-link-names.ts";
 
-/** Servers grouped by their state, with each group in sid order. */
 export type ServersByState = readonly { readonly state: ServerState; readonly sids: readonly number[] }[];
 
-/** Groups of servers that enter the same new state, each with the leader that they now follow, if any. */
 export type StateTransitions = readonly {
   readonly state: ServerState;
   readonly sids: readonly number[];
   readonly leader?: number;
 }[];
 
-/** A vote that a sentence mentions. */
 export interface NamedVote {
-  /** The vote as a table shows it, such as "(2, 8)". */
+  /** Such as "(2, 8)". */
   readonly pair: string;
-  /** The sid of the proposed leader. Null for an empty vote. */
+  /** Null for an empty vote. */
   readonly sid: number | null;
 }
 
@@ -45,20 +42,17 @@ const nameVote = ({ pair, sid }: NamedVote) => (sid === null ? "the empty vote" 
 
 const are = (sids: readonly number[], verb: string) => `${servers(sids)} ${pluralForm(sids, "is", "are")} ${verb}`;
 
-/** Builds a clause with the right verb form: "S3 fails", "S1 and S2 fail". */
 function does(sids: unknown, verb: string): string {
   const those = extractNumbers(sids);
   return `${servers(those)} ${verb}${pluralForm(those, "s", "")}`;
 }
 
-/** Describes the leader's support: "all five vote for it, 3 were enough", "3 of 5 vote for it". */
 function votedText(voted: Support, { need }: Support): string {
   if (voted.unit === "groups") return `${formatSupport(voted)} vote for it`;
   const who = voted.have === voted.of && voted.of > 2 ? `all ${spellOutCount(voted.of)}` : formatSupport(voted);
   return `${who} ${pluralForm(voted.have, "votes", "vote")} for it${voted.have > need ? `, ${need} were enough` : ""}`;
 }
 
-/** Returns a phrase for each moment at which a server can crash, such as "as soon as it has written currentEpoch". */
 function crashPointMessages(sids: readonly number[]): CrashPointMessages {
   const have = ` as soon as ${pluralForm(sids, "it has", "they have")}`;
   return {
@@ -69,7 +63,6 @@ function crashPointMessages(sids: readonly number[]): CrashPointMessages {
   };
 }
 
-/** Describes a step's action as a clause without a full stop. */
 function stepText(action: StepAction): string {
   if (action.failed) return does(action.failed, "fail");
   if (action.start) return does(action.start, "start");
@@ -120,7 +113,7 @@ const stateReasons: Record<StateReason, string> = {
   heard: "as reported",
 };
 
-/** English messages for the round-by-round tables of `simulate --messages`. */
+/** The round-by-round tables of `simulate --messages`. */
 export const texts = {
   columns: {
     server: "server",
@@ -129,7 +122,7 @@ export const texts = {
     votes: "votes",
     received: "received",
     holds: "after",
-    /** The heading used when a table's "before" and "after" columns of votes are merged into one. */
+    /** For the two columns when they are merged. */
     heldAndHolds: "before, after",
     tally: "counted",
     best: "best vote received",
@@ -137,7 +130,6 @@ export const texts = {
 
   sentences: (texts: readonly string[]) => texts.join(" "),
   legend: (parts: readonly string[]) => parts.map(sentence).join(" "),
-  /** Formats a labelled group of servers with optional reasons: "LOOKING: S1 and S2 (started)". */
   group: (label: string, sids: readonly number[], why: readonly string[]) =>
     `${label}: ${servers(sids)}${why.length === 0 ? "" : ` (${why.join(", ")})`}`,
 
@@ -149,15 +141,9 @@ export const texts = {
     of === 1 ? capitalize(stepText(action)) : `Step ${number} of ${of}: ${stepText(action)}`,
   later: (ms: number) => `After ${ms} ms`,
   at: (ms: number) => `at ${ms} ms`,
-  /** Formats "election epoch 2", with an optional synonym (`also`) in brackets. */
   election: (epoch: number, also = "") => `election epoch ${epoch}${also && ` (${also})`}`,
   looking: "LOOKING",
-  /**
-   * Says why and how soon a server changed its state, such as "leader lost, became LOOKING after 200 ms". Returns
-   * "" if neither is known.
-   *
-   * @param detail the reason as a log states it
-   */
+  /** `detail` is the reason as a log states it. Returns "" if neither the reason nor the time is known. */
   because: (reason: StateReason, afterMs: Span, detail = "") => {
     const why =
       reason === "left" && detail === "" ? [] : [`${stateReasons[reason] ?? reason}${detail && `: ${detail}`}`];
@@ -183,10 +169,7 @@ export const texts = {
   ownVotes: "each votes for itself",
   votesArrive: "servers compare votes by epoch, then zxid, then sid",
   counting: "The votes are counted",
-  /**
-   * Heading for the messages that a server receives when it joins an ensemble that already has a leader. They are its
-   * peers' replies, and votes left over from the earlier election.
-   */
+  /** Heads what a server receives when it joins an ensemble that already has a leader. */
   answers: "The other servers answer",
   noChange: "no server changes its vote",
   noChangeLate: "no server changes its vote; a server with a quorum counts no more votes",
@@ -194,14 +177,8 @@ export const texts = {
   wins: (sign: string) => `wins, ${sign}`,
   loses: (sign: string) => `loses, ${sign}`,
   agrees: "agrees",
-  /**
-   * Label for a vote that came too late to count. The receiver votes for the same candidate, but already had a quorum.
-   */
+  /** The receiver votes for the same candidate, but already had a quorum. */
   agreesLate: "agrees late",
-  /**
-   * Adds "old" to the label of a vote, as in "agrees (old)". A vote is old if its sender has found a leader since
-   * sending it.
-   */
   old: (comparisonText: string) => `${comparisonText} (old)`,
   oldVotes: '"old" marks a vote sent before its sender found a leader',
   weightless: "loses, weight 0",
@@ -218,13 +195,9 @@ export const texts = {
   observer: "observer, answered",
   first: "wins over empty vote",
   noVote: "none",
-  /**
-   * Shown in place of a server's vote count if the server has counted no votes. The server has instead received replies
-   * to its own vote, which tell it who already leads.
-   */
+  /** Replaces the vote count of a server that has only received replies that name the leader. */
   answersInstead: "answers instead",
   quorumReached: "quorum",
-  /** Formats a vote count with the servers that were counted: "2 of 5: S1,S4". */
   counted: (amount: string, servers: string) => `${amount}: ${servers}`,
   ownVoteEach: "its own",
   nothingBetter: "nothing better",
@@ -244,7 +217,6 @@ export const texts = {
   nothingHappens: "No server starts an election.",
   decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
     `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader} as the leader, but S${leader} is ${state === "DOWN" ? "down" : state === "LEADING" ? state : `${state}, not LEADING`}.`,
-  /** The summary sentence of an election with a winner: who leads, with how many votes, and how long it took. */
   leads: (
     leader: number,
     election: number | undefined,
@@ -269,7 +241,6 @@ export const texts = {
     `In the end ${leader === null ? "nobody leads" : `S${leader} leads`}: ${byState
       .map(({ state, sids }) => are(sids, state))
       .join("; ")}.`,
-  /** Reports a livelock: a step that repeats the same cycle and never settles. */
   repeats: (ms: number) => `Without intervention, this repeats forever, once every ${ms} ms.`,
   expected: (met: boolean, leader: number | null, found: number | null) => {
     const wanted = leader === null ? "no leader" : `leader S${leader}`;
@@ -277,5 +248,4 @@ export const texts = {
   },
 };
 
-/** The table messages that every language must define. */
 export type TableCatalog = typeof texts;

@@ -22,7 +22,6 @@ const crashPointMessages = {
   acknowledged: "确认 NEWLEADER 后立即",
 };
 
-/** Describes a step's action as a clause without a full stop. */
 function stepText(action: StepAction): string {
   if (action.failed) return `${servers(extractNumbers(action.failed))} 宕机`;
   if (action.start) return `${servers(extractNumbers(action.start))} 启动`;
@@ -73,7 +72,6 @@ const stateReasons: Record<StateReason, string> = {
   heard: "据所收到的通知",
 };
 
-/** Simplified Chinese messages for the round-by-round tables of `simulate --messages`. */
 export const texts: TableCatalog = {
   columns: {
     server: "服务器",

@@ -1,6 +1,5 @@
 type Value = string | number | boolean | null | undefined;
 
-/** Formats one CSV line, quoting the values that need it. */
 export function formatCsvLine(values: readonly Value[]): string {
   return values.map(field).join(",");
 }

@@ -3,15 +3,12 @@ import type { Header } from "../trace/format/events.ts";
 import type { Block } from "./document.ts";
 
 interface Heading {
-  /** The start of the headline above an election table: the scenario's title, or what caused the election. */
+  /** The scenario's title, or what caused the election. */
   readonly subject: string | undefined;
-  /** The election's result, printed at the end of the headline above the election table. */
   readonly outcome: string;
-  /** Lines that explain how to read the election table. */
   readonly legend: readonly string[];
 }
 
-/** Builds the lines above an election table: the headline, the legend, and any slow or cut network links. */
 export function buildElectionTableHeading(
   { subject, outcome, legend }: Heading,
   header: Header,
@@ -24,10 +21,7 @@ export function buildElectionTableHeading(
   ];
 }
 
-/**
- * Returns a note on the unusual network conditions in a trace, or "" if there are none. The note lists slow and cut
- * links. For a trace produced by `zk-elect check`, it adds that this command picked the message delays.
- */
+/** A note on slow and cut links, and on delays that `check` chose. Returns "" if there are none. */
 export function describeNetwork({ cluster, check }: Header, words: ElectionTableMessages): string {
   const links = words.network(cluster["network"]);
   return check ? words.sentences([words.chosenDelays, links]).trim() : links;

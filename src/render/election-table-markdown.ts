@@ -1,14 +1,9 @@
 import { dropShortOnlyRows, type HeaderJoiner, mergeEqualColumns } from "./election-table/merge-equal-columns.ts";
 import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "./election-table/table-types.ts";
 
-/** If the election table has more server columns than this, identical columns are merged. */
+/** With more columns, identical ones are merged. */
 const maxColumns = 12;
 
-/**
- * Renders an election table as GitHub-flavoured Markdown, with changed votes in bold.
- *
- * @param escapeText escapes Markdown's special characters
- */
 export function electionTableToMarkdown(
   electionTable: ElectionTable,
   join: HeaderJoiner,

@@ -12,34 +12,28 @@ import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "./text-width.ts"
 
 type TextStyle = Pick<Style, "chalk" | "width">;
 
-/** Maximum width of a row label. Longer labels are wrapped, so that they do not push the cells far to the right. */
+/** Longer labels are wrapped, so that they do not push the cells far to the right. */
 const maxLabelWidth = 30;
 const minLabelWidth = 12;
-/** Width of the space before a cell: one space, plus room for the `*` that marks a change. */
+/** Before a cell: one space, plus room for the `*` that marks a change. */
 const margin = 2;
 
-/** One possible layout of an election table: its cell texts and the gap between its columns. */
 interface TableLayout {
   readonly electionTable: ElectionTable;
   readonly gap: 1 | 2;
-  /** A text that explains the abbreviations in the cells, printed above the table. */
+  /** Explains the abbreviations in the cells. */
   readonly legend?: string | undefined;
-  /** The width at which column headings are wrapped. If absent, they are not wrapped. */
   readonly maxHeadWidth?: number;
 }
 
-/**
- * Renders an election table so that it fits the terminal. To save width, it tries smaller gaps, abbreviated cells and
- * merged columns. As a last resort, it splits the table.
- */
+/** To fit the terminal, tries smaller gaps, abbreviated cells and merged columns, and last splits the table. */
 export function electionTableToText(electionTable: ElectionTable, join: HeaderJoiner, style: TextStyle): string[] {
   const withoutExtraRows = dropShortOnlyRows(electionTable);
   const { tight, narrow, short, shortest } = electionTable.legends ?? {};
-  // Build narrower versions of the election table, in which servers with identical cells share one column.
   const adjacentMerged = mergeEqualColumns(electionTable, join, true);
   const allMerged = mergeEqualColumns(electionTable, join, false);
   const mergedWithoutExtraRows = mergeEqualColumns(withoutExtraRows, join, false);
-  // The table layouts that show each vote in full, as `(1, 8)` or `(1,8)`. These are tried first.
+  // First try the layouts that show each vote in full, as `(1, 8)` or `(1,8)`.
   const complete = [
     ...withGapVariants(withoutExtraRows),
     ...withGapVariants(shortenCells(withoutExtraRows, "tight"), tight),
@@ -64,7 +58,7 @@ export function electionTableToText(electionTable: ElectionTable, join: HeaderJo
   const fitting = candidates.find((candidate) => requiredWidth(candidate) <= style.width);
   if (fitting) return drawLayout(fitting, style);
   const wide = candidates.at(-1)?.electionTable ?? electionTable;
-  // Wrap the column headings. The heading of a merged column lists many servers, and can be wider than the terminal.
+  // The heading of a merged column lists many servers, and can be wider than the terminal.
   const maxHeadWidth = Math.max(minLabelWidth, style.width - requiredLabelWidth(wide) - margin - countWidth(wide));
   const part = (from: number, to: number): TableLayout => ({
     electionTable: sliceColumns(wide, from, to),
@@ -82,11 +76,8 @@ export function electionTableToText(electionTable: ElectionTable, join: HeaderJo
 }
 
 /**
- * Draws each variant of the election table that fits the terminal's width, and returns the one with the fewest lines.
- * Returns undefined if none fits.
- *
- * The first variant has the most readable cells. A variant with abbreviated cells wins only if it saves more than two
- * lines.
+ * Draws the fitting layout with the fewest lines. The first one has the most readable cells, so abbreviated cells win
+ * only if they save more than two lines.
  */
 function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle): string[] | undefined {
   let best: { readonly lines: string[]; readonly cost: number } | undefined;
@@ -98,16 +89,12 @@ function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle
   return best?.lines;
 }
 
-/**
- * Returns up to two ways to space the columns of the election table. A gap of two spaces is always offered. A gap of
- * one space is offered only if neighbouring cells would not run together.
- */
+/** Offers a gap of one space only if neighbouring cells would not run together. */
 function withGapVariants(electionTable: ElectionTable, legend?: string): TableLayout[] {
   const widths = columnWidths({ electionTable, gap: margin });
   const hasRoom = electionTable.rows.every(({ cells }) =>
     cells.every(({ text, tight, changed }, at) => {
-      // A changed vote is printed with a `*` in the gap before its column. With a one-space gap, the `*` needs spare
-      // room in the cell to its left, or the two cells would run together.
+      // The `*` of a changed vote is in the gap, so it needs spare room in the cell to its left.
       const isApart = at === 0 || !changed || widthOf(cells[at - 1]?.text ?? "") < (widths[at - 1] ?? 0);
       return isApart && (tight !== undefined || !text.includes(" "));
     }),
@@ -130,7 +117,7 @@ function countWidth({ counts, rows }: ElectionTable, gap = margin): number {
   return gap + maxOf([counts, ...rows.map(({ count }) => count ?? "")].map(widthOf));
 }
 
-/** Returns the width of everything except the label column. */
+/** The width of everything except the labels. */
 function bodyWidth(candidate: TableLayout): number {
   const { electionTable, gap } = candidate;
   return columnWidths(candidate).reduce((sum, width) => sum + width + gap, 0) + countWidth(electionTable, gap);
@@ -159,7 +146,6 @@ function indentOf({ within }: ElectionTableRow): string {
 function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string[] {
   const { electionTable, gap, legend } = candidate;
   const widths = columnWidths(candidate);
-  // Do not shrink the label column below `minLabelWidth`, even if the line then overflows.
   const labels = Math.min(
     labelWidth(electionTable) + margin - gap,
     Math.max(minLabelWidth, width - bodyWidth(candidate)),
@@ -175,10 +161,9 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
   const body = electionTable.rows.flatMap((row) => {
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
-    // If columns are only one space apart, reserve one more character after the row label. Otherwise the label could
-    // touch the `*` that marks a changed vote.
+    // With a gap of one space, the label could touch the `*` that marks a changed vote.
     const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
-    // If the row label would wrap onto more than two lines, print it above the cells at full width instead.
+    // A label of more than two lines goes above the cells, at full width.
     const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];
     const [first = "", ...rest] = above.length > 0 ? [] : wrapped;
     const cells = row.cells.map((cell, column) => {

@@ -1,4 +1,3 @@
-/** Builds scenario titles and step headings for all protocols. */
 import type { TableMessages } from "../messages/translations.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
 import { supportOf } from "../trace/cluster/quorum.ts";
@@ -6,7 +5,6 @@ import type { Header, StepAction, TraceCluster } from "../trace/format/events.ts
 import type { Block } from "./document.ts";
 import type { Symbols } from "./style.ts";
 
-/** Builds the title of a ZooKeeper scenario, with a note on the ensemble and its initial leader. */
 export function buildTitleBlock({ cluster }: Header, messages: TableMessages, signs: Symbols): Block {
   const voters = cluster.servers.filter((server) => server.role === "participant");
   const observers = cluster.servers.filter(({ role, member }) => role === "observer" && member !== false).length;
@@ -15,7 +13,7 @@ export function buildTitleBlock({ cluster }: Header, messages: TableMessages, si
   return buildClusterTitleBlock(cluster, [ensemble, ...initialLeaderNote], messages, signs);
 }
 
-/** Builds a scenario's title, with `subtitleParts` as the subtitle. Without a title, the subtitle becomes the title. */
+/** Without a title, the subtitle becomes the title. */
 export function buildClusterTitleBlock(
   cluster: TraceCluster,
   subtitleParts: readonly string[],
@@ -27,16 +25,12 @@ export function buildClusterTitleBlock(
   return title === undefined ? { kind: "title", text: note } : { kind: "title", text: sanitize(title), note };
 }
 
-/** Returns the scenario's title in the given language, sanitized for the terminal, or undefined if it has none. */
 export function titleOf({ cluster }: Header, language: string): string | undefined {
   const title = localizeText(cluster.title, language);
   return title ? sanitize(title) : undefined;
 }
 
-/**
- * Picks the text for `language` from a value such as `{ en: "…", "zh-CN": "…" }`. Falls back to English. Returns
- * undefined for a malformed value, which a trace file may contain.
- */
+/** Picks from a value such as `{ en: "…", "zh-CN": "…" }`, or else English. A trace may contain a malformed value. */
 export function localizeText(text: unknown, language: string): string | undefined {
   if (typeof text !== "object" || text === null) return typeof text === "string" ? text : undefined;
   const own: unknown = Object.hasOwn(text, language) ? (text as Record<string, unknown>)[language] : undefined;
@@ -46,16 +40,11 @@ export function localizeText(text: unknown, language: string): string | undefine
 interface SectionStart {
   readonly step: { readonly action: StepAction } | null | undefined;
   readonly start: number;
-  /** Timestamp of the section's first log line, if the trace was built from logs. */
+  /** The timestamp of the first line, for logs. */
   readonly at?: string | undefined;
 }
 
-/**
- * Builds the heading of one section of a printed trace. It names the scenario step. A section without a step gets its
- * start time instead.
- *
- * @param number the step's position in the scenario
- */
+/** Names the scenario step. A section without a step gets its start time instead. */
 export function buildHeadingBlock(
   { step, start, at }: SectionStart,
   number: number,

@@ -1,7 +1,6 @@
 import type { Block, Cell, Table } from "./document.ts";
 import { electionTableToMarkdown } from "./election-table-markdown.ts";
 
-/** Renders blocks as GitHub-flavoured Markdown. */
 export function blocksToMarkdown(blocks: readonly Block[]): string {
   const parts = blocks.map((block, at) => {
     const sameList = block.kind === "entry" && blocks[at - 1]?.kind === "entry";
@@ -25,8 +24,7 @@ function blockMarkdown(block: Block): string {
     case "entry": {
       if (block.step !== undefined) return `  ${block.step}. ${escapeMarkdown(block.text)}`;
       const label = block.label ? `**${escapeMarkdown(block.label)}** ` : "";
-      // In the terminal, a note about changed votes starts with `*`. Remove that mark, because Markdown shows changed
-      // votes in bold instead.
+      // Markdown shows changed votes in bold, so the note about them needs no `*`.
       return `- ${label}${escapeMarkdown(block.text.replace(/^\* /, ""))}${block.note === undefined ? "" : ` (${escapeMarkdown(block.note)})`}`;
     }
     case "command":

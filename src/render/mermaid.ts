@@ -1,7 +1,4 @@
-/**
- * Renders an election as a Mermaid sequence diagram, which GitHub and many editors can display. Every arrow is a
- * message from the trace. The rows of the election table become notes between the arrows.
- */
+/** In the sequence diagram, every arrow is a message from the trace, and the rows of the election table are notes. */
 
 import type { ElectionTableMessages } from "../messages/election-table.en.ts";
 import type { Party } from "../trace/format/protocol-events.ts";
@@ -16,15 +13,14 @@ import {
 } from "./election-table/table-types.ts";
 import { widthOf, wrap } from "./text-width.ts";
 
-/** The text and the style of an arrow. A `reply` is dashed, and a `lost` message ends in a cross. */
+/** A `reply` is dashed, and a `lost` message ends in a cross. */
 export interface ArrowLabel {
   readonly text: string;
   readonly kind?: "reply" | "lost";
 }
 
-/** A message in the trace that the diagram can draw. */
 export interface DiagramMessage extends ArrowLabel {
-  /** The message's line number in the trace. */
+  /** In the trace. */
   readonly line: number;
   readonly from: Party;
   readonly to: Party;
@@ -32,28 +28,22 @@ export interface DiagramMessage extends ArrowLabel {
 
 interface DiagramOptions {
   readonly words: ElectionTableMessages;
-  /** Whether to draw every message, without the limit of `maxArrows` per row. */
+  /** Lifts the limit of `maxArrows`. */
   readonly full: boolean;
 }
 
-/** An arrow between two columns of the diagram. Columns are numbered from 0. */
+/** `from` and `to` are column indexes. */
 interface Arrow extends ArrowLabel {
   readonly from: number;
   readonly to: number;
 }
 
-/** If there are more servers than this, those that behave identically share one column of the diagram. */
+/** With more servers, identical columns are merged. */
 const maxColumns = 9;
-/** The maximum number of arrows for one row of the election table. `--full` removes the limit. */
+/** Per row of the election table. */
 const maxArrows = 16;
 
-/**
- * Renders an election as a Mermaid sequence diagram.
- *
- * @param blocks the output that contains the election table. Any text before the table is shown at the top of the
- *   diagram.
- * @param messages the network messages to draw as arrows, in chronological order
- */
+/** Text before the election table goes to the top of the diagram. `messages` are in chronological order. */
 export function blocksToMermaid(
   blocks: readonly Block[],
   messages: readonly DiagramMessage[],
@@ -86,12 +76,11 @@ export function blocksToMermaid(
   return `${lines.join("\n  ")}\n`;
 }
 
-/** Returns the sid in a column heading such as `S3`, or "zookeeper" for the column of the ZooKeeper service. */
 function partyOf(heading: string): Party {
   return /^S\d+$/.test(heading) ? Number(heading.slice(1)) : "zookeeper";
 }
 
-/** Returns the network messages to draw for an election table row: those sent since the previous row. */
+/** The messages sent since the previous row. */
 function messagesOfRow(
   { rows }: ElectionTable,
   row: ElectionTableRow,
@@ -100,13 +89,13 @@ function messagesOfRow(
   const { line = 0, cells } = row;
   const sameLine = rows.filter((other) => other.line === line);
   const owner = sameLine.find(({ count }) => count !== undefined) ?? sameLine[0];
-  // Draw no messages for a table row without cells. Such a row may stand for scenario steps that were left out.
+  // A row without cells may stand for scenario steps that were left out.
   if (row !== owner || cells.length === 0) return [];
   const after = rows.findLast((other) => other.line !== undefined && other.line < line)?.line ?? 0;
   return messages.filter((message) => message.line > after && message.line <= line);
 }
 
-/** Converts messages to arrows. Skips duplicates, and messages between servers that share a column. */
+/** Skips duplicates, and messages between servers that share a column. */
 function toArrows(messages: readonly DiagramMessage[], laneOf: ReadonlyMap<Party | undefined, number>): Arrow[] {
   const arrows = messages.flatMap(({ line: _, ...message }): Arrow[] => {
     const [from, to] = [laneOf.get(message.from), laneOf.get(message.to)];
@@ -115,7 +104,6 @@ function toArrows(messages: readonly DiagramMessage[], laneOf: ReadonlyMap<Party
   return groupBy(arrows, renderArrow).map(([first]) => first);
 }
 
-/** Returns the column of the next server that becomes the leader, searching from row `from` downwards. */
 function findNextLeader({ rows }: ElectionTable, from: number): number | undefined {
   const leads = (cell: ElectionTableCell | undefined) => cell?.shape === "leads" || cell?.shape === "elected";
   for (let at = from; at < rows.length; at++) {
@@ -125,7 +113,7 @@ function findNextLeader({ rows }: ElectionTable, from: number): number | undefin
   return undefined;
 }
 
-/** Thins out a crowded part of a sequence diagram by keeping only the arrows of one server, preferably the leader. */
+/** Keeps only the arrows of one server, preferably the leader. */
 function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[] {
   const lane = all.some(({ from, to }) => from === leader || to === leader) ? leader : all[0]?.from;
   const sent = all.filter(({ from }) => from === lane).slice(0, maxArrows / 2);
@@ -133,10 +121,7 @@ function selectArrows(all: readonly Arrow[], leader: number | undefined): Arrow[
   return all.filter((arrow) => sent.includes(arrow) || received.includes(arrow));
 }
 
-/**
- * Renders one row of the election table in three parts: a note on what happened (such as a crash), the message arrows,
- * and a note on the result.
- */
+/** A row has three parts: a note on what happened (such as a crash), the arrows, and a note on the result. */
 function renderRow(
   electionTable: ElectionTable,
   at: number,
@@ -160,8 +145,7 @@ function renderRow(
   const { elected } = row;
   const width = noteWidth(electionTable);
   return [
-    // In a sequence diagram, an arrow means a network message. Counting votes sends none, so show the count as a note
-    // on the leader's lifeline.
+    // Counting votes sends no message, so it is a note and not an arrow.
     ...(elected ? [note(`s${elected.leader}`, [elected.count, ...elected.wait])] : []),
     ...noteOverAll([labelWithCount(row), ...packItems(describe(false), width)], electionTable),
     ...arrows.map(renderArrow),
@@ -169,26 +153,18 @@ function renderRow(
   ];
 }
 
-/**
- * Returns true if a cell shows the same state as the cell above it. "FOLLOWING" below "FOLLOWING S5" counts as the same
- * state.
- */
+/** "FOLLOWING" below "FOLLOWING S5" counts as the same state. */
 function isSameState({ text, shape }: ElectionTableCell, above: ElectionTableCell | undefined): boolean {
   return text === above?.text || (shape === "follows" && above?.text.startsWith(`${text} `) === true);
 }
 
-/**
- * The server states that a sequence diagram treats as causes of messages: crashed, not started, and voting. When a
- * server enters one of these states, the diagram notes it above the message arrows. Other states appear below.
- */
+/** These states cause messages, so they are noted above the arrows. Other states appear below. */
 const causeShapes: readonly ElectionTableCell["shape"][] = ["down", "off", "vote"];
 
-/** Returns the cells of the previous row, skipping rows without cells. */
 function cellsAbove(rows: readonly ElectionTableRow[], at: number): readonly ElectionTableCell[] {
   return rows.findLast(({ cells }, index) => index < at && cells.length > 0)?.cells ?? [];
 }
 
-/** Joins items with " | " into lines of at most `width` terminal columns. An item is never split. */
 function packItems(items: readonly string[], width: number): string[] {
   const lines: string[] = [];
   for (const item of items) {
@@ -204,12 +180,11 @@ function renderArrow({ from, to, text, kind }: Arrow): string {
   return `s${from}${arrow}s${to}: ${escapeMermaid(text)}`;
 }
 
-/** Returns the maximum line length of a note, in characters. Mermaid does not wrap notes by itself. */
+/** In characters. Mermaid does not wrap notes by itself. */
 function noteWidth({ columns }: ElectionTable): number {
   return columns.length < 3 ? 30 : columns.length === 3 ? 52 : 64;
 }
 
-/** Renders paragraphs as one note that spans the whole diagram. */
 function noteOverAll(paragraphs: readonly string[], electionTable: ElectionTable): string[] {
   const last = electionTable.columns.length - 1;
   const lines = paragraphs.flatMap((text) => wrap(text, noteWidth(electionTable)));

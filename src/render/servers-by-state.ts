@@ -1,7 +1,6 @@
 import type { ServersByState } from "../messages/vote-tables.en.ts";
 import type { ServerState } from "../trace/format/events.ts";
 
-/** Groups sids by server state, with leaders first. */
 export function groupByState(states: ReadonlyMap<number, ServerState>): ServersByState {
   const order: readonly ServerState[] = ["LEADING", "FOLLOWING", "OBSERVING", "LOOKING", "DOWN"];
   const sidsIn = (state: ServerState) => [...states].filter(([, is]) => is === state).map(([sid]) => sid);

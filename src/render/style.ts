@@ -1,26 +1,23 @@
 import type { ChalkInstance } from "chalk";
 import type { TableMessages } from "../messages/translations.ts";
 
-/** The output style. It holds everything that depends on the user's language and terminal. */
 export interface Style {
   readonly messages: TableMessages;
-  /** The available width, in terminal columns. */
+  /** In terminal columns. */
   readonly width: number;
-  /** Whether to use only ASCII symbols. Text from the user is not converted. */
+  /** Text from the user is not converted. */
   readonly ascii: boolean;
   readonly chalk: ChalkInstance;
 }
 
-/** Symbols that have both a Unicode and an ASCII form. */
 export interface Symbols {
   readonly arrow: string;
   readonly check: string;
   readonly dot: string;
-  /** The dash between the two ends of a printed range, as in 3–5. */
+  /** The dash in a range such as 3–5. */
   readonly to: string;
-  /** The character that histogram bars are drawn with. */
   readonly bar: string;
-  /** Other names for ZooKeeper's election epoch, such as "n.round in logs". They are printed as a hint for the user. */
+  /** Other names for the election epoch. */
   readonly electionEpoch: string;
 }
 
@@ -48,7 +45,7 @@ const asciiBox = {
   middle: "|",
 };
 
-/** Returns the border characters for cli-table3. An empty object selects its default box-drawing characters. */
+/** An empty object selects the box-drawing characters of cli-table3. */
 export function borderCharactersFor(ascii: boolean): Record<string, string> {
   return ascii ? asciiBox : {};
 }

@@ -4,7 +4,6 @@ import { electionTableToText } from "./election-table-text.ts";
 import { borderCharactersFor, type Style } from "./style.ts";
 import { minCellWidth, widthOf, wrap, wrapCell } from "./text-width.ts";
 
-/** Renders output blocks, such as headings and tables, as terminal text that is wrapped to `style.width`. */
 export function blocksToText(blocks: readonly Block[], style: Style): string {
   const parts: string[] = [];
   let previous: Block | undefined;
@@ -23,12 +22,10 @@ export function blocksToText(blocks: readonly Block[], style: Style): string {
 
 const asciiReplacements: Readonly<Record<string, string>> = { "…": "...", "×": "x", "§": "section " };
 
-/** Replaces the symbols …, × and § with ASCII. Other characters, such as Chinese, are left unchanged. */
 function toAscii(text: string): string {
   return text.replace(/[…×§]/g, (sign) => asciiReplacements[sign] ?? sign);
 }
 
-/** Returns true if terminal output needs an empty line between `previous` and `block`. */
 function gapBefore(block: Block, previous: Block): boolean {
   if (block.kind === "table" || block.kind === "election-table") return previous.kind !== "subheading";
   if (block.kind === "line")
@@ -41,7 +38,6 @@ function gapBefore(block: Block, previous: Block): boolean {
 
 type Entry = Extract<Block, { kind: "entry" }>;
 
-/** Returns the width of the widest label in the consecutive "entry" blocks that start at index `from`. */
 function widestLabel(blocks: readonly Block[], from: number): number {
   let widest = 0;
   for (let at = from; at < blocks.length; at++) {
@@ -52,7 +48,6 @@ function widestLabel(blocks: readonly Block[], from: number): number {
   return widest;
 }
 
-/** Renders an indented paragraph, with its label (if any) to the left of the text. */
 function entryText({ label, text, note, whole }: Entry, labelWidth: number, { chalk, width }: Style): string {
   const padding = " ".repeat(labelWidth - widthOf(label ?? "") + indent.length);
   const start = label === undefined ? indent : `${indent}${chalk.bold(label)}${padding}`;
@@ -129,7 +124,7 @@ function tableText(whole: Table, style: TableStyle): string {
   return removeRowSeparators(cliTable.toString(), Math.max(1, ...heads.map((lines) => lines.length)));
 }
 
-/** Shrinks the widest columns in `widths` until the table fits. No column becomes narrower than its longest word. */
+/** Shrinks the widest of `widths` until the table fits. No column becomes narrower than its longest word. */
 function narrowColumns(widths: number[], table: Table, short: boolean, width: number): void {
   if (totalWidth(widths) <= width) return;
   const least = widths.map((_, column) => minColumnWidth(table, column, short));
@@ -141,13 +136,11 @@ function narrowColumns(widths: number[], table: Table, short: boolean, width: nu
   }
 }
 
-/** Returns a column's minimum width: the width of its longest word. */
 function minColumnWidth({ head, rows }: Table, column: number, short: boolean): number {
   const texts = rows.flatMap((row) => (row[column] ?? []).map((line) => textOf(line, short)));
   return Math.max(minCellWidth(head[column] ?? ""), ...texts.map(minCellWidth));
 }
 
-/** If a table is too wide, merges the two columns that `table.joins` names into one column. */
 function mergeColumnsIfNeeded(table: Table, width: number): Table {
   const { flexible, joins } = table;
   if (flexible === undefined || joins === undefined) return table;
@@ -166,7 +159,6 @@ function mergeColumnsIfNeeded(table: Table, width: number): Table {
   return { head: without(head), rows, flexible: flexible - (column < flexible ? 1 : 0) };
 }
 
-/** Removes the horizontal lines between rows, keeping only the one below the header. */
 function removeRowSeparators(table: string, headLines: number): string {
   const lines = table.split("\n");
   const below = headLines + 1;
@@ -174,7 +166,6 @@ function removeRowSeparators(table: string, headLines: number): string {
   return lines.filter((line, at) => at <= below || at === lines.length - 1 || line !== rule).join("\n");
 }
 
-/** Returns the total width of a table with these columns, including padding and borders. */
 function totalWidth(widths: readonly number[]): number {
   return widths.reduce((sum, width) => sum + width + 3, 1);
 }
@@ -188,14 +179,9 @@ function columnWidths(table: Table, short: boolean): number[] {
   );
 }
 
-/**
- * Returns the width of the one column that adapts to the terminal.
- *
- * @param room the width that the other columns leave free
- * @param natural the width of the column's longest line
- */
+/** `room` is what the other columns leave free, and `natural` is the width of the column's longest line. */
 function flexibleColumnWidth(table: Table, column: number, room: number, natural: number): number {
-  // Keep the column's natural width if shrinking this column alone cannot make the table fit.
+  // Shrinking this column alone cannot make the table fit.
   if (room < minFlexible) return natural;
   if (room < natural) {
     return Math.max(
@@ -209,7 +195,6 @@ function flexibleColumnWidth(table: Table, column: number, room: number, natural
   return Math.max(natural, perLine * (natural + gap.length) - gap.length);
 }
 
-/** Returns the width that a column needs if its lines are broken at their `breakAt` positions. */
 function widthAfterLineBreaks(table: Table, column: number): number {
   const parts = table.rows.flatMap((row) =>
     (row[column] ?? []).map(({ text, breakAt = 0 }) =>
@@ -227,7 +212,7 @@ function longestLineWidth(table: Table, column: number): number {
   return Math.max(0, ...table.rows.flatMap((row) => (row[column] ?? []).map((line) => widthOf(line.text))));
 }
 
-/** Renders a table cell that holds several items. They go side by side if `width` allows. Long items are wrapped. */
+/** The items of a cell go side by side if `width` allows. */
 function packCell(cell: Cell, lineWidth: number, width: number, style: TableStyle): string {
   if (lineWidth > width) return cell.map((line) => wrapLine(line, width, style)).join("\n");
   const perLine = Math.max(1, Math.floor((width + gap.length) / (lineWidth + gap.length)));

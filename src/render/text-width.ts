@@ -2,12 +2,12 @@ import fastStringWidth from "fast-string-width";
 
 const singleColumns = /^[\x20-\x7e·→✔…\u2500-\u257f]*$/;
 
-/** Returns a string's width in terminal columns. Most Chinese characters take two. */
+/** In terminal columns. Most Chinese characters take two. */
 export function widthOf(text: string): number {
   return singleColumns.test(text) ? text.length : fastStringWidth(text);
 }
 
-/** Returns the number of terminal rows that the text needs, including wrapped lines. */
+/** In terminal rows, including wrapped lines. */
 export function heightOf(text: string, columns: number | undefined): number {
   const lines = text.replace(/\n$/, "").split("\n");
   return lines.reduce((sum, line) => sum + (columns ? Math.max(1, Math.ceil(widthOf(line) / columns)) : 1), 0);
@@ -26,25 +26,21 @@ const words = new RegExp(wordEnds, "u");
 // A line may also break between Chinese characters, but not before punctuation or after an opening bracket.
 const pieces = new RegExp(String.raw`${wordEnds}|(?<=\p{Script=Han})(?=[\p{Script=Han}（(])(?!${inTerm})`, "u");
 
-/** Wraps text to `width` columns. A word that is wider than a line is not split. */
+/** A word that is wider than a line is not split. */
 export function wrap(text: string, width: number): string[] {
   return fillLines(text, text.split(pieces), width);
 }
 
-/** Wraps a short label to `width` columns, keeping Chinese phrases whole if they fit. */
+/** Keeps Chinese phrases whole if they fit. */
 export function wrapLabel(text: string, width: number): string[] {
   return widestWord(text) > width ? wrap(text, width) : fillLines(text, text.split(words), width);
 }
 
-/** Returns the width of the longest word or Chinese phrase in a label. */
 export function widestWord(text: string): number {
   return Math.max(...text.split(words).map(widthOf));
 }
 
-/**
- * Arranges words in lines of at most `width` columns. `parts` are the words of `text`. The spaces between them are
- * taken from `text`.
- */
+/** `parts` are the words of `text`. The spaces between them are taken from `text`. */
 function fillLines(text: string, parts: readonly string[], width: number): string[] {
   const lines: string[] = [];
   let line = "";
@@ -60,13 +56,12 @@ function fillLines(text: string, parts: readonly string[], width: number): strin
   return [...lines, line];
 }
 
-/** Wraps the text of a table cell. A long list without spaces is also broken after its commas. */
+/** A long list without spaces is also broken after its commas. */
 export function wrapCell(text: string, width: number): string[] {
   if (widthOf(text) <= width) return [text];
   return wrap(text, width).flatMap((line) => (widthOf(line) > width ? breakAfterCommas(line, width) : [line]));
 }
 
-/** Returns the smallest width to which `wrapCell` can wrap the text. */
 export function minCellWidth(text: string): number {
   return Math.max(0, ...wrapCell(text, 1).map(widthOf));
 }

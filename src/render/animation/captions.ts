@@ -1,10 +1,6 @@
-/** Preferred maximum length of a caption, in English words and in Chinese characters. */
 const maxLength = { words: 25, characters: 40 };
 
-/**
- * Splits a long text into short captions, one per scene of the animation. It splits only at punctuation such as "." or
- * ";", so a long sentence can exceed `maxLength`.
- */
+/** Splits only at punctuation, so a long sentence can exceed `maxLength`. */
 export function splitIntoCaptions(note: string): string[] {
   const captions: string[] = [];
   for (const part of note.match(/.+?(?:[.;:?!](?=\s)\s*|[。；：？！]|$)/gsu) ?? []) {

@@ -1,5 +1,3 @@
-/** Draws the election table of the HTML page as SVG, at any width. */
-
 import { type ElectionTableCell, type ElectionTableRow, labelWithCount } from "../election-table/table-types.ts";
 import { drawCuts, drawPartition, findNewCuts, heightOfCuts } from "../picture/draw-network-faults.ts";
 import { drawCell, drawLifelines, drawRowLabel } from "../picture/draw-table-cells.ts";
@@ -9,32 +7,26 @@ import type { Layout, RowPosition } from "../picture/layout.ts";
 import { emWidth, svgElement, wrapToEmWidth } from "../picture/svg.ts";
 import type { Animation } from "./animation-types.ts";
 
-/**
- * The SVG markup of an election table. The headings are separate from the rows, so that they stay visible while the
- * rows scroll. Sizes are in px.
- */
+/** The headings are separate from the rows, so that they stay visible while the rows scroll. */
 export interface ElectionTableDrawing {
   readonly width: number;
   readonly headings: { readonly markup: string; readonly height: number };
   readonly rows: { readonly markup: string; readonly height: number };
 }
 
-/** The height of a row of cells. All sizes in this file are in px. */
+/** All sizes in this file are in px. */
 const rowHeight = 33;
 const gaps = { plain: 10, taken: 46, elected: 54 };
 const labels = { width: 150, size: 13, lineHeight: 16 };
-/** If the server columns are narrower than this, a row's label goes above the row instead of to its left. */
+/** With narrower columns, a row's label goes above the row. */
 const minColumnWidthForSideLabels = 88;
-/**
- * The column width, in px, needed to label every vote arrow with a reason such as `zxid 8 > 7`. With narrower columns,
- * only one arrow per table row is labelled.
- */
+/** With narrower columns, only one arrow per row has a label such as `zxid 8 > 7`. */
 const minColumnWidthForComparisons = 62;
-/** The minimum width of a server's column. A table that is too wide scrolls sideways. */
+/** A table that is too wide scrolls sideways. */
 const minColumnWidth = 36;
 const minFontSize = 10;
 
-/** Returns a cell's text, abbreviated just enough to fit in `width` px. If nothing fits, returns the shortest form. */
+/** Abbreviates just enough to fit in `width`. If nothing fits, returns the shortest form. */
 export function chooseCellText({ text, tight, short, shortest, shape }: ElectionTableCell, width: number): string {
   const forms = [text, tight, short, shortest].filter((form) => form !== undefined);
   // A state such as "FOLLOWING S5" may wrap onto two lines. A vote must stay on one line.
@@ -46,12 +38,7 @@ export function chooseCellText({ text, tight, short, shortest, shape }: Election
   );
 }
 
-/**
- * Draws an animation's election table as SVG.
- *
- * @param rows the visible rows
- * @param available the width of the panel in px
- */
+/** `rows` are the visible rows, and `available` is the width of the panel. */
 export function drawElectionTable(
   animation: Animation,
   rows: readonly ElectionTableRow[],
@@ -74,8 +61,7 @@ export function drawElectionTable(
     const gap = arrows + heightOfCuts(cuts);
     const isBeside = left > 0 && row.cells.length > 0;
     const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.within);
-    // The point where arrows from the previous table row end. It is above this row's label, so that the arrows do not
-    // cross the text.
+    // Arrows end above this row's label, so that they do not cross the text.
     const start: RowPosition = { top: y + gap, bottom: y + gap, gap };
     const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
     const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };
@@ -115,10 +101,9 @@ function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPositio
   const isNarrow = width < minColumnWidthForComparisons;
   const closest = taken.findLast((vote) => vote.closest);
   const shown = isNarrow ? taken.map((vote) => (vote === closest ? vote : { ...vote, why: "" })) : taken;
-  // In a narrow table, only one arrow per row has a label. That label has no neighbours to collide with, so let it be
-  // wider than its column.
+  // The only label of a narrow row has no neighbours, so it may be wider than its column.
   const widenedLayout = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? 56 : 0) };
-  // In a narrow table, omit the vote count from the arrow, because a row label already shows it.
+  // In a narrow table, the row label already shows the vote count.
   const count = width < minColumnWidthForSideLabels ? "" : (elected?.count ?? "");
   return [
     ...drawVoteArrows(shown, place, widenedLayout),
@@ -128,7 +113,7 @@ function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPositio
 
 const requiredColumnWidthCache = new WeakMap<Animation, number>();
 
-/** Returns the column width, in px, that the cells need when they are abbreviated as far as possible. */
+/** The width that the cells need when they are abbreviated as far as possible. */
 function requiredColumnWidth(animation: Animation): number {
   const known = requiredColumnWidthCache.get(animation);
   if (known !== undefined) return known;

@@ -1,4 +1,3 @@
-/** Turns an election table into an animation. All protocols except ZooKeeper's own election are animated this way. */
 import type { Party } from "../../trace/format/protocol-events.ts";
 import { groupBy } from "../../trace/query/group-by.ts";
 import type { Block } from "../document.ts";
@@ -9,12 +8,7 @@ import { buildSlide } from "../picture/draw-presentation-slide.ts";
 import type { Animation, Flight, Scene } from "./animation-types.ts";
 import { splitIntoCaptions } from "./captions.ts";
 
-/**
- * Turns a table of an election into an animation that reveals one row at a time.
- *
- * @param blocks the output to animate. If it contains no election table, the result is undefined.
- * @param subject the scenario's title
- */
+/** Reveals one row at a time. All protocols except ZooKeeper's own election are animated this way. */
 export function animateElectionTable(
   blocks: readonly Block[],
   messages: readonly DiagramMessage[],
@@ -44,7 +38,6 @@ export function animateElectionTable(
   return { subject, title: slide.title, rule, columns, rows, scenes: [...scenes, ...ending] };
 }
 
-/** Describes the servers whose state differs from the row above, for example "S2, S4: votes S1". */
 function describeChanges(
   row: ElectionTableRow,
   above: ElectionTableRow | undefined,
@@ -58,18 +51,14 @@ function describeChanges(
   );
 }
 
-/**
- * Chooses the network messages to animate for one row of the election table. Takes the first request sent since the
- * previous row, plus all requests with the same text. An example is "RequestVote(term 2)" to each voter.
- */
+/** The first request since the previous row, and all with the same text, such as "RequestVote(term 2)". */
 function findFirstRequests(
   row: ElectionTableRow,
   above: ElectionTableRow | undefined,
   columns: readonly string[],
   messages: readonly DiagramMessage[],
 ): Flight[] {
-  // Some protocols add a final "ZooKeeper" column after the server columns (S1, S2, …). Find its index, or use -1 if
-  // there is none.
+  // Some protocols have a last column for ZooKeeper.
   const service = /^S\d/.test(columns.at(-1) ?? "") ? -1 : columns.length - 1;
   const columnOf = (party: Party) => (party === "zookeeper" ? service : columns.indexOf(`S${party}`));
   const requests = messages.filter(

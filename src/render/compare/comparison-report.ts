@@ -12,7 +12,6 @@ import { buildTitleBlock } from "../headings.ts";
 import { buildStatisticsBlocks } from "./statistics.ts";
 import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime, textCell } from "./table-cells.ts";
 
-/** Builds the output of `compare`: the scenario, each protocol's results, and the notable differences. */
 export function buildComparisonBlocks(comparison: Comparison, words: ComparisonContext): Block[] {
   const { header, rows, differences } = comparison;
   const { compare } = words;
@@ -22,7 +21,7 @@ export function buildComparisonBlocks(comparison: Comparison, words: ComparisonC
     ...stepTexts(header, words.tables).map((text): Block => ({ kind: "line", text })),
     outcomeTable(rows, compare),
     ...outcomeLegend(rows, compare),
-    // Print the differences between the protocols early, so that they appear on the first screen.
+    // The differences come early, so that they appear on the first screen.
     ...differenceBlocks(differences, compare, hasSeveralRuns ? compare.withSeed(comparison.seeds[0]) : undefined),
     ...ruleBlocks(rows, words),
     ...buildRaftTimeoutHint(comparison, compare),
@@ -35,7 +34,6 @@ export function buildComparisonBlocks(comparison: Comparison, words: ComparisonC
   ];
 }
 
-/** Builds the legend below the table of results. Terms that the table does not use are left out. */
 function outcomeLegend(rows: readonly Row[], { columns, meaning, ...words }: CompareMessages): Block[] {
   const steps = referencedSteps(rows);
   const believing = rows.some(({ leader, leading }) => leader === null && leading.length > 0);
@@ -50,16 +48,11 @@ function outcomeLegend(rows: readonly Row[], { columns, meaning, ...words }: Com
   ];
 }
 
-/**
- * Collects the numbers of the scenario steps that appear in the cells of the `compare` table. For example, the cell "to
- * step 3" contributes 3.
- */
 function referencedSteps(rows: readonly Row[]): number[] {
   const named = rows.flatMap(({ withoutServiceUntil, twoLeadersUntil }) => [withoutServiceUntil, twoLeadersUntil]);
   return sortUnique(named.filter((step) => typeof step === "number"));
 }
 
-/** Maximum number of scenario steps that are listed above the comparison. */
 const maxSteps = 8;
 
 function stepTexts({ cluster: { steps } }: Header, messages: TableMessages): string[] {
@@ -89,7 +82,6 @@ function leaderText({ leader, leading }: Row, { nobody }: Texts): string {
   return leading.length > 0 ? `(${serverCell(leading)})` : nobody;
 }
 
-/** Builds the table of what an election costs under each protocol, such as the number of messages. */
 function costTable(rows: readonly Row[], { compare }: ComparisonContext): Block {
   const { columns, nothing } = compare;
   const parts: readonly { readonly head: string; readonly of: (row: Row) => string; readonly isEmpty?: boolean }[] = [
@@ -126,10 +118,6 @@ function costLegend(rows: readonly Row[], { compare: { columns, meaning } }: Com
   ];
 }
 
-/**
- * Returns true if a protocol's row in the `compare` table has something to report about lost or surviving writes. False
- * if no write was at risk, or if the protocol stores no data.
- */
 function hasWrites({ write }: Row): boolean {
   return write !== "none" && write !== "outside";
 }
@@ -154,15 +142,13 @@ function differenceBlocks(
   ];
 }
 
-/** Returns a sentence about one difference between protocols. Returns "" if the tables already show that difference. */
+/** Returns "" if the tables already show the difference. */
 export function formatDifference(difference: Difference, { difference: texts }: CompareMessages): string {
   if (!needsSentence(difference)) return "";
-  // TypeScript cannot see that `texts[difference.kind]` accepts this `difference`, so a cast is needed.
   const text = texts[difference.kind] as (fact: typeof difference) => string;
   return text(difference);
 }
 
-/** Builds a hint on how to change Raft's election timeout. It is shown only if Raft runs with its default timeout. */
 function buildRaftTimeoutHint({ header, rows }: Comparison, { paperTimeout }: CompareMessages): Block[] {
   const options = header.cluster["raft"] as { readonly electionTimeout?: unknown } | undefined;
   if (!rows.some(({ protocol }) => protocol === "raft") || options?.electionTimeout !== undefined) return [];

@@ -20,15 +20,10 @@ const columns = [
 const numbers = ["withoutLeaderMs", "twoLeadersMs", "twoLeadersUntil", "messages", "attempts"] as const;
 const runColumns = ["runs", "leaders", "writes", ...numbers.map(medianName), ...numbers.map(worstName)];
 
-/**
- * The CSV columns about outages. They come last, so that scripts written for older releases still find their columns.
- */
+/** These come last, so that scripts written for older releases still find their columns. */
 const outageColumns = ["withoutServiceMs", "withoutServiceUntil"] as const;
 
-/**
- * Renders a comparison as CSV (RFC 4180), one line per protocol. If there were several runs, columns for the median and
- * the worst case are added.
- */
+/** RFC 4180, one line per protocol. */
 export function comparisonToCsv(rows: readonly Row[], decides: ReadonlyMap<string, string>): string {
   const hasSeveralRuns = rows.some(({ runs }) => runs !== undefined);
   const lines = [
@@ -47,8 +42,7 @@ function fieldsOf(row: Row, decides: ReadonlyMap<string, string>) {
     protocol,
     leader,
     leading.join(" "),
-    // The CSV cell for the servers that could have been elected. It is empty if there was no election, and "none" if no
-    // server was eligible.
+    // Empty if there was no election, and "none" if no server was eligible.
     eligible && (eligible.join(" ") || "none"),
     messages,
     watches,

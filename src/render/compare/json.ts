@@ -17,7 +17,6 @@ export interface ComparisonDocument extends Pick<Comparison, "differences"> {
   })[];
 }
 
-/** Renders a comparison as one JSON document, with zxids as `"0x…"` strings. */
 export function comparisonToJson(
   comparison: Comparison,
   decides: ReadonlyMap<string, string>,

@@ -7,10 +7,6 @@ import { type ComparisonContext, formatTimeWithoutService, formatTwoLeadersTime,
 
 type WithRuns = Row & { readonly runs: Runs };
 
-/**
- * Renders the statistics of many runs: each protocol's median and worst case. If a protocol's results vary, also shows
- * how often each server won, and a histogram of the time without a leader.
- */
 export function buildStatisticsBlocks(
   { rows, count, seeds }: Comparison,
   { compare, signs }: ComparisonContext,
@@ -32,7 +28,6 @@ export function buildStatisticsBlocks(
   ];
 }
 
-/** Returns true if all runs had the same leader, the same time without a leader, and the same outcome for writes. */
 function haveSameResult({ leaders, writes, histogram: { buckets, none } }: Runs): boolean {
   const [first, ...others] = buckets;
   if (leaders.length > 1 || writes.length > 1 || others.length > 0) return false;
@@ -59,7 +54,6 @@ function medianAndWorstCell({ median, worst }: Runs, of: (numbers: Numbers) => s
   return textCell(middle === most ? middle : `${middle} / ${most}`);
 }
 
-/** Width of the longest histogram bar, in characters. */
 const longestBar = 40;
 
 function histogramBlocks({ protocol, runs }: WithRuns, words: CompareMessages, { bar, to }: Symbols): Block[] {

@@ -12,10 +12,6 @@ export interface ComparisonContext {
   readonly signs: Symbols;
 }
 
-/**
- * Formats how long a split brain (two leaders at once) lasted, for the `compare` table. The result is a duration, "to
- * step N", "to the end" or "never".
- */
 export function formatTwoLeadersTime(
   { twoLeadersMs, twoLeadersUntil }: Pick<Row, "twoLeadersMs" | "twoLeadersUntil">,
   { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,
@@ -26,7 +22,6 @@ export function formatTwoLeadersTime(
   return twoLeadersMs ? inMs(twoLeadersMs) : never;
 }
 
-/** Formats how long clients had no service: a duration, "to step N", "to the end" or "never". */
 export function formatTimeWithoutService(
   { withoutServiceMs, withoutServiceUntil }: Pick<Row, "withoutServiceMs" | "withoutServiceUntil">,
   { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,

@@ -1,9 +1,7 @@
 import type { CellForm, ElectionTable, ElectionTableCell, ElectionTableRow } from "./table-types.ts";
 
-/** Builds the heading of a merged column from the headings of its original columns. */
 export type HeaderJoiner = (heads: readonly string[]) => string;
 
-/** Joins all cells of one column into a string. Columns with the same string are equal and can be merged. */
 function columnKeyOf({ rows }: ElectionTable, column: number): string {
   return rows
     .map(({ cells }) => {
@@ -13,7 +11,6 @@ function columnKeyOf({ rows }: ElectionTable, column: number): string {
     .join("\n");
 }
 
-/** Finds the columns that have identical cells, and returns their indexes in groups. */
 export function findEqualColumns(electionTable: ElectionTable, adjacentOnly: boolean): number[][] {
   const groups: number[][] = [];
   const known = new Map<string, number[]>();
@@ -30,7 +27,6 @@ export function findEqualColumns(electionTable: ElectionTable, adjacentOnly: boo
   return groups;
 }
 
-/** Merges columns that have identical cells. With `adjacentOnly`, only neighbouring columns are merged. */
 export function mergeEqualColumns(
   electionTable: ElectionTable,
   join: HeaderJoiner,
@@ -49,12 +45,7 @@ export function mergeEqualColumns(
   };
 }
 
-/**
- * Updates the column indexes of a table row's vote arrows, after identical columns were merged.
- *
- * Also removes the row's `network` field. A network partition cannot be drawn any more, because one column may now hold
- * servers from both sides.
- */
+/** Drops `network`, because a merged column may hold servers from both sides of a partition. */
 function remapArrows(
   { network: _, ...row }: ElectionTableRow,
   mergedIndexOf: (column: number) => number,
@@ -84,10 +75,7 @@ function mergedCellOf({ cells }: ElectionTableRow) {
   };
 }
 
-/**
- * Removes the helper rows from an election table whose votes are printed in full. For example, a separate row of zxids
- * is needed only when a vote `(1, 8)` is shortened to `S1`.
- */
+/** For a table whose votes are printed in full. */
 export function dropShortOnlyRows(electionTable: ElectionTable): ElectionTable {
   return { ...electionTable, rows: electionTable.rows.filter(({ onlyShort }) => !onlyShort) };
 }
@@ -99,7 +87,6 @@ const cellForms: Readonly<Record<CellForm, (cell: ElectionTableCell) => string |
   shortest: ({ shortest, short }) => shortest ?? short,
 };
 
-/** Abbreviates the cells and vote counts of an election table, where possible. */
 export function shortenCells(electionTable: ElectionTable, form: CellForm): ElectionTable {
   const rows = electionTable.rows.map((row) => ({
     ...row,
@@ -109,7 +96,6 @@ export function shortenCells(electionTable: ElectionTable, form: CellForm): Elec
   return { ...electionTable, rows };
 }
 
-/** Returns the election table with only the server columns `from` (inclusive) to `to` (exclusive). */
 export function sliceColumns(electionTable: ElectionTable, from: number, to: number): ElectionTable {
   return {
     ...electionTable,

@@ -1,18 +1,13 @@
-/** Extracts the network partitions and cut links from a trace, for drawing them on the election table. */
 import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { AnyEvent } from "../../trace/format/protocol-events.ts";
 import type { TraceView } from "../../trace/trace-view.ts";
 import { NetworkSplit } from "../../trace/trackers/partition-side.ts";
 import type { CutLink, ElectionTable, ElectionTableCell, NetworkState } from "./table-types.ts";
 
-/** Returns the partitions and cut links at the time of a table row, or undefined if there are none. */
+/** The partitions and cut links at the time of a row, or undefined if there are none. */
 export type NetworkLookup = (cells: readonly ElectionTableCell[]) => NetworkState | undefined;
 
-/**
- * Returns a function that looks up the partitions and cut links for a row of the election table.
- *
- * @param hasZooKeeper whether the table's last column is the ZooKeeper service
- */
+/** `hasZooKeeper`: the table's last column is the ZooKeeper service. */
 export function trackNetwork<E extends AnyEvent>(view: TraceView<E>, hasZooKeeper = false): NetworkLookup {
   const { cluster } = view.trace.header;
   const sids = sidsOf(cluster.servers);
@@ -30,7 +25,6 @@ export function trackNetwork<E extends AnyEvent>(view: TraceView<E>, hasZooKeepe
   };
 }
 
-/** Returns a copy of the election table in which each row also has its partitions and cut links (`network`). */
 export function addNetwork(electionTable: ElectionTable, networkAt: NetworkLookup): ElectionTable {
   const rows = electionTable.rows.map((row) => {
     const network = networkAt(row.cells);
@@ -39,7 +33,7 @@ export function addNetwork(electionTable: ElectionTable, networkAt: NetworkLooku
   return { ...electionTable, rows };
 }
 
-/** Returns whether a message can travel between two servers, given by their column indexes. */
+/** `from` and `to` are column indexes. */
 export function isLinked(network: NetworkState | undefined, from: number, to: number): boolean {
   if (!network) return true;
   const isSplit = network.sides.some((side) => side.includes(from) !== side.includes(to));
@@ -49,10 +43,8 @@ export function isLinked(network: NetworkState | undefined, from: number, to: nu
 }
 
 /**
- * Describes the network faults in a form that can be drawn: separate groups of servers, plus single cut links.
- *
- * The groups of a partition may overlap, such as {S1, S2} and {S2, S3}. They are then drawn as one group, {S1, S2, S3},
- * with the link between S1 and S3 cut.
+ * The groups of a partition may overlap, such as {S1, S2} and {S2, S3}. They are then drawn as one group, with the link
+ * between S1 and S3 cut.
  */
 function describeNetwork(
   split: NetworkSplit,

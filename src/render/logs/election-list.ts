@@ -9,14 +9,9 @@ import type { Cell } from "../document.ts";
 import { blocksToMarkdown } from "../markdown.ts";
 import { widthOf, wrapCell } from "../text-width.ts";
 
-/** The fixed column widths for printing each election as soon as it is found, before the later rows are known. */
+/** For printing each election as soon as it is found, before the later rows are known. */
 const streamingWidths = [3, 23, 45, 36, 8];
 
-/**
- * Renders the elections found in logs as a text table, with one row per election.
- *
- * @param width the terminal width; cells are wrapped to fit it
- */
 export function electionsToText(
   elections: readonly ElectionSummary[],
   words: LogMessages,
@@ -35,7 +30,7 @@ export function electionsToMarkdown(
   return blocksToMarkdown([{ kind: "table", table: { head: namesOf(words), rows, flexible: undefined } }]);
 }
 
-/** Renders every election as CSV. The column names are the same in every language. */
+/** The column names are the same in every language. */
 export function electionsToCsv(
   elections: readonly ElectionSummary[],
   words: LogMessages,
@@ -57,13 +52,9 @@ function collapsedRows(elections: readonly ElectionSummary[], words: LogMessages
   );
 }
 
-/** A series of elections with the same cause and outcome is summarized if it has more rows than this. */
+/** Of a longer series with the same cause and outcome, only the first row, a count and the last row remain. */
 const maxSimilarRows = 10;
 
-/**
- * Shortens each long series of rows with the same cause and outcome. Only its first row, a count and its last row
- * remain.
- */
 function collapseSimilarRows(rows: readonly string[][], words: LogMessages): string[][] {
   const runs: string[][][] = [];
   for (const row of rows) {
@@ -78,7 +69,6 @@ function collapseSimilarRows(rows: readonly string[][], words: LogMessages): str
   });
 }
 
-/** Renders one election as a table row, for printing it as soon as it is found. `isFirst` adds the column headings. */
 export function electionToTextRow(
   election: ElectionSummary,
   isFirst: boolean,
@@ -100,7 +90,6 @@ function cellsOf(election: ElectionSummary, words: LogMessages, messages: TableM
   ];
 }
 
-/** Lays out rows as aligned text. `fixed` gives the column widths; by default each column fits its cells. */
 function table(rows: readonly (readonly string[])[], width?: number, fixed?: readonly number[]): string {
   const natural =
     fixed ?? (rows[0] ?? []).map((_, at) => rows.reduce((most, row) => Math.max(most, widthOf(row[at] ?? "")), 0));
@@ -117,7 +106,7 @@ function table(rows: readonly (readonly string[])[], width?: number, fixed?: rea
     .join("");
 }
 
-/** Fits the columns of the election list into `width`. Only the `looking` and `outcome` columns shrink. */
+/** Only the `looking` and `outcome` columns shrink. */
 function fitColumns(
   [number = 0, when = 0, looking = 0, outcome = 0, took = 0]: readonly number[],
   width: number,
@@ -160,18 +149,13 @@ function tookText({ start, decided, end: last }: ElectionSummary, words: LogMess
   return end ? words.seconds(((end.ms - start.ms) / 1000).toFixed(3)) : "";
 }
 
-/** The elections found in logs, as one JSON document. */
 export interface ElectionsDocument {
   readonly type: "elections";
   readonly version: 1;
   readonly elections: readonly ElectionSummary[];
 }
 
-/**
- * Renders the elections as JSON. Times in ms are counted from the Unix epoch.
- *
- * @param isBare whether to output only the array, without the enclosing document
- */
+/** Times in ms are counted from the Unix epoch. `isBare` leaves out the document around the array. */
 export function electionsToJson(elections: readonly ElectionSummary[], isBare: boolean): string {
   const document: ElectionsDocument = { type: "elections", version: 1, elections };
   return `${escapeJsonForTerminal(JSON.stringify(isBare ? elections : document, undefined, 2))}\n`;

@@ -1,7 +1,6 @@
 /**
- * The colours of all pictures. Blue marks the leader, orange a changed vote, and red a network fault.
- *
- * Light colours are set as SVG attributes, because some viewers ignore CSS. Dark colours are set with CSS.
+ * Blue marks the leader, orange a changed vote, and red a network fault. Light colours are set as SVG attributes,
+ * because some viewers ignore CSS. Dark colours are set with CSS.
  */
 export const colours = {
   background: { light: "#FFFFFF", dark: "#10151C" },
@@ -22,7 +21,6 @@ export const colours = {
 
 export type Colour = keyof typeof colours;
 
-/** Returns a shape's fill and stroke attributes, with the CSS classes that dark mode uses. */
 export function paintAttributes(fill: Colour | "none", stroke?: Colour): Readonly<Record<string, string>> {
   const classes = [...(fill === "none" ? [] : [`f-${fill}`]), ...(stroke ? [`s-${stroke}`] : [])];
   return {
@@ -32,7 +30,6 @@ export function paintAttributes(fill: Colour | "none", stroke?: Colour): Readonl
   };
 }
 
-/** Returns the CSS that applies the dark colours if the viewer prefers a dark theme. */
 export function darkStyle(): string {
   return `@media (prefers-color-scheme:dark){${darkRules()}}`;
 }

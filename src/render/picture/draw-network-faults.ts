@@ -1,14 +1,12 @@
-/** Draws network faults on the election table: a zigzag for a partition, and a crossed-out line for a cut link. */
 import type { CutLink, ElectionTableRow } from "../election-table/table-types.ts";
 import { paintAttributes } from "./colours.ts";
 import { svgElement } from "./svg.ts";
 
 interface Lanes {
-  /** Returns the x coordinate of a column's centre. */
+  /** The x of a column's centre. */
   readonly lane: (column: number) => number;
 }
 
-/** A vertical range in px. */
 interface Span {
   readonly top: number;
   readonly bottom: number;
@@ -28,10 +26,7 @@ export function crossPath(x: number, y: number, size: number): string {
   return `M${left} ${top}l${full} ${full}m0 ${-full}l${-full} ${full}`;
 }
 
-/**
- * Draws a network partition as zigzag lines between the columns. Every second group of servers is shaded, so that a
- * group is recognizable even if its columns are not adjacent.
- */
+/** Draws zigzags between the groups. Every second group is shaded, because its columns may not be adjacent. */
 export function drawPartition({ network }: ElectionTableRow, span: Span, { lane }: Lanes): string[] {
   const sideOf = new Map(network?.sides.flatMap((side, at) => side.map((column) => [column, at] as const)));
   const width = lane(1) - lane(0);
@@ -47,29 +42,22 @@ export function drawPartition({ network }: ElectionTableRow, span: Span, { lane 
   return walls.length === 0 ? [] : [...shades, faultPath(walls.join(""), 2)];
 }
 
-/** Returns the network links that were newly cut between the table row `above` and the given row. */
 export function findNewCuts({ network }: ElectionTableRow, above: ElectionTableRow | undefined): readonly CutLink[] {
   const old = new Set(above?.network?.cuts.map((cut) => JSON.stringify(cut)));
   return network?.cuts.filter((cut) => !old.has(JSON.stringify(cut))) ?? [];
 }
 
-/** Returns the height in px that is needed to draw the cut links. */
 export function heightOfCuts(cuts: readonly CutLink[]): number {
   return cuts.length === 0 ? 0 : 8 + 14 * cuts.length;
 }
 
-/**
- * Draws each cut link as a dashed line between the two servers. A link that is cut in only one direction gets an
- * arrowhead.
- */
 export function drawCuts(cuts: readonly CutLink[], { top, bottom }: Span, { lane }: Lanes): string[] {
   return cuts.flatMap(({ from, to, isOneWay }, at) => {
     const y = Math.round(top + ((bottom - top) * (at + 1)) / (cuts.length + 1));
     const [start, end] = [lane(from), lane(to)];
     const direction = Math.sign(end - start);
     const dot = (cx: number) => svgElement("circle", { cx, cy: y, r: 4, ...paintAttributes("fault") });
-    // A cut link is marked with an ×. Put it halfway between two server columns, because an × on a column would look
-    // like a crashed server.
+    // Put the × between two columns, because on a column it would look like a crashed server.
     const cross = (start + lane(from + direction)) / 2;
     return [
       faultPath(`M${start} ${y}H${cross - 10 * direction}M${cross + 10 * direction} ${y}H${end}`, 2, "5 4"),

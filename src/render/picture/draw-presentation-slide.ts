@@ -1,8 +1,3 @@
-/**
- * Draws an election table as a slide. Each server has a column, time runs downwards, and arrows show the deciding
- * votes.
- */
-
 import type { Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../document.ts";
@@ -17,22 +12,17 @@ import { drawElectionArrows, drawVoteArrows } from "./draw-vote-arrows.ts";
 import { computeLayout, countWidth, type Layout, labelWidth, margin, maxSideLabelHeight, width } from "./layout.ts";
 import { emWidth, escapeXml, svgElement, wrapToEmWidth } from "./svg.ts";
 
-/** If a slide has more server columns than this, the servers with identical cells share a column. */
+/** With more columns, identical ones are merged. */
 const maxColumns = 9;
 
 export interface Slide {
   readonly title: string;
-  /** The election rule, shown below the title. */
   readonly rule: string;
   readonly electionTable: ElectionTable;
-  /** The text at the bottom of the slide, which explains the election's result. */
   readonly why: string;
 }
 
-/**
- * Collects the content for a presentation slide: the election table and the text printed before it. The first line of
- * text becomes the title. Returns undefined if `blocks` has no election table.
- */
+/** Takes the election table and the text before it. The first line of text becomes the title. */
 export function buildSlide(blocks: readonly Block[]): Slide | undefined {
   const at = blocks.findIndex(({ kind }) => kind === "election-table");
   const found = blocks[at];
@@ -44,7 +34,7 @@ export function buildSlide(blocks: readonly Block[]): Slide | undefined {
   return { title: title.replace(/[.。]$/, ""), rule, electionTable: shown, why: why.join(" ") };
 }
 
-/** Renders a slide as SVG. `command` is the command that produced it, and is shown at the bottom if it fits. */
+/** `command` produced the slide, and is shown at the bottom if it fits. */
 export function slideToSvg(slide: Slide, command: string | undefined, language: Language): string {
   const electionTable =
     slide.electionTable.columns.length > maxColumnsWithCounts
@@ -86,22 +76,14 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
   return `${svgElement("svg", attributes, ...content)}\n`;
 }
 
-/**
- * Returns the network links that are still cut when the run ends, to draw them below the slide's table. Returns none if
- * they were all cut in the last row, because that row already draws them.
- */
+/** The links that are still cut at the end. Returns none if the last row already draws them all. */
 function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
   const [above, last] = [rows.at(-2), rows.at(-1)];
   const cuts = last?.network?.cuts ?? [];
   return last && above && findNewCuts(last, above).length === cuts.length ? [] : cuts;
 }
 
-/**
- * Builds a legend that says what the solid shapes in an SVG picture mean, such as "Solid blue: the leader at the end."
- *
- * A colour is explained only if the picture has both solid and outlined shapes in that colour. Returns "" if no colour
- * needs explaining.
- */
+/** A colour is explained only if the picture has both solid and outlined shapes in it. */
 function describeFills({ rows }: ElectionTable, language: Language): string {
   const { filled, sentences } = electionTableMessagesOf(language);
   const leads = ({ cells }: ElectionTableRow) => cells.some((cell) => shapeOf(cell) === "leads");
@@ -110,7 +92,6 @@ function describeFills({ rows }: ElectionTable, language: Language): string {
   return sentences([...(hasBothLeaders ? [filled.leader] : []), ...(hasBothComparisons ? [filled.comparison] : [])]);
 }
 
-/** Draws the slide's footer: the legend on the left, if it fits, and the command on the right. */
 function drawFooter(legend: string, command: string, y: number): string[] {
   const look = { y, size: 14, colour: "quiet" } as const;
   const room = (width - 2 * margin) / look.size;
@@ -121,7 +102,7 @@ function drawFooter(legend: string, command: string, y: number): string[] {
   ];
 }
 
-/** Wraps a slide title such as "scenario: result" onto at most two lines, keeping the result visible. */
+/** Wraps "scenario: result" onto at most two lines, keeping the result visible. */
 function titleLines(title: string): string[] {
   // A slightly smaller font is better than a second line with one word.
   if (emWidth(title, true) <= (width - 2 * margin) / 24) return [title];
@@ -139,14 +120,13 @@ function drawColumnHeadings({ columns }: ElectionTable, { lane, cellWidth }: Lay
   });
 }
 
-/** A slide with more server columns than this has no room for the column of vote counts. */
+/** With more columns, there is no room for the vote counts. */
 const maxColumnsWithCounts = 7;
 
 function withoutCounts({ counts: _, rows, ...electionTable }: ElectionTable): ElectionTable {
   return { ...electionTable, rows: rows.map(({ count: _, ...row }) => row) };
 }
 
-/** Draws a row's vote count in the last column. A count that decides the election is highlighted. */
 function drawCount(text: string, y: number, decides: boolean): string {
   const fit = fitText(text, { width: countWidth - 4, height: 26, maxFontSize: 18, isBold: true });
   const look = decides ? ({ weight: 700, colour: "leader" } as const) : ({ weight: 500, colour: "quiet" } as const);
@@ -176,7 +156,6 @@ function drawRow(electionTable: ElectionTable, row: ElectionTableRow, at: number
   ];
 }
 
-/** Describes the picture as text, row by row, for screen readers. */
 function describeForScreenReader({ rule, why, electionTable }: Slide): string {
   const rows = electionTable.rows.map((row) => {
     const { cells } = row;
@@ -185,6 +164,5 @@ function describeForScreenReader({ rule, why, electionTable }: Slide): string {
       ...cells.map(({ text: cell }, column) => `${electionTable.columns[column]} ${cell}`),
     ].join("; ");
   });
-  // Join the parts with full stops, unless a part already ends with one.
   return [rule, ...rows, why].join(". ").replace(/([.。])\. /g, "$1 ");
 }

@@ -1,11 +1,9 @@
-/** Draws the cells and row labels of a picture. */
 import type { CellShape, ElectionTableCell, ElectionTableRow } from "../election-table/table-types.ts";
 import { type Colour, paintAttributes } from "./colours.ts";
 import { drawCentredText, drawText, fitText } from "./draw-text.ts";
 import type { Layout, RowPosition } from "./layout.ts";
 import { svgElement, wrapToEmWidth } from "./svg.ts";
 
-/** Draws a vertical line from `above` to `row` for each server that is running in both rows. */
 export function drawLifelines(
   above: ElectionTableRow,
   row: ElectionTableRow,
@@ -23,19 +21,14 @@ export function drawLifelines(
 
 interface LabelSpace {
   readonly left: number;
-  /** The maximum width of the label, in px. */
   readonly maxWidth: number;
   readonly height: number;
   readonly size: number;
 }
 
-/** The font scales to try, in this order, until a label fits. If none fits, the label is truncated. */
+/** Tried in this order until a label fits. If none does, the label is truncated. */
 const labelScales = [1, 0.9, 0.8, 0.72];
 
-/**
- * Draws the label to the left of a row. A row that shows a detail of a step, such as a round of votes, gets a smaller
- * font.
- */
 export function drawRowLabel(
   { label, within }: ElectionTableRow,
   middle: number,
@@ -62,7 +55,6 @@ export function drawRowLabel(
 export interface CellContext {
   readonly place: RowPosition;
   readonly layout: Layout;
-  /** Whether the cell being drawn is in the last row of the election table. */
   readonly isLastRow: boolean;
 }
 

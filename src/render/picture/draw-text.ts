@@ -22,33 +22,26 @@ export function drawText(line: string, { x, y, size, weight = 400, colour = "tex
   return svgElement("text", attributes, escapeXml(line));
 }
 
-/** Line height, as a multiple of the font size. */
+/** As a multiple of the font size. */
 const lineHeight = 1.15;
-/** The smallest font size, in px, that an audience can read on a projected slide (1280 px wide). */
+/** What an audience can read on a projected slide, in px. */
 const minLegibleSize = 13;
 
 interface TextBox {
   readonly width: number;
   readonly height: number;
-  /** The maximum font size, in px. */
   readonly maxFontSize: number;
   readonly isBold: boolean;
 }
 
-/** Text that has been fitted into a box, on one or two lines. */
 export interface FittedText {
   readonly lines: readonly string[];
-  /** The font size, in px. */
   readonly size: number;
-  /** The width of the longest line, in px. */
   readonly width: number;
   readonly height: number;
 }
 
-/**
- * Finds the largest font size at which a text fits into a box. If that size is too small to read, also tries splitting
- * the text into two lines.
- */
+/** Finds the largest font size that fits. If that is too small to read, also tries two lines. */
 export function fitText(words: string, { width, height, maxFontSize, isBold }: TextBox): FittedText {
   const splits = [...words.matchAll(/ /g)].map(({ index }) => [words.slice(0, index), words.slice(index + 1)]);
   const fitLines = (lines: readonly string[]): FittedText => {
@@ -61,7 +54,6 @@ export function fitText(words: string, { width, height, maxFontSize, isBold }: T
   return splits.map(fitLines).reduce((best, other) => (other.size > best.size ? other : best), one);
 }
 
-/** Draws the lines of fitted text, centred on `x` and `y`. */
 export function drawCentredText(
   { lines, size }: FittedText,
   { x, y, ...look }: Omit<TextStyle, "size" | "anchor">,

@@ -1,14 +1,9 @@
-/**
- * Draws the vote arrows between two rows of the election table. Each sender gets a horizontal line, with a branch down
- * to each receiver.
- */
 import type { AdoptedVote, ElectedBy } from "../election-table/table-types.ts";
 import { type Colour, paintAttributes } from "./colours.ts";
 import { drawCentredText, drawText, fitText } from "./draw-text.ts";
 import type { Layout, RowPosition } from "./layout.ts";
 import { svgElement } from "./svg.ts";
 
-/** Draws an orange arrow for each adopted vote. Its label says why the vote won, such as `zxid 8 > 7`. */
 export function drawVoteArrows(
   taken: readonly AdoptedVote[],
   { top, gap }: RowPosition,
@@ -35,7 +30,6 @@ export function drawVoteArrows(
   });
 }
 
-/** Draws blue arrows from the voters to the new leader, with the vote count and any waiting time. */
 export function drawElectionArrows(
   { leader, voters, count, wait }: ElectedBy,
   { top, gap }: RowPosition,
@@ -72,7 +66,7 @@ function arrowhead(x: number, tip: number, colour: Colour): string {
   return svgElement("path", { d: `M${x - 7} ${tip - 12}H${x + 7}L${x} ${tip - 1}Z`, ...paintAttributes(colour) });
 }
 
-/** Draws two short slashes across a server's vertical line, to show that time passes. */
+/** Two short slashes across a server's line show that time passes. */
 function drawWaitMark(x: number, y: number): string {
   const d = `M${x - 9} ${y + 2}L${x + 9} ${y - 6}M${x - 9} ${y + 8}L${x + 9} ${y}`;
   const cover = svgElement("rect", { x: x - 4, y: y - 3, width: 8, height: 7, ...paintAttributes("background") });

@@ -1,31 +1,23 @@
 import type { ElectionTable } from "../election-table/table-types.ts";
 import { findNewCuts, heightOfCuts } from "./draw-network-faults.ts";
 
-/** Width of a slide in px. */
+/** All sizes are in px. */
 export const width = 1280;
 const minHeight = 720;
 export const margin = 48;
 export const labelWidth = 216;
-/** Width of the column with the vote counts, if the election table has such a column. */
 export const countWidth = 120;
-/**
- * The vertical space above a table row in the SVG picture, in px. Arrows are drawn in this space, so its size depends
- * on them:
- * - `plain`: no arrows
- * - `taken`: arrows for adopted votes
- * - `elected`: arrows for the votes that elect a leader
- */
+/** The space above a row depends on the arrows that are drawn in it. */
 const gaps = { plain: 10, taken: 54, elected: 78 };
 const maxRowHeight = 56;
 const minRowHeight = 34;
-/** If a slide has spare height, the gaps between its rows are enlarged by at most this factor. */
+/** Spare height enlarges the gaps by at most this factor. */
 const maxGapScale = 1.62;
-/** The compact layout for a slide with many rows: `row` is the row height in px, and `gap` scales the gaps. */
+/** For a slide with many rows: `row` is the row height, and `gap` scales the gaps. */
 const tight = { row: 28, gap: 0.6 };
 
-/** The positions of a picture's columns and rows, in px. */
 export interface Layout {
-  /** Returns the x coordinate of a column's centre. */
+  /** The x of a column's centre. */
   readonly lane: (column: number) => number;
   readonly cellWidth: number;
   readonly rows: readonly RowPosition[];
@@ -35,23 +27,18 @@ export interface Layout {
 export interface RowPosition {
   readonly top: number;
   readonly bottom: number;
-  /** The height of the gap above the row. */
+  /** Above the row. */
   readonly gap: number;
 }
 
-/** Returns how tall the label of row `at` can be without overlapping the labels above and below. */
+/** How tall the label of row `at` can be without overlapping its neighbours. */
 export function maxSideLabelHeight(rows: readonly RowPosition[], at: number): number {
   const place = rows[at];
   const gaps = [place, rows[at + 1]].flatMap((one) => (one && one.gap > 0 ? one.gap : []));
   return place ? place.bottom - place.top + Math.min(...gaps, gaps.length === 0 ? 0 : Number.POSITIVE_INFINITY) : 0;
 }
 
-/**
- * Computes the positions of a slide's columns and rows.
- *
- * @param top the space above the first row, in px
- * @param bottom the space below the last row, in px
- */
+/** `top` and `bottom` are the space above the first row and below the last. */
 export function computeLayout({ columns, counts, rows }: ElectionTable, top: number, bottom: number): Layout {
   const lanes = width - 2 * margin - labelWidth - (counts === undefined ? 0 : countWidth);
   const columnWidth = lanes / Math.max(columns.length, 1);

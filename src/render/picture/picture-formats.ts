@@ -1,5 +1,3 @@
-/** The output formats that render an election table as a picture. */
-
 import type { Block } from "../document.ts";
 import { blocksToMarkdown } from "../markdown.ts";
 import type { Style } from "../style.ts";
@@ -15,11 +13,10 @@ export function isPicture(format: string): format is PictureFormat {
 
 export interface PrintOptions {
   readonly format: "table" | "markdown" | "svg";
-  /** The command that produces this output, if known. SVG pictures show it at the bottom. */
+  /** The command that produces this output. SVG pictures show it at the bottom. */
   readonly command?: string | undefined;
 }
 
-/** Renders output blocks that contain an election table, in the requested format. */
 export function printElectionTable(blocks: readonly Block[], { format, command }: PrintOptions, style: Style): string {
   if (format === "markdown") return blocksToMarkdown(blocks);
   const slide = format === "svg" ? buildSlide(blocks) : undefined;

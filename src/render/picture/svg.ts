@@ -1,8 +1,5 @@
-/** Helpers that build SVG markup, and that escape, measure and wrap its text. */
-
 type Value = string | number | undefined;
 
-/** Returns the markup of an SVG element. Attributes with the value `undefined` are omitted. */
 export function svgElement(name: string, attributes: Readonly<Record<string, Value>>, ...children: string[]): string {
   const written = Object.entries(attributes).flatMap(([key, value]) =>
     value === undefined ? [] : [` ${key}="${escapeXml(typeof value === "number" ? rounded(value) : value)}"`],
@@ -11,9 +8,7 @@ export function svgElement(name: string, attributes: Readonly<Record<string, Val
   return children.length === 0 ? `${start}/>` : `${start}>${children.join("")}</${name}>`;
 }
 
-/**
- * Escapes text for XML content or attributes. Control characters become spaces, because most of them are not valid XML.
- */
+/** Control characters become spaces, because most of them are not valid XML. */
 export function escapeXml(text: string): string {
   return text
     .replace(/[\p{Cc}\p{Cs}\u200e\u200f\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu, " ")
@@ -24,7 +19,7 @@ function rounded(value: number): string {
   return String(Math.round(value * 10) / 10);
 }
 
-/** Estimates a string's width in em. The estimate is generous, because the viewer's font may be wide. */
+/** The estimate is generous, because the viewer's font may be wide. */
 export function emWidth(text: string, bold = false): number {
   let width = 0;
   for (const character of text) {
@@ -38,11 +33,10 @@ export function emWidth(text: string, bold = false): number {
   return bold ? width * 1.08 : width;
 }
 
-/** Wraps text into at most `maxLines` lines that are `em` wide. Excess text and overlong words are truncated with "…". */
+/** Excess text and overlong words are truncated with "…". */
 export function wrapToEmWidth(text: string, em: number, maxLines: number, bold = false): string[] {
   const found: string[] = [];
-  // Split the text wherever a line break is allowed. In Chinese, that is between any two characters, except before a
-  // punctuation mark.
+  // Chinese may break between any two characters, except before a punctuation mark.
   const words = text.match(/[\u2e80-\u9fff](?:[，。、：；）」！？]*)|[^\s\u2e80-\u9fff]+[、。]*\s*|\s+/gu) ?? [];
   let line = "";
   for (const word of words) {
