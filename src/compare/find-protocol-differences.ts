@@ -5,7 +5,7 @@ import type { Row } from "./results-per-protocol.ts";
 
 const maxDifferences = 6;
 
-/** Finds the differences between the protocols' results, most important first. Returns none for a single protocol. */
+/** Most important first. */
 export function findDifferences(rows: readonly Row[], cluster: TraceCluster): Difference[] {
   if (rows.length < 2) return [];
   const found = [
@@ -50,7 +50,7 @@ function findLeaderless(rows: readonly Row[], cluster: TraceCluster): Difference
   ];
 }
 
-/** Returns whether a scenario ends with the network split so that no side has a quorum of running servers (`up`). */
+/** Whether the scenario ends with a partition in which no side has a quorum of running servers. */
 function isSplit(cluster: TraceCluster, up: readonly number[]): boolean {
   const last = stepsOf(cluster).findLast(({ partition, heal }) => partition !== undefined || heal !== undefined);
   const sides = (last?.["partition"] ?? []) as readonly (readonly number[])[];
@@ -70,23 +70,17 @@ function stepsOf({ steps }: TraceCluster): StepAction[] {
   return (Array.isArray(steps) ? steps : []) as StepAction[];
 }
 
-/**
- * Returns true if the scenario begins without a leader and starts its servers in more than one step. The time until a
- * leader is elected then includes waiting for servers to start.
- */
+/** In such a scenario, the time without a leader includes waiting for servers to start. */
 function startsInSeveralSteps(cluster: TraceCluster): boolean {
   return (cluster.leader ?? null) === null && stepsOf(cluster).filter(({ start }) => start !== undefined).length > 1;
 }
 
-/**
- * Returns true if a cluster lost its leader and could not recover by itself. It recovered only after a later step of
- * the scenario, such as a restart.
- */
+/** Whether the cluster lost its leader and recovered only after a later step, such as a restart. */
 function isEndedByLaterStep({ withoutServiceUntil, withoutLeaderMs }: Row): boolean {
   return withoutServiceUntil !== null && withoutLeaderMs !== 0;
 }
 
-/** Compares how long each protocol had no leader. Protocols that end without a leader are left out. */
+/** Protocols that end without a leader are left out. */
 function compareTimes(rows: readonly Row[]): Difference[] {
   const timed = rows.flatMap((row) =>
     row.withoutLeaderMs === null || row.leader === null ? [] : [{ row, ms: row.withoutLeaderMs }],
@@ -186,10 +180,7 @@ function compareEligible(rows: readonly Row[]): Difference[] {
   return [{ kind: "choice", one, several }];
 }
 
-/**
- * Checks a protocol's list of possible winners (`eligible`) against its simulation runs. Returns true if the winner of
- * every run is in the list.
- */
+/** Whether the winner of every run is in `eligible`. */
 function isEligibleListComplete({ leader, eligible, runs }: Row): boolean {
   if (leader === null) return false;
   return runs === undefined || runs.leaders.every((led) => led.leader === null || eligible?.includes(led.leader));

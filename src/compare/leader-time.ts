@@ -3,21 +3,12 @@ import type { AnyEvent } from "../trace/format/protocol-events.ts";
 import { ActiveTimeClock } from "../trace/trackers/active-time.ts";
 import { LeadershipTracker } from "../trace/trackers/leadership-tracker.ts";
 
-/**
- * How long a simulation had no leader, and how long it had several, in simulated ms. Idle time at the end of a scenario
- * step does not count.
- */
+/** In simulated ms. Idle time at the end of a scenario step does not count. */
 export interface MeasuredTimes {
-  /** Time without a leader. */
   readonly withoutLeaderMs: number;
-  /** The time without a leader, counted only after the cluster has had its first leader. */
+  /** The part of `withoutLeaderMs` after the cluster had its first leader. */
   readonly afterLeaderLossMs: number;
-  /** Time with two or more leaders. */
   readonly twoLeadersMs: number;
-  /**
-   * When the cluster stopped having two leaders: the number of a scenario step, or "end" if it still had two when the
-   * run ended. Null if it never had two leaders, or had them only within one step.
-   */
   readonly twoLeadersUntil: TwoLeadersUntil;
 }
 
@@ -32,7 +23,6 @@ export interface MeasuredTimes {
  */
 export type TwoLeadersUntil = "end" | number | null;
 
-/** Measures how long a cluster had no leader, and how long it had several. */
 export class LeadershipTimes {
   readonly #tracker: LeadershipTracker;
   readonly #clock = new ActiveTimeClock();
@@ -41,24 +31,23 @@ export class LeadershipTimes {
   #hasHadLeader: boolean;
   #twoMs = 0;
   #twoUntil: TwoLeadersUntil = null;
-  /** True if the cluster has had two or more leaders for the whole of the current scenario step so far. */
+  /** Whether there have been two or more leaders during all of the current step so far. */
   #hasTwoSinceStepStart = false;
-  /** Number of the current scenario step, starting at 1. */
+  /** Counted from 1. */
   #step = 0;
   #hasBeenLeaderless = false;
 
-  /** @param leader the initial leader, or null if there is none */
+  /** @param leader the initial leader */
   constructor(leader: number | null) {
     this.#tracker = new LeadershipTracker(leader === null ? [] : [leader]);
     this.#hasHadLeader = leader !== null;
   }
 
-  /** Whether there has been any moment without a leader since measuring started. */
   get hasBeenLeaderless(): boolean {
     return this.#hasBeenLeaderless;
   }
 
-  /** The current leaders, in sid order. */
+  /** In sid order. */
   get leaders(): number[] {
     return this.#tracker.leaders;
   }
@@ -71,7 +60,7 @@ export class LeadershipTimes {
     this.#updateFlags();
   }
 
-  /** Returns the measured times. `t` is the time at which the trace ends. */
+  /** `t` is the time at which the trace ends. */
   finish(t: number): MeasuredTimes {
     this.#addElapsed(this.#clock.advanceTo(t));
     return {
@@ -95,10 +84,6 @@ export class LeadershipTimes {
     this.#hasTwoSinceStepStart = this.#tracker.count > 1;
   }
 
-  /**
-   * Records that `ms` milliseconds have passed in the cluster's current state. Time with exactly one leader is not
-   * counted.
-   */
   #addElapsed(ms: number): void {
     if (ms === 0) return;
     if (this.#tracker.isVacant) {

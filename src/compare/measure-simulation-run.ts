@@ -4,19 +4,14 @@ import { LeadershipTimes } from "./leader-time.ts";
 import type { Run } from "./results-per-protocol.ts";
 import type { Summary } from "./simulation-metrics-types.ts";
 
-/** The fields that the last line of a trace (the result) has in every protocol. */
 export interface RunResult {
   readonly leader: number | null;
   readonly t: number;
-  /** Number of messages sent, if the protocol reports it. */
   readonly messages?: number;
   readonly servers: readonly { readonly sid: number; readonly state: ServerState }[];
 }
 
-/**
- * Measurements of a simulation run that need knowledge of the protocol, such as the number of election attempts.
- * `RunMeter` takes the measurements that work the same for all protocols.
- */
+/** The measurements that need knowledge of the protocol. `RunMeter` takes the others. */
 export type ProtocolMeasurements = Summary & {
   /** The servers that could be elected at the end of the run. */
   readonly eligible: readonly number[];
@@ -25,32 +20,25 @@ export type ProtocolMeasurements = Summary & {
 /** Measures a run from its stream of events, without storing them. */
 export class RunMeter {
   readonly #times: LeadershipTimes;
-  /** Whether the run began without a leader. */
   readonly #beganWithoutLeader: boolean;
   #messages = 0;
   #usesZooKeeperService = false;
   #waitedForSession = false;
-  /** True if the session of a crashed or paused server expired while there was no leader. */
+  /** Whether the session of a crashed or paused server expired while there was no leader. */
   #hasSessionExpired = false;
   readonly #downOrPaused = new Set<number>();
   #hasHadLeader: boolean;
   #lostLeader = false;
-  /**
-   * The servers that could win an election just after the current scenario step's action, such as a crash. Undefined if
-   * the cluster had a leader at that time.
-   */
+  /** The servers that could win just after the current step's action. Undefined if there was a leader then. */
   #eligibleAtStepStart: readonly number[] | undefined;
   /** The possible winners of the most recent election. */
   #eligible: readonly number[] | undefined;
-  /** True while the cluster needs a new leader. A leader that is only paused or unreachable does not make this true. */
+  /** A leader that is only paused or unreachable does not make this true. */
   #isLeaderless: boolean;
-  /**
-   * The server that was elected most recently. A crash or a pause does not clear this field. It becomes null when that
-   * server gives up leadership while still running.
-   */
+  /** The server elected last. A crash or a pause does not clear it; stepping down does. */
   #lastLeader: number | null;
 
-  /** @param leader the initial leader, or null if there is none */
+  /** @param leader the initial leader */
   constructor(leader: number | null) {
     this.#times = new LeadershipTimes(leader);
     this.#lastLeader = leader;
@@ -59,21 +47,15 @@ export class RunMeter {
     this.#isLeaderless = leader === null;
   }
 
-  /**
-   * Records the possible winners of the next election. Called if the cluster has no leader just after a scenario step's
-   * action, such as a crash.
-   */
+  /** Call this if the cluster has no leader just after a step's action, with the servers that could win. */
   vacant(eligible: readonly number[]): void {
     this.#eligibleAtStepStart = eligible;
-    // `eligible` lists the servers that could win the next election. A leader that is only paused or unreachable may
-    // come back without an election. So use the list only once the old leader has crashed, stepped down or been
-    // replaced.
+    // A paused or unreachable leader may come back without an election, so the list does not count yet.
     if (this.#isLeaderless) this.#eligible = eligible;
   }
 
   add(event: AnyEvent): void {
-    // With `--runs`, only the first run emits `message` events. Leave them out of the time measurement, so that all
-    // runs are measured in the same way.
+    // With `--runs`, only the first run emits `message` events, but all runs must be measured in the same way.
     if (event.type !== "message") this.#times.add(event);
     if (event.type === "send") this.#messages++;
     else if (event.type === "message") {
@@ -118,7 +100,6 @@ export class RunMeter {
     if (Array.isArray(resume)) for (const sid of resume) this.#downOrPaused.delete(sid);
   }
 
-  /** Records whether the election had to wait for this server's ZooKeeper session to expire. */
   #onSessionExpired(sid: number): void {
     if (this.#times.leaders.length > 0) return;
     if (sid === this.#lastLeader) this.#waitedForSession = true;
@@ -154,12 +135,7 @@ export class RunMeter {
     };
   }
 
-  /**
-   * Returns the servers that could have won the last election, as recorded during the run.
-   *
-   * @param atEnd the servers that could win at the end of the run. It is returned instead if the recorded list is
-   *   missing or lacks the actual winner, `leader`.
-   */
+  /** The servers that could have won the last election, or `atEnd` if that list is missing or lacks the winner. */
   #eligibleOf(leader: number | null, atEnd: readonly number[]): readonly number[] {
     const known = this.#eligible;
     return known && (leader === null || known.includes(leader)) ? known : atEnd;

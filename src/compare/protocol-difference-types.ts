@@ -141,17 +141,15 @@ export type Difference =
  */
 export type Two = { readonly ms: number } | { readonly until: Exclude<TwoLeadersUntil, null> };
 
-/** The kinds of difference between protocols that the tables of `compare` already show. */
 const kindsInTables = ["same", "leaders", "times", "choice"] as const;
 
-/** A difference between protocols that the tables of `compare` do not show. It is printed as a sentence. */
+/** A difference that the tables of `compare` do not show. */
 export type NarratedDifference = Exclude<Difference, { readonly kind: (typeof kindsInTables)[number] }>;
 
 export function needsSentence(difference: Difference): difference is NarratedDifference {
   return !(kindsInTables as readonly string[]).includes(difference.kind);
 }
 
-/** Groups protocols by one of their results, such as the leader. `resultOf` reads that result from a protocol's row. */
 export function groupRows<T>(rows: readonly Row[], resultOf: (row: Row) => T): Group<T>[] {
   const groups = new Map<string, { protocols: string[]; is: T }>();
   for (const row of rows) {

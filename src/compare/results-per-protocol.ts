@@ -1,5 +1,3 @@
-/** The results of `compare` for each protocol, as plain data. All output formats are rendered from them. */
-
 import type { TwoLeadersUntil } from "./leader-time.ts";
 import type { Summary } from "./simulation-metrics-types.ts";
 

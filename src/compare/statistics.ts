@@ -1,9 +1,7 @@
 import type { TwoLeadersUntil } from "./leader-time.ts";
 import type { Bucket, Numbers, Run, Runs } from "./results-per-protocol.ts";
 
-/**
- * Returns the median. For an even number of values, returns the mean of the two middle values. Values may be infinite.
- */
+/** Values may be infinite. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const upper = sorted[sorted.length >> 1] ?? Number.NaN;
@@ -12,12 +10,7 @@ export function median(values: readonly number[]): number {
 
 const maxBuckets = 10;
 
-/**
- * Builds a histogram with at most ten buckets, some of which may be empty. The bucket width is a round number, such as
- * 1, 2, 5, 10 or 20.
- *
- * @param values non-negative integers
- */
+/** The bucket width is a round number, such as 1, 2, 5, 10 or 20. The values must be non-negative integers. */
 export function buildHistogram(values: readonly number[]): Bucket[] {
   if (values.length === 0) return [];
   const min = values.reduce((a, b) => Math.min(a, b));
@@ -91,18 +84,14 @@ export class RunStatistics {
 }
 
 /**
- * The length of a period in a simulation, such as an outage. A period that ended by itself is measured in `ms`.
- * Otherwise `until` says what ended it: the number of a scenario step, or "end" for the end of the run.
+ * A period that ended by itself has `ms`. Otherwise `until` is the step that ended it, or "end" for the end of the run.
  */
 interface Span {
   readonly ms: number | null;
   readonly until: TwoLeadersUntil;
 }
 
-/**
- * Returns the median of the durations. With an even count, this is normally the mean of the middle two. A duration such
- * as "until step 3" cannot be averaged, so the longer of the two is then returned.
- */
+/** A duration such as "until step 3" cannot be averaged, so the longer of the middle two is then the median. */
 function medianSpan(all: readonly Span[]): Span {
   const sorted = [...all].sort(shorterFirst);
   const upper = sorted[sorted.length >> 1] ?? { ms: Number.NaN, until: null };
@@ -115,13 +104,7 @@ function worstSpan(all: readonly Span[]): Span {
   return all.reduce((a, b) => (shorterFirst(a, b) < 0 ? b : a));
 }
 
-/**
- * Sorts durations from shortest to longest:
- *
- * 1. times in ms
- * 2. periods that lasted until a later scenario step, by step number
- * 3. periods that never ended
- */
+/** Times in ms come first, then periods that lasted until a later step, then those that never ended. */
 function shorterFirst(a: Span, b: Span): number {
   return stepsOf(a) - stepsOf(b) || (a.ms ?? 0) - (b.ms ?? 0);
 }
@@ -132,10 +115,6 @@ function stepsOf({ until }: Span): number {
 
 type LeaderCount = Runs["leaders"][number];
 
-/**
- * Sorts leaders by the number of runs won, highest first. On a tie, the lower sid comes first and "no leader" comes
- * last.
- */
 function mostRunsFirst(a: LeaderCount, b: LeaderCount): number {
   return b.runs - a.runs || (a.leader ?? Number.POSITIVE_INFINITY) - (b.leader ?? Number.POSITIVE_INFINITY);
 }

@@ -4,23 +4,16 @@ import { ActiveTimeClock } from "../trace/trackers/active-time.ts";
 import { Reachability } from "../trace/trackers/reachability.ts";
 import type { Summary } from "./simulation-metrics-types.ts";
 
-/** The conditions under which a protocol's leader can serve requests. */
 export interface ServiceRequirements {
-  /** Whether the leader can currently reach what it needs to work, such as a majority of the servers. */
+  /** Whether the leader can reach what it needs, such as a majority of the servers. */
   canServe(leader: number, reachability: Reachability): boolean;
-  /**
-   * Returns true if this event lets a new leader start serving requests. By default, it serves as soon as it is
-   * elected.
-   */
+  /** Whether this event lets a new leader serve. By default, it serves as soon as it is elected. */
   startsServing?(event: AnyEvent): boolean;
 }
 
 type Times = Required<Pick<Summary, "withoutServiceMs" | "withoutServiceUntil">>;
 
-/**
- * Measures how long no leader could serve requests after a failure. Idle time at the end of a scenario step does not
- * count.
- */
+/** Idle time at the end of a scenario step does not count. */
 export function measureTimeWithoutService(
   { header: { cluster }, events }: ProtocolTrace,
   needs: ServiceRequirements,
@@ -35,7 +28,7 @@ export function measureTimeWithoutService(
   let wasServed = served;
   let total = 0;
   let step = 0;
-  /** True if the cluster cannot serve requests and cannot recover by itself. Only another scenario step can help. */
+  /** Whether only another scenario step can end the outage. */
   let isStuck = false;
   let until: number | null = null;
   for (const event of events as readonly AnyEvent[]) {

@@ -1,14 +1,8 @@
-/** The event rate is estimated only after this many events. A smaller sample varies too much. */
+/** A smaller sample of events varies too much. */
 const minSample = 20_000;
-/**
- * A simulation is aborted early if it is predicted to produce too many events. The prediction is not exact, so it must
- * exceed the maximum by 5%.
- */
+/** The prediction is not exact, so it must exceed the limit by 5%. */
 const safetyFactor = 1.05;
-/**
- * How long to simulate before measuring the event rate of a cluster that keeps changing. The unit is `quietMs`: the
- * time without a change after which a cluster counts as stable.
- */
+/** How long to wait before measuring a cluster that keeps changing, in units of `quietMs`. */
 const quietPeriodsBeforeSampling = 50;
 
 interface Sample {
@@ -17,25 +11,16 @@ interface Sample {
 }
 
 /**
- * Predicts whether a scenario's long `wait` step will produce too many events, so that it can be aborted early.
- *
- * Events such as heartbeats repeat at a steady rate, so a short sample is enough. The rate is measured in virtual time,
- * which gives the same prediction on every machine.
+ * Predicts whether a long `wait` step will produce too many events, so that it can be aborted early. Heartbeats repeat
+ * at a steady rate, so a short sample is enough. Virtual time gives the same prediction on every machine.
  */
 export class WaitForecast {
   readonly #endMs: number;
   readonly #quietMs: number;
   readonly #limit: number;
   readonly #warmUpEndMs: number;
-  /**
-   * The starting point for measuring events per ms in a stable cluster. It is reset whenever the cluster's state
-   * changes.
-   */
   #sinceLastChange: Sample | undefined;
-  /**
-   * The time and the event count when the simulation reached `#warmUpEndMs`. If the cluster never becomes stable, its
-   * event rate is measured from here.
-   */
+  /** Used if the cluster never becomes stable. */
   #sinceWarmUp: Sample | undefined;
 
   /** @param quietMs the time without a state change after which the cluster counts as settled */
@@ -47,11 +32,7 @@ export class WaitForecast {
   }
 
   /**
-   * Predicts the total number of events at the end of a `wait` step. Returns true if that total clearly exceeds the
-   * `limit` given to the constructor. Returns false while there are too few events for a prediction.
-   *
-   * @param count the number of events up to virtual time `nowMs`
-   * @param lastChangeMs the time of the cluster's last state change; heartbeats do not count
+   * `count` is the number of events so far. Heartbeats do not count as a change. False while the sample is too small.
    */
   exceedsLimit(nowMs: number, count: number, lastChangeMs: number): boolean {
     if (!this.#sinceLastChange || this.#sinceLastChange.startMs < lastChangeMs)
@@ -68,7 +49,7 @@ export class WaitForecast {
     const spanMs = nowMs - sample.startMs;
     const counted = count - sample.startCount;
     if (spanMs < minSpanMs || counted < minSample) return false;
-    // Calculate the events per ms. Adding `quietMs` to the measured time keeps a short burst from inflating the rate.
+    // Adding `quietMs` keeps a short burst from inflating the rate.
     const rate = counted / (spanMs + this.#quietMs);
     return count + rate * (this.#endMs - nowMs) > safetyFactor * this.#limit;
   }

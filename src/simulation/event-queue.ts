@@ -1,7 +1,7 @@
 /** A queue of items scheduled in virtual time. Items that are due at the same time keep their insertion order. */
 export class Timeline<T> {
   readonly #buckets = new Map<number, T[]>();
-  /** The distinct times at which queued items are due, latest first. */
+  /** The distinct due times, latest first. */
   #times: number[] = [];
 
   add(time: number, item: T): void {
@@ -16,7 +16,7 @@ export class Timeline<T> {
     this.#times.splice(at, 0, time);
   }
 
-  /** Returns the earliest due time, or Infinity if the queue is empty. */
+  /** Infinity if the queue is empty. */
   next(): number {
     return this.#times.at(-1) ?? Number.POSITIVE_INFINITY;
   }
@@ -30,7 +30,7 @@ export class Timeline<T> {
     return bucket;
   }
 
-  /** Replaces each queued item with the result of `replacement`. An item is removed if the result is undefined. */
+  /** An item is removed if its replacement is undefined. */
   replace(replacement: (item: T) => T | undefined): void {
     for (const time of this.#times) {
       const left = (this.#buckets.get(time) ?? []).map(replacement).filter((item) => item !== undefined);

@@ -4,20 +4,17 @@ import type { ChannelConditions } from "./tcp-channel.ts";
 /** One end of a network link: a server's sid, or "zookeeper" for the simulated ZooKeeper service. */
 type End = number | string;
 
-/** The latency, loss rate and status of the network link from one server to another, in that direction only. */
+/** One direction only. */
 interface Link {
   readonly conditions: ChannelConditions;
   /** False if the link is cut, or if `network.slow` gives it 100% loss. */
   readonly carries: boolean;
 }
 
-/**
- * Looks up which network links between servers are slow, lossy or cut. Instances are immutable. A simulation uses this
- * class only if its scenario configures individual links.
- */
+/** Which links are slow, lossy or cut. Instances are immutable. */
 export class Links {
   readonly #network: Network;
-  /** The links that are cut by a `cut` step and not yet healed. */
+  /** Cut by a `cut` step, and not yet healed. */
   readonly #cut: readonly LinkEnds[];
   readonly #cache = new Map<End, Map<End, Link>>();
 
@@ -26,18 +23,16 @@ export class Links {
     this.#cut = cut;
   }
 
-  /** Creates the per-link network conditions of a scenario. Returns null if the scenario has no slow or cut link. */
+  /** Null if the scenario has no slow or cut link. */
   static of({ network, steps }: Cluster): Links | null {
     const hasLinkSettings = network.slow || network.cut || steps.some(({ action }) => action.kind === "cut");
     return hasLinkSettings ? new Links(network, []) : null;
   }
 
-  /** Returns a copy in which `links` are also cut. */
   cut(links: readonly LinkEnds[]): Links {
     return new Links(this.#network, [...this.#cut, ...links]);
   }
 
-  /** Returns a copy in which all `cut` steps are undone. */
   healed(): Links {
     return new Links(this.#network, []);
   }
@@ -66,7 +61,6 @@ export class Links {
     const { latency, loss, slow = [], cut = [] } = this.#network;
     const matchesLink = (link: LinkEnds) => (link.from ?? from) === from && (link.to ?? to) === to;
     const own: SlowLink = Object.assign({}, ...slow.filter(matchesLink));
-    // A link that loses every message behaves like a cut link.
     const carries = own.loss !== 1 && !cut.some(matchesLink) && !this.#cut.some(matchesLink);
     return { conditions: { latency: own.latency ?? latency, loss: own.loss ?? loss }, carries };
   }

@@ -1,9 +1,6 @@
 /**
- * Creates a generator of numbers in [0, 1) that depends only on the seed. The algorithm (mulberry32) is implemented
- * here because a seed must produce the same trace on every machine and in every later version.
- *
- * @param seed 0 to 2^32-1
- * @param onDraw called for each number, so that callers can detect whether a run used randomness
+ * Numbers in [0, 1) by mulberry32. It is implemented here, because a seed (0 to 2^32-1) must give the same trace on
+ * every machine and in every later version. `onDraw` lets callers detect whether a run used randomness.
  */
 export function createSeededRandom(seed: number, onDraw?: () => void): () => number {
   let state = seed >>> 0;

@@ -1,6 +1,6 @@
 import type { Network } from "../scenario/model/cluster.ts";
 
-/** The delay before TCP resends a lost packet, in ms. This is Linux's minimum retransmission timeout. */
+/** Linux's minimum retransmission timeout. */
 const retransmissionMs = 200;
 
 export type ChannelConditions = Pick<Network, "latency" | "loss">;
@@ -23,22 +23,17 @@ export class Channel {
     return min === max;
   }
 
-  /** Decides at random whether one transmission is lost. */
   losesPacket(): boolean {
     const { loss } = this.#conditions;
     return loss > 0 && this.#random() < loss;
   }
 
-  /** Returns the virtual arrival time in ms of a message that is sent now and not lost. */
+  /** For a message that is not lost. */
   arrival(now: number): number {
     return this.#inOrder(now + this.#latency());
   }
 
-  /**
-   * Returns the virtual arrival time in ms of a message that is sent now, or undefined if it never arrives.
-   *
-   * @param isResent true if the message is retransmitted until it gets through
-   */
+  /** Undefined if the message never arrives. One that `isResent` is retransmitted until it gets through. */
   arrivalTimeOverTcp(now: number, isResent: boolean): number | undefined {
     if (this.#conditions.loss === 1) return undefined;
     let due = now + this.#latency();
@@ -54,28 +49,23 @@ export class Channel {
     return max > min ? min + Math.floor(this.#random() * (max - min + 1)) : min;
   }
 
-  /** Delays an arrival time if necessary, so that the message does not overtake an earlier one. */
   #inOrder(due: number): number {
     this.#lastDue = Math.max(due, this.#lastDue);
     return this.#lastDue;
   }
 }
 
-/** Looks up the latency and loss rate of the network link from one process to another. */
 export type ChannelConditionsLookup<Process> = (from: Process, to: Process) => ChannelConditions;
 
-/** The channels between the processes of a simulation. Each is created on first use. */
+/** Each channel is created on first use. */
 export class Channels<Process> {
   readonly #conditionsOf: ChannelConditionsLookup<Process>;
   readonly #random: () => number;
   readonly #bySender = new Map<Process, Map<Process, Channel>>();
-  /**
-   * A single channel that serves all links, if the network has constant latency and no loss. Separate channels only
-   * keep each link's messages in order, and on such a network no message can overtake another.
-   */
+  /** With constant latency and no loss, no message can overtake another, so one channel serves all links. */
   readonly #sharedChannel: Channel | undefined;
 
-  /** @param conditionsOf per-link conditions; if omitted, all links are the same */
+  /** @param conditionsOf if omitted, all links are the same */
   constructor(conditions: ChannelConditions, random: () => number, conditionsOf?: ChannelConditionsLookup<Process>) {
     this.#conditionsOf = conditionsOf ?? (() => conditions);
     this.#random = random;
@@ -83,7 +73,6 @@ export class Channels<Process> {
     if (!conditionsOf && only.hasConstantLatency && conditions.loss === 0) this.#sharedChannel = only;
   }
 
-  /** Creates a new channel with no messages in flight. */
   open(from: Process, to: Process): Channel {
     return new Channel(this.#conditionsOf(from, to), this.#random);
   }

@@ -2,7 +2,7 @@ import type { Cluster } from "../scenario/model/cluster.ts";
 import { omitServerDefaults, serializeCluster } from "../scenario/normalize/to-json.ts";
 import type { Header } from "../trace/format/events.ts";
 
-/** Builds the first line of a simulation's trace. Its `cluster` is a scenario that reproduces the run. */
+/** The header's `cluster` is a scenario that reproduces the run. */
 export function traceHeader(cluster: Cluster): Header {
   const { servers, title, committed, ...description } = serializeCluster(cluster);
   return {

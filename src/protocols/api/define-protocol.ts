@@ -1,10 +1,7 @@
-/** Bundles a protocol's algorithm with its presenter, the code that renders its tables and explanation. */
-
 import type { Message, Protocol, UntimedEvent } from "../../simulation/protocol-runner/protocol.ts";
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import type { Fact, Presenter } from "./protocol-output-interface.ts";
 
-/** A protocol's algorithm, together with the presenter that renders its output. */
 export interface ProtocolModule {
   // biome-ignore lint/suspicious/noExplicitAny: only the protocol itself knows its types
   readonly protocol: Protocol<any, any, any, any>;
@@ -12,7 +9,6 @@ export interface ProtocolModule {
   readonly presenter: Presenter<any, any>;
 }
 
-/** Bundles a protocol's algorithm and presenter. The compiler checks that both use the same event type. */
 export function defineProtocolModule<
   S,
   M extends Message,

@@ -1,4 +1,3 @@
-/** The interface that each protocol implements to validate, print and explain its traces. */
 import type { Summary } from "../../compare/simulation-metrics-types.ts";
 import type { Language } from "../../messages/languages.ts";
 import { protocolMessagesOf } from "../../messages/translations.ts";
@@ -48,84 +47,60 @@ export interface ProtocolExplanation<F extends Fact> {
   readonly today: readonly F[];
 }
 
-/** The sentences of an explanation in one language: for each kind of `Fact`, a function that formats it. */
 export type FactMessages<F extends Fact> = { readonly [K in F["kind"]]: (fact: Extract<F, { kind: K }>) => string };
 
 /**
- * The wording of a protocol's short explanation: for each kind of `Fact`, a function that returns a sentence.
- *
- * A function can return undefined to print nothing. If a kind has no function here, the sentence from the full
- * explanation is used.
- *
- * To explain an election rule only once, a function can call `isNew(rule)`. It returns true only the first time.
+ * A function returns undefined to print nothing. A kind without a function uses the sentence of the full explanation.
+ * `isNew(rule)` is true only the first time, so that a rule is explained once.
  */
 export type ShortFactMessages<F extends Fact> = {
   readonly [K in F["kind"]]?: (fact: Extract<F, { kind: K }>, isNew: (rule: string) => boolean) => string | undefined;
 };
 
-/** One sentence of an explanation (`text`) that applies to a group of servers (`sids`). */
 export interface ServerGroupFact {
   readonly sids: readonly number[];
   readonly text: string;
 }
 
-/** One scenario step of a trace, with the events that followed it. */
 export type Section<E extends OwnEvent> = Segment<ProtocolEvent<E>>;
 
 export interface ElectionTableOptions {
   readonly language: Language;
   readonly signs: Symbols;
-  /** Whether to show every scenario step in full. Otherwise a long election table is shortened to fit the screen. */
   readonly full: boolean;
-  /** If set, the election table shows only this scenario step (numbered from 1). */
+  /** Counted from 1. */
   readonly step: number | undefined;
-  /** Whether the election table is drawn as a slide, which has room for fewer rows than a terminal screen. */
+  /** A slide has room for fewer rows than a terminal. */
   readonly isSlide?: boolean;
 }
 
-/**
- * Renders and explains the traces of one protocol.
- *
- * @template E the protocol's own trace events
- * @template F the facts that its explanation can report
- */
+/** Prints and explains the traces of one protocol, whose own events are `E` and whose explanation reports `F`. */
 export interface Presenter<E extends OwnEvent, F extends Fact> {
-  /** Schemas of the trace events that only this protocol emits. */
   readonly schemas: readonly LineSchema[];
-  /** CSV columns for traces: every field that an event or a message can have. */
+  /** The CSV columns: every field that an event or a message can have. */
   readonly columns: readonly string[];
-  /** Renders the events of one scenario step as tables. The caller prints the heading of the step. */
+  /** The tables of one scenario step. The caller prints the heading. */
   section(section: Section<E>, trace: ProtocolTrace<E>, language: Language, signs: Symbols): Block[];
-  /**
-   * Renders the whole trace on one screen: a headline, the election table with one column per server, and the reasons
-   * for the result.
-   */
+  /** The whole trace on one screen, with one column per server. */
   electionTable?(trace: ProtocolTrace<E>, options: ElectionTableOptions): Block[];
-  /** Labels a message for the sequence diagram. Returns undefined if the message is not part of the election. */
+  /** For the sequence diagram. Undefined if the message is not part of the election. */
   labelMessage(message: MessageEvent): ArrowLabel | undefined;
   explain(trace: ProtocolTrace<E>): ProtocolExplanation<F>;
   words(language: Language): FactMessages<F>;
-  /**
-   * The short form of the explanation. If a protocol has one, `explain` prints it unless the user passes `--full` or
-   * `--source`.
-   */
+  /** `explain` prints this form unless the user passes `--full` or `--source`. */
   readonly short?: {
     words(language: Language): ShortFactMessages<F>;
-    /** Returns sentences that say why each losing server is not the leader. */
+    /** Why each of the other servers is not the leader. */
     others(trace: ProtocolTrace<E>, language: Language): readonly ServerGroupFact[];
   };
-  /**
-   * Summarizes a trace for the `zk-elect compare` command. Do not rely on `message` events here: repeated runs do not
-   * record them.
-   */
+  /** For `compare`. Do not rely on `message` events here: repeated runs do not record them. */
   summary(trace: ProtocolTrace<E>): Summary;
-  /** Returns the protocol's term for the elected server: leader, controller or master. */
+  /** Leader, controller or master. */
   leaderTitle(language: Language): string;
-  /** Describes the protocol's election rule in a few words, for `compare`. */
+  /** The election rule in a few words, for `compare`. */
   decides(language: Language): string;
 }
 
-/** Returns "leader" in the given language, for protocols that have no special term. */
 export function defaultLeaderTitle(language: Language): string {
   return protocolMessagesOf(language).leader;
 }

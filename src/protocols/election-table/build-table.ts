@@ -1,11 +1,3 @@
-/**
- * Builds the election table for every protocol except ZooKeeper's own. The table shows an election on one screen, with
- * one column per server and time running downwards.
- *
- * This file builds what all protocols share, such as the headline and the rows for leader changes. Each protocol
- * supplies the rest in an `ElectionTableExtension`.
- */
-
 import { electionTableMessagesOf, protocolElectionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../../render/document.ts";
 import { maxSlideRows } from "../../render/election-table/collapse-rows.ts";
@@ -29,9 +21,7 @@ import {
 import type { ElectionTableExtension } from "./protocol-specific-rows-interface.ts";
 import { buildStepRows, cellsAt, type ElectionTableContext, type StepRows } from "./scenario-step-rows.ts";
 
-/**
- * Renders a trace as an election table with a headline and notes. If `step` is given, the trace must have that step.
- */
+/** The election table of every protocol except ZooKeeper's own. If `step` is given, the trace must have that step. */
 export function renderProtocolElectionTable<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   { language, full, step, isSlide = false }: Omit<ElectionTableOptions, "signs">,
@@ -52,7 +42,7 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
       ? requestedSteps
       : collapseStepRows(requestedSteps, words, isSlide ? maxSlideRows : maxScreenRows);
   const outcome = describeOutcome(requestedSteps, context);
-  // The scenario's title describes the whole run, so omit it when only one of several steps is shown.
+  // The title describes the whole run, so omit it when only one of several steps is shown.
   const title = step === undefined || view.steps.length === 1 ? titleOf(trace.header, language) : undefined;
   const subject = title ?? describeStepForHeadline(requestedSteps, context);
   const rows = [...firstRow(shown, context), ...shown.flatMap((chapter) => chapter.rows)];
@@ -77,7 +67,7 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
     ...extension.below(requestedSteps.map(({ segment }) => segment)).map(sanitizeBlock),
     ...[
       ...describeLeaderOverlaps(requestedSteps, context),
-      // The headline above a long election table scrolls out of view, so repeat the result below the table.
+      // The headline of a long table scrolls out of view, so repeat the result.
       ...(rows.length > maxRowsWithoutRepeat ? [words.ends(outcome)] : []),
       describeLeaderlessTime(requestedSteps, context),
     ].flatMap((text): Block[] => (text === undefined ? [] : [{ kind: "line", text }])),
@@ -85,13 +75,8 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
   ];
 }
 
-/** If the election table has more rows than this, the result is repeated below it. */
 const maxRowsWithoutRepeat = 12;
 
-/**
- * Returns the election table's first row, which shows the servers' states before the first displayed step. Returns no
- * row if no server has started yet.
- */
 function firstRow<E extends OwnEvent>(
   [first]: readonly StepRows<E>[],
   context: ElectionTableContext<E>,
@@ -102,10 +87,7 @@ function firstRow<E extends OwnEvent>(
   return isUp ? [{ label: words.first, cells: cellsAt(index, context), line: view.lineBefore(index) }] : [];
 }
 
-/**
- * Dims each cell that has the same text as the cell above it, unless the cell already has a `tone`. Also sanitizes the
- * text of all cells.
- */
+/** Also sanitizes the text of all cells. */
 function dimUnchangedCells(rows: readonly ElectionTableRow[]): ElectionTableRow[] {
   return rows.map((row, at) => ({
     ...row,
@@ -116,7 +98,6 @@ function dimUnchangedCells(rows: readonly ElectionTableRow[]): ElectionTableRow[
   }));
 }
 
-/** Joins headings such as "S1" and "ZooKeeper" into the heading of one merged election table column. */
 function joinHeadings(heads: readonly string[], columns: (sids: readonly number[]) => string): string {
   const sids = heads.flatMap((head) => (/^S\d+$/.test(head) ? [Number(head.slice(1))] : []));
   return [columns(sids), ...heads.filter((head) => !/^S\d+$/.test(head))].filter((text) => text !== "").join(" ");

@@ -5,14 +5,13 @@ import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import { lineOf } from "../../trace/trace-view.ts";
 import type { StepRows } from "./scenario-step-rows.ts";
 
-/** Maximum number of election table rows that fit on one screen, leaving room for the text around the table. */
+/** Leaves room for the text around the table. */
 export const maxScreenRows = 20;
-/** When the election table omits the middle of a long run, it still shows this many steps at the start. */
+/** The steps that stay at the start when the middle of a long run is omitted. */
 const leadingStepCount = 3;
 
 /**
- * Shortens the election table to about `maxRows` rows. Scenario steps shrink to one row each, except for the last
- * election. If that is not enough, steps in the middle are hidden, even if they contain an election.
+ * Steps shrink to one row each, except for the last election. If that is not enough, steps in the middle are hidden.
  */
 export function collapseStepRows<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],

@@ -1,11 +1,9 @@
-/** Builds the sentences above and below the election table that describe how the run ends. */
-
 import type { OwnEvent } from "../../trace/format/protocol-events.ts";
 import type { Span } from "../../trace/query/leadership-periods.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { ElectionTableContext, StepRows } from "./scenario-step-rows.ts";
 
-/** Describes who leads at the end, as a clause without a capital letter or full stop. */
+/** Who leads at the end, as a clause without a capital letter or full stop. */
 export function describeOutcome<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
   { view, extension, protocolWords }: ElectionTableContext<E>,
@@ -22,10 +20,7 @@ export function describeOutcome<E extends OwnEvent>(
     : protocolWords.isInTheEnd(extension.leaderTitle, leader);
 }
 
-/**
- * Describes the scenario step, such as the leader's crash, for use as a headline. Returns undefined unless the table
- * shows exactly one step.
- */
+/** Undefined unless the table shows exactly one step. */
 export function describeStepForHeadline<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
   { view, extension, words, protocolWords }: ElectionTableContext<E>,
@@ -44,7 +39,6 @@ export function describeStepForHeadline<E extends OwnEvent>(
   );
 }
 
-/** Describes how long several servers were leader at the same time. Returns at most two sentences. */
 export function describeLeaderOverlaps<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
   context: ElectionTableContext<E>,
@@ -63,10 +57,6 @@ export function describeLeaderOverlaps<E extends OwnEvent>(
     .map(({ sids, ms }) => protocolWords.overlap(extension.leaderTitle, sids, ms));
 }
 
-/**
- * Describes how long there was no leader. Counts only the periods that end in the given steps, and returns undefined if
- * there are none. A period that never ends counts for the trace's last step.
- */
 export function describeLeaderlessTime<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
   context: ElectionTableContext<E>,
@@ -77,10 +67,7 @@ export function describeLeaderlessTime<E extends OwnEvent>(
   return times.length === 0 ? undefined : protocolWords.vacancy(extension.leaderTitle, times as number[]);
 }
 
-/**
- * Creates a filter for time spans, such as periods without a leader. The filter keeps the spans that end during the
- * given scenario steps. A span that never ends is treated as ending in the trace's last step.
- */
+/** A span that never ends counts for the trace's last step. */
 function endsIn<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
   { view }: ElectionTableContext<E>,
@@ -89,7 +76,7 @@ function endsIn<E extends OwnEvent>(
   return ({ ended }) => (ended ? ended.index >= from && ended.index < to : to === view.trace.events.length);
 }
 
-/** Returns a period's duration in ms, or undefined if it lasts to the end of the trace. */
+/** Undefined if the span lasts to the end of the trace. */
 function lengthOf({ began, ended }: Span): number | undefined {
   return ended && ended.event.t - (began?.event.t ?? 0);
 }

@@ -1,28 +1,20 @@
 import type { AnyEvent } from "../../trace/format/protocol-events.ts";
 import type { Segment, TraceView } from "../../trace/trace-view.ts";
 
-/** A moment at which a server becomes leader or stops leading. */
 export interface LeaderChange {
-  /** Index of the first trace event of this leader change. */
+  /** The index of the change's first event. */
   readonly index: number;
-  /** Index of the trace event at which the new leader takes over. */
+  /** The index of the event at which the new leader takes over. */
   readonly electedAt: number;
   readonly elected: readonly number[];
-  /** The sids of the servers that stopped leading. */
   readonly formerLeaders: readonly number[];
 }
 
-/**
- * If a new leader is elected within this many ms after the old one steps down, the election table shows the handover as
- * one row instead of two.
- */
+/** A new leader that is elected this soon after the old one steps down shares its row. */
 const takeoverWindowMs = 100;
 
 /**
- * Finds the moments in a scenario step at which the leader changes. Each becomes a row in the election table.
- *
- * A leadership that lasts less than 1 ms is ignored. So is a change that the step causes directly, such as crashing the
- * leader, because the election table already has a row for the step.
+ * Ignores a leadership of less than 1 ms, and a change that the step causes directly, which the step's own row shows.
  */
 export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segment: Segment<E>): LeaderChange[] {
   const changes: (LeaderChange & { readonly t: number })[] = [];
@@ -42,7 +34,7 @@ export function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segmen
   return changes;
 }
 
-/** Finds the moments at which a server starts or stops leading. Changes in the same millisecond count as one moment. */
+/** Changes in the same millisecond count as one moment. */
 function findLeadershipBoundaries<E extends AnyEvent>(view: TraceView<E>, { from, to }: Segment<E>) {
   const moments = new Map<number, { readonly t: number; readonly first: number; last: number }>();
   const ends = view.leaderships.flatMap(({ began, ended }) => [began, ended].filter((at) => at !== undefined));

@@ -9,12 +9,11 @@ import type { ServerStatus } from "../../trace/trackers/server-status.ts";
 import { findLeaderChanges } from "./leader-changes.ts";
 import type { ElectionTableExtension, ProtocolRow } from "./protocol-specific-rows-interface.ts";
 
-/** A scenario step and its rows in the election table. The first row says what the step does, such as a crash. */
 export interface StepRows<E extends OwnEvent> {
   readonly segment: Segment<ProtocolEvent<E>>;
   readonly label: string;
   readonly rows: readonly ElectionTableRow[];
-  /** The sids of the servers that were elected during this scenario step, most recent first. */
+  /** Most recent first. */
   readonly elected: readonly number[];
 }
 
@@ -25,7 +24,6 @@ export interface ElectionTableContext<E extends OwnEvent> {
   readonly protocolWords: ProtocolElectionTableMessages;
 }
 
-/** An election table row that is not finished yet. Its missing cells are filled in later from the servers' states. */
 type PlannedRow = { readonly index: number; readonly label: string } | ProtocolRow;
 
 export function buildStepRows<E extends OwnEvent>(
@@ -39,9 +37,8 @@ export function buildStepRows<E extends OwnEvent>(
   const drafts: PlannedRow[] = [
     ...protocolRows,
     ...changes.map(({ index: began, electedAt, elected, formerLeaders }) => {
-      // A leader change normally gets its table row at the point where the change began. But other rows, such as a
-      // round of Raft votes, can fall between that point and the new leader's win. In that case, put the row at the
-      // win, so that the votes come before their result.
+      // If other rows, such as Raft's votes, fall between the start of the change and the win, put this row at the win,
+      // so that the votes come before their result.
       const isBetween = protocolRows.some((row) => row.index >= began && row.index < electedAt);
       const index = isBetween ? electedAt : began;
       return {
@@ -61,7 +58,6 @@ export function buildStepRows<E extends OwnEvent>(
     const until = all[at + 1]?.index ?? segment.to;
     return { ...rowOf(draft, until, context), ...(within && { within }), line: view.lineBefore(until) };
   });
-  // Drop the scenario step's last table row if there is a leader and the row only repeats the one above.
   if (last && "cells" in last && view.leadersAt(segment.to).length > 0 && isRepeated(rows)) rows.pop();
   return { segment, label, rows, elected: changes.flatMap(({ elected }) => elected).reverse() };
 }
@@ -104,11 +100,7 @@ function stepLabel<E extends OwnEvent>(
     : words.step(step.action, view.leadersAt(from)[0]?.sid);
 }
 
-/**
- * Returns one row of election table cells, showing the state just before the trace event at `index`.
- *
- * @param overrides cells that override the normal ones, by sid
- */
+/** Shows the state just before the event at `index`. */
 export function cellsAt<E extends OwnEvent>(
   index: number,
   context: ElectionTableContext<E>,

@@ -38,7 +38,7 @@ import { checkStep } from "../api/validate-step-number.ts";
 import { renderExplanationJson } from "./explanation-as-json.ts";
 
 /**
- * A trace, with each event's line number in the input file. `cutAfter` is the last usable line of a truncated trace.
+ * `inputLines` has each event's line number in the input file. `cutAfter` is the last usable line of a truncated trace.
  */
 interface LocatedTrace {
   readonly trace: ProtocolTrace;
@@ -50,7 +50,6 @@ interface ExplainableProtocol extends Pick<ProtocolService, "name" | "simulate">
   readonly presenter: ProtocolModule["presenter"];
 }
 
-/** Explains a trace or a scenario of a protocol such as Raft. A scenario is simulated first. */
 export async function explainActorProtocol(
   { presenter, simulate }: ExplainableProtocol,
   source: Source,
@@ -80,8 +79,7 @@ export async function explainActorProtocol(
   // `--source` needs the full explanation, because the short one cannot cite trace lines.
   if (presenter.short && (brief || (!options.full && !options.source))) {
     const short = presenter.short.words(language);
-    // Explain why the other servers lost, but only if the trace is complete. In a truncated trace, any server might
-    // still win.
+    // In a truncated trace, any server might still win.
     const others = located.trace.result ? presenter.short.others(located.trace, language) : [];
     const shortText = {
       ...formatShortExplanation(explanation, { all, short }, located.trace, step),
@@ -102,30 +100,21 @@ export async function explainActorProtocol(
   return { text: print(blocks), met };
 }
 
-/** Keeps only the section about scenario step number `step` (from 1). Without `step`, keeps all sections. */
 function selectStep(explanation: ProtocolExplanation<Fact>, step: number | undefined): ProtocolExplanation<Fact> {
   if (step === undefined) return explanation;
   return { ...explanation, parts: explanation.parts.filter(({ at }) => at !== undefined).slice(step - 1, step) };
 }
 
-/** Formats the one line of `explain --brief`. `cut` is the warning about a truncated trace, if there is one. */
 function formatBrief(answer: string, cut: string | undefined, language: Language): string {
   return `${explanationMessagesOf(language).sentences([answer, ...(cut === undefined ? [] : [cut])])}\n`;
 }
 
-/**
- * The answer that `explain` gives for a truncated trace. The final winner is unknown, so it lists the servers that were
- * leading when the trace broke off.
- */
+/** The winner of a truncated trace is unknown, so the answer lists the servers that were leading when it broke off. */
 interface TruncatedTraceFact extends Fact {
   readonly kind: "cut";
   readonly leading: readonly number[];
 }
 
-/**
- * Replaces the main answer of an explanation if the trace is truncated. The final winner is then unknown, so the new
- * answer lists the servers that were leading when the trace broke off.
- */
 function replaceAnswerIfTruncated(
   explanation: ProtocolExplanation<Fact>,
   trace: ProtocolTrace,
@@ -173,18 +162,11 @@ async function readTrace({ name, lines }: Extract<Source, { kind: "trace" }>): P
   return { trace: { header, events, result }, inputLines, cutAfter };
 }
 
-/**
- * Returns a function that maps trace line numbers to line numbers in the input file. They differ if the file also
- * contains other text.
- */
+/** Line numbers of the trace and of the input file differ if the file also contains other text. */
 function inputLineMapper({ inputLines }: LocatedTrace): (line: number) => number {
   return (line) => inputLines[line - 2] ?? line;
 }
 
-/**
- * Builds the text of the short explanation, with one paragraph per scenario step. Each election rule is spelled out
- * only the first time that it applies.
- */
 function formatShortExplanation(
   { answer, parts, today }: ProtocolExplanation<Fact>,
   { all, short }: { readonly all: FactMessages<Fact>; readonly short: ShortFactMessages<Fact> },
@@ -203,11 +185,10 @@ function formatShortExplanation(
     .filter(({ at }) => at !== undefined)
     .map((part, at) => ({
       number: at + 1,
-      // Remove duplicates: several Kafka partitions can produce the same sentence.
+      // Several Kafka partitions can produce the same sentence.
       sentences: [...new Set([part.heading, ...part.told.map(({ fact }) => fact)].flatMap(formatFact))],
     }));
-  // Collect the general notes for the end of the explanation. Skip sentences that have a label: they say why one server
-  // lost.
+  // A sentence with a label says why one server lost, so it is no general note.
   const closingNotes = parts.flatMap(({ at, told: all }) =>
     at === undefined ? all.filter(({ label }) => !label) : [],
   );

@@ -82,14 +82,11 @@ export interface ProtocolExplanationJson<F extends Fact> extends Envelope, Parti
 
 interface JsonOptions {
   readonly format: "json" | "document";
-  /** Whether to output only who leads and why, without the details of each scenario step. */
   readonly brief?: true | undefined;
   readonly cutAfter: number | undefined;
-  /** Converts a trace line number to its line number in the input file. */
   readonly toInputLine: (line: number) => number;
 }
 
-/** Renders an explanation as one JSON document, with zxids as `"0x…"` strings. */
 export function renderExplanationJson(
   explanation: ProtocolExplanation<Fact>,
   trace: ProtocolTrace,
@@ -140,10 +137,6 @@ function toDocument(
   return { ...short, parts: told, today, result };
 }
 
-/**
- * Returns the index and action of the scenario step that a section of the explanation covers. Returns null if the
- * section is about something else.
- */
 function stepOf(
   heading: Fact & { readonly number?: number; readonly action?: StepAction },
 ): PartDocument<Fact>["step"] {

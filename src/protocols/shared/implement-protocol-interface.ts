@@ -7,12 +7,7 @@ import { explainActorProtocol } from "./build-explanation.ts";
 import { createMeasuredRuns } from "./measure-runs-for-comparison.ts";
 import { createTracePrinter } from "./trace-printer.ts";
 
-/**
- * Wraps a protocol such as Raft in the interface that commands use to simulate it and explain the result. ZooKeeper's
- * own protocol does not use this wrapper.
- *
- * @param extension reads the protocol's options from the scenario
- */
+/** Makes a protocol such as Raft available to the commands. ZooKeeper's own protocol has its own service. */
 export function createActorService(extension: ProtocolExtension<unknown>, loaded: ProtocolModule): ProtocolService {
   const { protocol, presenter } = loaded;
   const { name } = protocol;

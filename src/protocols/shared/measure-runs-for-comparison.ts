@@ -9,7 +9,6 @@ import type { ProtocolEvent } from "../../trace/format/protocol-events.ts";
 import type { ProtocolModule } from "../api/define-protocol.ts";
 import type { MeasuredRuns } from "../api/protocol-interface.ts";
 
-/** Creates a runner that simulates one cluster repeatedly with different seeds and measures each run for `compare`. */
 export function createMeasuredRuns(
   { protocol, presenter }: ProtocolModule,
   cluster: Cluster,

@@ -24,10 +24,6 @@ import type { ProtocolModule } from "../api/define-protocol.ts";
 import type { TableOptions, TracePrinter } from "../api/protocol-interface.ts";
 import { checkStep } from "../api/validate-step-number.ts";
 
-/**
- * Creates a printer that collects the lines of a trace. After the last line, it renders the trace in the requested
- * format.
- */
 export function createTracePrinter(
   presenter: ProtocolModule["presenter"],
   options: TableOptions,
@@ -80,7 +76,6 @@ export function createTracePrinter(
   }
 }
 
-/** Returns the election messages of a trace, labelled for a sequence diagram or an animation. */
 function findElectionMessages(
   { labelMessage }: ProtocolModule["presenter"],
   { events }: ProtocolTrace,

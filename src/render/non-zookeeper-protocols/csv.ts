@@ -1,28 +1,20 @@
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { formatCsvLine } from "../csv.ts";
 
-/** The columns that every non-ZooKeeper protocol, such as Raft, has in its CSV output. */
 const shared = `t type index sid from to reason term kind leader repeats
   action.start action.fail action.restart action.wipe action.pause action.resume action.partition action.cut action.heal
   action.write action.write.n action.write.reach action.wait action.for action.at`;
 
 const namesIn = (text: string) => text.split(/\s+/);
 
-/**
- * Returns a protocol's CSV columns: `t`, `type` and `index`, then its own columns, then the other shared ones.
- *
- * @param own the protocol's own column names, such as `content.term`, separated by whitespace
- */
+/** `own` lists the protocol's own columns, such as `content.term`, separated by whitespace. */
 export function buildCsvColumns(own: string): readonly string[] {
   return [...new Set(["t", "type", "index", ...namesIn(own), ...namesIn(shared)])];
 }
 
 /**
- * Renders events as CSV (RFC 4180), one line per event. Nested fields get dotted names such as `content.term`, and
- * lists are joined with spaces.
- *
- * @param events plain JSON data
- * @param known the columns that are always present; any other fields are appended after them
+ * RFC 4180. Nested fields get dotted names, and lists are joined with spaces. Unknown fields follow the `known`
+ * columns.
  */
 export function eventsToCsv(events: readonly object[], known: readonly string[]): string {
   const rows = events.map((event) => new Map(fieldsOf("", event)));

@@ -1,33 +1,25 @@
-/** The layout of the full explanation for all protocols except ZooKeeper's own. */
-
 import type { ExplanationMessages } from "../../messages/headings.en.ts";
 import type { ProtocolMessages } from "../../messages/protocols.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { Block } from "../document.ts";
 
-/** One or more sentences, with the trace lines that prove them. */
 export interface TextWithEvidence {
   readonly text: string;
   readonly lines: readonly number[];
 }
 
-/** The texts of a full explanation (`explain --full`), already translated and ready to be laid out. */
 export interface FullExplanationText {
   readonly answer: TextWithEvidence;
   readonly parts: readonly {
     readonly heading: string;
-    /**
-     * The start time in ms of the scenario step that this section of the explanation describes. Absent if it describes
-     * no step.
-     */
+    /** The start of the step in ms. Absent if the part describes no step. */
     readonly at?: number;
     readonly told: readonly (TextWithEvidence & { readonly label?: string })[];
   }[];
   readonly today: readonly string[];
   /** If the trace is truncated, the number of its last usable line. */
   readonly cutAfter: number | undefined;
-  /** The expected and the actual leader, if they differ. */
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
 }
 
@@ -35,14 +27,10 @@ interface RenderContext {
   readonly messages: TableMessages;
   readonly words: ProtocolMessages;
   readonly explanationMessages: ExplanationMessages;
-  /** Whether to follow each sentence of the explanation with the numbers of the trace lines that prove it. */
+  /** Whether to cite the trace lines after each sentence. */
   readonly source: boolean;
 }
 
-/**
- * Lays out the output of `explain --full`: the result, the details, and notes on current releases of the simulated
- * system.
- */
 export function buildFullExplanationBlocks(
   { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
   { messages, words, explanationMessages, source }: RenderContext,
@@ -79,17 +67,14 @@ export function buildFullExplanationBlocks(
   return blocks;
 }
 
-/** Turns a sid such as "3" into the server name "S3". Other labels, such as Kafka partition names, stay as they are. */
+/** A sid becomes "S3". Other labels, such as Kafka partition names, stay as they are. */
 function formatLabel(label: string): string {
   return /^\d+$/.test(label) ? `S${label}` : label;
 }
 
-/** A sentence cites at most this many ranges of trace lines, such as "7-9". */
 const maxRanges = 12;
 
-/**
- * Formats line numbers as ranges, such as "3, 7-9". A long list is summarized as a count with its first and last line.
- */
+/** Such as "3, 7-9". A long list becomes a count with its first and last line. */
 function formatLineRanges(lines: readonly number[], words: ProtocolMessages): string {
   const sorted = sortUnique(lines);
   const texts: string[] = [];

@@ -1,4 +1,3 @@
-/** Lays out the detailed, step-by-step tables of a trace, for all protocols except ZooKeeper's own. */
 import type { ProtocolMessages } from "../../messages/protocols.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import { sanitize, stripControlCharacters } from "../../text/strip-control-characters.ts";
@@ -14,17 +13,11 @@ interface RenderContext {
   readonly messages: TableMessages;
   readonly words: ProtocolMessages;
   readonly signs: Symbols;
-  /** What the protocol calls the elected server: leader, controller or master. */
   readonly leaderTitle: string;
-  /** If set, only this scenario step is shown, without the summary of the whole run. The first step is 1. */
+  /** If set, only this step (counted from 1) is shown, without the summary of the run. */
   readonly step: number | undefined;
 }
 
-/**
- * Lays out a trace as a title, one section per step, and the result.
- *
- * @param renderSegment renders the protocol's tables for one step
- */
 export function buildProtocolTableBlocks(
   trace: ProtocolTrace,
   renderSegment: (segment: Segment<ProtocolEvent>) => readonly Block[],
@@ -58,7 +51,7 @@ export function buildProtocolTableBlocks(
   return blocks;
 }
 
-/** Strips control characters from a block, because its text can contain names from an untrusted trace. */
+/** The text can contain names from an untrusted trace. */
 function sanitizeBlock(block: Block): Block {
   if (block.kind === "election-table") return block;
   if (block.kind !== "table") return { ...block, text: stripControlCharacters(block.text) };

@@ -1,27 +1,17 @@
-/**
- * Lays out the default, short output of `explain` for protocols such as Raft. The layout matches the one for
- * ZooKeeper's own election.
- */
 import type { ExplanationMessages } from "../../messages/headings.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import type { Block } from "../document.ts";
 
-/** The texts of the default, short output of `explain`, already translated and ready to be laid out. */
 export interface ShortExplanationText {
   readonly answer: string;
-  /** The explanation's sentences for each scenario step, with the step's number. */
   readonly steps: readonly { readonly number: number; readonly sentences: readonly string[] }[];
   readonly others: readonly { readonly sids: readonly number[]; readonly text: string }[];
-  /** Closing notes, for example on what has changed in current releases of the simulated system. */
   readonly notes: readonly string[];
-  /** The warning that the trace is truncated. Undefined for a complete trace. */
   readonly cut: string | undefined;
-  /** Set if the scenario expected a different leader from the one that was elected (`found`). */
   readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
   readonly hasLeader: boolean;
 }
 
-/** Lays out the short explanation: the answer, what happened, and why the other servers do not lead. */
 export function buildShortExplanationBlocks(
   { answer, steps, others, notes, cut, unexpected, hasLeader }: ShortExplanationText,
   words: ExplanationMessages,

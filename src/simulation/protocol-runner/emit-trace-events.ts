@@ -7,16 +7,12 @@ import type { ActorState, Address, Effect, Message, UntimedEvent } from "./proto
 
 export type Emit = (event: StepEvent | SettledEvent | RoleEvent | MessageEvent | OwnEvent) => void;
 
-/** Counts the messages of a run, and emits trace events if there is a listener. */
 export class Reporter<M extends Message, E extends UntimedEvent> {
   readonly #emit: Emit | undefined;
   readonly #emitsMessages: boolean;
   #messages = 0;
   #lines = 0;
-  /**
-   * The last simulated message sent, with its JSON form. Caching it means that a broadcast to many servers is converted
-   * only once.
-   */
+  /** Cached, so that a broadcast is converted to JSON only once. */
   #last: { readonly message: M; readonly json: Pick<MessageEvent, "content"> } | undefined;
 
   constructor(emit: Emit | undefined, emitsMessages: boolean) {
@@ -24,12 +20,12 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
     this.#emitsMessages = emitsMessages;
   }
 
-  /** The number of messages sent so far, excluding heartbeats. */
+  /** Heartbeats are not counted. */
   get messages(): number {
     return this.#messages;
   }
 
-  /** Number of protocol events and messages so far. Each is one line of a full trace. */
+  /** Each protocol event and message is one line of a full trace. */
   get lines(): number {
     return this.#lines;
   }
@@ -44,7 +40,7 @@ export class Reporter<M extends Message, E extends UntimedEvent> {
 
   event(t: number, event: E): void {
     this.#lines++;
-    // Use Object.assign, because an object spread after other fields is many times slower in V8.
+    // An object spread after other fields is many times slower in V8.
     this.#emit?.(Object.assign({ type: event.type, t }, event));
   }
 

@@ -2,13 +2,8 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { Links } from "../network-links.ts";
 
 /**
- * Counts the servers that will vote in the election after a scenario's first step. The caller uses this to reject a
- * huge simulation before running it.
- *
- * Returns 0 unless the step starts a cluster that has no leader, or crashes the leader. Also returns 0 if the election
- * might not finish, for example because of cut links.
- *
- * @param up the servers that are up before the first step
+ * The servers that will vote after the first step, for rejecting a huge simulation before it runs. Returns 0 unless the
+ * step starts a leaderless cluster or crashes the leader, and also if the election might not finish.
  */
 export function countFirstElectionVoters(cluster: Cluster, up: readonly number[]): number {
   const { leader, network, steps } = cluster;

@@ -1,18 +1,18 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Address, Effect, Ensemble, Message, Protocol, UntimedEvent } from "./protocol.ts";
 
-/** The state at the start of a run. It involves no randomness, so runs with different seeds can share it. */
+/** Involves no randomness, so runs with different seeds can share it. */
 export interface InitialState<S, M, E, O> {
   readonly ensemble: Ensemble<O>;
   readonly states: ReadonlyMap<Address, S>;
   readonly up: readonly number[];
-  /** The timers that are already running when the simulation starts: those of the initial leader and its followers. */
+  /** The running timers of the initial leader and its followers. */
   readonly timers: readonly { readonly address: Address; readonly timer: TimerEffect<M, E> }[];
 }
 
 export type TimerEffect<M, E> = Extract<Effect<M, E>, { kind: "timer" }>;
 
-/** Creates a simulation's initial state. All servers are down unless the scenario starts with a leader. */
+/** All servers are down unless the scenario starts with a leader. */
 export function createInitialState<S, M extends Message, E extends UntimedEvent, O>(
   protocol: Protocol<S, M, E, O>,
   cluster: Cluster,

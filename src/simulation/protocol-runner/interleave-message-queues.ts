@@ -1,12 +1,7 @@
-/**
- * Merges queues into one list in random order, but keeps the order within each queue. Takes O(n log n) time.
- *
- * @param queues the queues to merge, each with at least one item
- * @param random returns a number in [0, 1); called once per item
- */
+/** Merges non-empty queues in random order, but keeps the order within each. Calls `random` once per item. */
 export function interleave<T>(queues: readonly (readonly T[])[], random: () => number): T[] {
   const count = queues.length;
-  // A Fenwick tree (binary indexed tree) that counts the non-empty queues. It finds the nth one in O(log n) time.
+  // A Fenwick tree, which finds the nth non-empty queue in O(log n) time.
   const nonEmptyQueueTree = [0];
   const taken: number[] = [];
   for (let i = 1; i <= count; i++) {

@@ -6,53 +6,37 @@ import { Channels } from "../tcp-channel.ts";
 import { interleave } from "./interleave-message-queues.ts";
 import type { Address } from "./protocol.ts";
 
-/** A message in flight. */
 export interface Envelope<M> {
   readonly from: Address;
   readonly to: Address;
   readonly message: M;
-  /**
-   * True for a heartbeat. A scenario step does not wait for heartbeats, and they are dropped if the receiver is
-   * unreachable.
-   */
+  /** A step does not wait for heartbeats, and they are dropped if the receiver is unreachable. */
   readonly heartbeat: boolean;
-  /**
-   * True if the message will have no effect on its receiver. The scenario step may then end before the message arrives.
-   */
+  /** The message has no effect on its receiver, so the step may end before it arrives. */
   readonly redundant: boolean;
 }
 
-/** Returns true if the message may change something. The cluster is not settled while such a message is in flight. */
+/** The cluster is not settled while such a message is in flight. */
 export function isAwaited({ heartbeat, redundant }: Pick<Envelope<unknown>, "heartbeat" | "redundant">): boolean {
   return !heartbeat && !redundant;
 }
 
 /**
- * Simulates TCP connections between all processes. Each connection keeps its messages in order. Messages that arrive in
- * the same millisecond on different connections are delivered in random order.
+ * TCP connections between all processes. Each keeps its messages in order. Messages that arrive in the same millisecond
+ * on different connections are delivered in random order.
  */
 export class Network<M> {
   readonly #random: () => number;
   readonly #channels: Channels<Address>;
   readonly #inFlight = new Timeline<Envelope<M>>();
-  /**
-   * The number of messages in flight, not counting heartbeats and other messages without effect. The cluster is not
-   * settled until this is 0.
-   */
   #awaited = 0;
 
-  /**
-   * Creates the simulated network.
-   *
-   * @param links the conditions of individual links, or null if all links are the same
-   */
   constructor(conditions: Conditions, links: Links | null, onDraw?: () => void) {
     this.#random = createSeededRandom(conditions.seed, onDraw);
     const conditionsOf = links ? (from: Address, to: Address) => links.conditions(from, to) : undefined;
     this.#channels = new Channels(conditions, this.#random, conditionsOf);
   }
 
-  /** True if no important message is in flight. Heartbeats and other messages without effect are ignored. */
   get idle(): boolean {
     return this.#awaited === 0;
   }
@@ -62,7 +46,7 @@ export class Network<M> {
     if (due !== undefined) this.#add(due, envelope);
   }
 
-  /** Delivers messages that were held back because their receiver was paused or unreachable. They arrive at `now`. */
+  /** For messages that were held back because their receiver was paused or unreachable. */
   redeliver(now: number, envelopes: readonly Envelope<M>[]): void {
     for (const envelope of envelopes) this.#add(now, envelope);
   }
@@ -72,7 +56,6 @@ export class Network<M> {
     this.#inFlight.add(due, envelope);
   }
 
-  /** Drops the messages in flight to and from a crashed server. */
   drop(crashed: Address): void {
     this.#inFlight.replace((envelope) => {
       if (envelope.from !== crashed && envelope.to !== crashed) return envelope;
@@ -81,12 +64,10 @@ export class Network<M> {
     });
   }
 
-  /** Returns the arrival time of the next message, or Infinity if none is in flight. */
   next(): number {
     return this.#inFlight.next();
   }
 
-  /** Removes and returns the messages that arrive next, shuffled. Messages on the same connection stay in order. */
   take(): Envelope<M>[] {
     const envelopes = this.#inFlight.take();
     for (const envelope of envelopes) if (isAwaited(envelope)) this.#awaited--;
@@ -95,10 +76,9 @@ export class Network<M> {
   }
 }
 
-/** Up to this many messages, `groupByConnection` uses a linear search, which is faster than building maps. */
+/** Up to this many messages, a linear search is faster than building maps. */
 const maxLinearSearchLength = 32;
 
-/** Groups messages by sender and receiver. The groups are in the order of their first messages. */
 function groupByConnection<M>(envelopes: readonly Envelope<M>[]): Envelope<M>[][] {
   const batches: Envelope<M>[][] = [];
   const byEnds = envelopes.length > maxLinearSearchLength ? new Map<Address, Map<Address, Envelope<M>[]>>() : null;

@@ -9,14 +9,9 @@ import type { Message, Protocol, UntimedEvent } from "./protocol.ts";
 import { ActorSimulation, maxInputs } from "./simulation-loop.ts";
 
 /**
- * Simulates a scenario with a protocol such as Raft. The same cluster and options always give the same trace.
+ * The same cluster and options always give the same trace. Returns its last line.
  *
- * @param options the protocol's options from the scenario, with defaults filled in
- * @param emit called with each event as it happens
- * @param listener receives information that is not in the trace
- * @param initialState the initial state; runs that differ only in their seed can share it
- * @returns the last line of the trace
- * @throws InputError if the protocol does not settle within the event limit
+ * @throws InputError if the protocol does not settle within the limit of inputs
  */
 export function runProtocol<S, M extends Message, E extends UntimedEvent, O>(
   protocol: Protocol<S, M, E, O>,

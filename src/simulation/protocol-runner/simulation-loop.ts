@@ -15,23 +15,16 @@ import type { Address, ClusterView, Effect, Ensemble, Input, Message, Protocol, 
 import { Timers } from "./timers.ts";
 import { Backlog } from "./undelivered-messages.ts";
 
-/** Timers and the network need independent random numbers. The timers' seed is the scenario's seed XOR this value. */
+/** Timers and the network need independent random numbers, so the timers' seed is XORed with this. */
 const seedOfTimers = 0x7135;
-/**
- * Maximum number of messages, timer expiries and other inputs in one simulation. It stops a protocol that never ends.
- */
+/** The most messages, timeouts and other inputs in one simulation. It stops a protocol that never ends. */
 export const maxInputs = 5_000_000;
-/**
- * Maximum number of trace lines that a scenario's timed steps (`wait`, `for`) may produce in total. It applies only if
- * the caller keeps the trace in memory.
- */
+/** The most trace lines that `wait` and `for` may produce in total, if the caller keeps the trace in memory. */
 export const maxKeptWaitLines = 500_000;
 
 /**
- * The delay in ms between resuming a paused server and giving it the messages and timers that it missed.
- *
- * During this delay, a leader that was replaced during its pause still answers clients. Real servers can do this too
- * (Curator's Tech Note 10).
+ * A resumed server gets its missed messages and timers after this delay. Until then, a leader that was replaced during
+ * its pause still answers clients. Real servers can do this too (Curator's Tech Note 10).
  */
 const catchUpMs = 1;
 
@@ -48,17 +41,9 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   readonly #network: Network<M>;
   readonly #random: () => number;
   readonly #backlog = new Backlog<M>();
-  /**
-   * The sids of servers that have just resumed from a pause. Each is scheduled for the time when it will handle its
-   * missed messages and timers.
-   */
+  /** The sids of the servers that have just resumed. */
   readonly #catchingUp = new Timeline<number>();
-  /** True if the scenario sets conditions for individual links. */
   readonly #hasLinks: boolean;
-  /**
-   * The number of trace lines written while the simulation ran for a fixed time (`wait`, `for`). It is checked against
-   * `maxKeptWaitLines`.
-   */
   #waitLines = 0;
   #now = 0;
   #lastChangeMs = 0;
@@ -92,10 +77,6 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     }
   }
 
-  /**
-   * Runs one scenario step, such as a crash. If the step has a `for` duration, the simulation runs for that long.
-   * Otherwise it runs until the cluster settles.
-   */
   run(step: Step, index: number): void {
     const { action, forMs } = step;
     this.#report.step(this.#now, step, index);
@@ -110,15 +91,10 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /**
-   * Performs a scenario step's action, such as a crash. Also lets leaders send their pending writes: those that have
-   * reached only some followers so far.
-   *
-   * A crash or partition takes effect before the pending writes are sent. So the remaining followers may never get
-   * them.
+   * A crash or partition takes effect before leaders send their pending writes, so some followers may never get them.
    */
   #beginStep(action: Action): void {
-    // A leader may have writes that it has sent to only some followers. Let it send them to the rest now, because it
-    // cannot send while paused.
+    // A leader cannot send its pending writes while it is paused, so it sends them now.
     if (action.kind === "pause") {
       for (const sid of action.sids) if (this.#availability.runs(sid)) this.#dispatch(sid, { kind: "release" });
     }
@@ -186,8 +162,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #start(sid: number, reason: "start" | "restart"): void {
-    // After a command such as Kafka's `shut-down`, the simulation still lists the server as up. Crash it first, so that
-    // it starts from a clean state.
+    // After a command such as Kafka's `shut-down`, the server still counts as up.
     if (this.#availability.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
@@ -198,8 +173,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #wipe(sid: number): void {
-    // After a command such as Kafka's `shut-down`, the simulation still lists the server as up. Crash it before erasing
-    // its disk.
+    // As in `#start`, a server that shut down still counts as up.
     if (this.#availability.isUp(sid)) {
       this.#crash(sid);
       this.#disconnect(sid);
@@ -219,7 +193,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     if (from !== "DOWN") this.#report.crash(this.#now, sid, from);
   }
 
-  /** Tells the processes connected to a crashed server that the connection broke. Paused ones are told on resuming. */
+  /** Paused processes are told when they resume. */
   #disconnect(crashed: number): void {
     for (const address of this.#states.keys()) {
       if (!this.#availability.isUp(address) || !this.#availability.reachable(address, crashed)) continue;
@@ -228,10 +202,6 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     }
   }
 
-  /**
-   * Lets a server handle everything that it missed while it was paused. Its overdue timers fire first. Then it learns
-   * which servers have crashed, and receives its queued messages.
-   */
   #catchUp(sid: number): void {
     if (!this.#availability.catchUp(sid)) return;
     this.#timers.invalidateCache();
@@ -253,7 +223,6 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     return protocol.takesWrites?.(state) ?? protocol.status(state).state === "LEADING";
   }
 
-  /** Delivers the messages that waited for a paused or unreachable receiver, if they can get through now. */
   #deliverBacklog(): void {
     this.#network.redeliver(
       this.#now,
@@ -314,18 +283,13 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   #send(from: Address, effect: Extract<Effect<M, E>, { kind: "send" }>): void {
     const { to, message } = effect;
     const heartbeat = effect.heartbeat === true;
-    // The receiver is down, so the connection is refused.
+    // The connection is refused.
     if (!this.#availability.isUp(to)) return;
     if (!heartbeat) this.#report.message(this.#now, from, effect);
     this.#network.send(this.#now, { from, to, message, heartbeat, redundant: effect.redundant === true });
   }
 
-  /**
-   * Schedules a timer for the process at `address`.
-   *
-   * @param fraction selects the delay from the timer's range: for `ms: [100, 200]`, 0 gives 100 and 0.5 gives 150. By
-   *   default, it is random.
-   */
+  /** `fraction` selects the delay from the timer's range. By default, it is random. */
   #setTimer(address: Address, { name, ms, awaited }: TimerEffect<M, E>, fraction?: number): void {
     const delay = typeof ms === "number" ? ms : ms[0] + Math.floor((fraction ?? this.#random()) * (ms[1] - ms[0] + 1));
     this.#timers.set(address, name, this.#now + delay, awaited && this.#now);
@@ -335,12 +299,6 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     return Math.min(this.#network.next(), this.#timers.next(), this.#catchingUp.next());
   }
 
-  /**
-   * Runs the simulation until the virtual time `begin + ms`.
-   *
-   * @param index the current scenario step, counted from 0
-   * @throws InputError as soon as it is clear that the wait would produce too many events or trace lines
-   */
   #advance(index: number, begin: number, ms: number): void {
     const until = begin + ms;
     const quietMs = this.#protocol.quietMs(this.#ensemble);
@@ -350,8 +308,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
       const linesBefore = this.#report.lines;
       this.#now = next;
       this.#runDueEvents();
-      // Count the trace lines that this wait produces, so that their number can be limited. Skip the first `quietMs`:
-      // an election may still be running then, and a large cluster's election can produce millions of lines.
+      // Skip the first `quietMs`: a large cluster's election may still be running, and can produce millions of lines.
       if (next > begin + quietMs) this.#waitLines += this.#report.lines - linesBefore;
       if (inputs.exceedsLimit(next, this.#inputs, this.#lastChangeMs)) {
         throw new InputError([{ fault: ["waitTooLong", index + 1, ms, maxInputs] }]);
@@ -364,11 +321,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     this.#now = Math.max(this.#now, until);
   }
 
-  /**
-   * Advances virtual time until nothing new has happened for `protocol.quietMs()` milliseconds.
-   *
-   * @param untilRest if true, also stops as soon as the protocol reports that its state can no longer change
-   */
+  /** Runs until nothing new has happened for `quietMs`, or with `untilRest` until the state can no longer change. */
   #settle(untilRest: boolean): void {
     const quietMs = this.#protocol.quietMs(this.#ensemble);
     for (;;) {

@@ -4,21 +4,18 @@ interface Timer {
   readonly address: Address;
   readonly name: string;
   readonly due: number;
-  /**
-   * The virtual time in ms at which the timer was set. It is recorded only for a timer that keeps the current scenario
-   * step running until it fires.
-   */
+  /** When the timer was set. Recorded only if the step must wait for it. */
   readonly awaitedSince: number | undefined;
-  /** A sequence number. Timers that are due at the same time fire in the order they were set. */
+  /** Timers that are due at the same time fire in the order they were set. */
   readonly sequence: number;
 }
 
-/** The timers of all simulated processes. The list is unsorted, because it is short and most timers never fire. */
+/** The list is unsorted, because it is short and most timers never fire. */
 export class Timers {
   #timers: Timer[] = [];
   readonly #stalled: ReadonlySet<Address>;
   #sequence = 0;
-  /** The cached time of the next timer, or null if it must be recomputed. */
+  /** The cached result of `next`, or null if it must be recomputed. */
   #next: number | null = null;
 
   /** @param stalled the paused processes, whose timers do not fire; call `invalidateCache` after this set changes */
@@ -55,18 +52,16 @@ export class Timers {
     return -1;
   }
 
-  /** Cancels all timers of a crashed process. */
   clear(address: Address): void {
     this.#timers = this.#timers.filter((timer) => timer.address !== address);
     this.invalidateCache();
   }
 
-  /** Clears the cached time of the next timer, for example after a process was paused or resumed. */
   invalidateCache(): void {
     this.#next = null;
   }
 
-  /** Returns the due time of the next timer, or Infinity if there is none. Timers of paused processes are ignored. */
+  /** Infinity if there is no timer. Timers of paused processes are ignored. */
   next(): number {
     if (this.#next !== null) return this.#next;
     let next = Number.POSITIVE_INFINITY;
@@ -75,10 +70,7 @@ export class Timers {
     return next;
   }
 
-  /**
-   * Returns true if the current scenario step has to continue until a timer fires. Only timers that were set with the
-   * `awaited` flag before `time` count.
-   */
+  /** Only timers that were set before `time` count. */
   hasAwaitedTimer(time: number): boolean {
     for (const { address, awaitedSince } of this.#timers) {
       if (awaitedSince !== undefined && awaitedSince < time && !this.#isStalled(address)) return true;
@@ -86,7 +78,6 @@ export class Timers {
     return false;
   }
 
-  /** Removes and returns the timers that are due, earliest first. */
   take(now: number): Timer[] {
     if (this.next() > now) return [];
     const due: Timer[] = [];
