@@ -1,11 +1,11 @@
-import type { Comparison } from "../compare/comparison-types.ts";
-import { findDifferences } from "../compare/find-protocol-differences.ts";
-import type { Row } from "../compare/results-per-protocol.ts";
+import type { Comparison } from "../compare/differences.ts";
+import { findDifferences } from "../compare/find-differences.ts";
+import type { Row } from "../compare/results.ts";
 import { RunStatistics } from "../compare/statistics.ts";
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../errors/input-error.ts";
 import { compareMessagesOf } from "../messages/translations.ts";
-import type { MeasuredRuns, ProtocolService } from "../protocols/api/protocol-interface.ts";
+import type { MeasuredRuns, ProtocolService } from "../protocols/service.ts";
 import { buildComparisonBlocks } from "../render/compare/comparison-report.ts";
 import { comparisonToCsv } from "../render/compare/csv.ts";
 import { comparisonToJson } from "../render/compare/json.ts";

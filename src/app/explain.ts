@@ -8,7 +8,7 @@ import type {
   Source,
   TableOptions,
   TracePrinter,
-} from "../protocols/api/protocol-interface.ts";
+} from "../protocols/service.ts";
 import type { Style } from "../render/style.ts";
 import { loadProtocol } from "./protocols/load-protocol.ts";
 import { applyChanges, normalize } from "./protocols/parse-scenario.ts";

@@ -1,5 +1,5 @@
 import type { TwoLeadersUntil } from "./leader-time.ts";
-import type { Bucket, Numbers, Run, Runs } from "./results-per-protocol.ts";
+import type { Bucket, Numbers, Run, Runs } from "./results.ts";
 
 /** Values may be infinite. */
 export function median(values: readonly number[]): number {

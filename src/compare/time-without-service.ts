@@ -2,7 +2,7 @@ import { initialServerStates } from "../trace/cluster/initial-states.ts";
 import type { AnyEvent, ProtocolTrace, RoleEvent } from "../trace/format/protocol-events.ts";
 import { ActiveTimeClock } from "../trace/trackers/active-time.ts";
 import { Reachability } from "../trace/trackers/reachability.ts";
-import type { Summary } from "./simulation-metrics-types.ts";
+import type { Summary } from "./results.ts";
 
 export interface ServiceRequirements {
   /** Whether the leader can reach what it needs, such as a majority of the servers. */

@@ -1,5 +1,5 @@
-import type { Group, NarratedDifference } from "../compare/protocol-difference-types.ts";
-import type { Row, Runs } from "../compare/results-per-protocol.ts";
+import type { Group, NarratedDifference } from "../compare/differences.ts";
+import type { Row, Runs } from "../compare/results.ts";
 import type { Support } from "../trace/cluster/quorum.ts";
 import { list, plural, pluralForm } from "./grammar.en.ts";
 import { groupByWatchPattern } from "./herd-effect.ts";

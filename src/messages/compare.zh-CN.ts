@@ -1,4 +1,4 @@
-import type { Group } from "../compare/protocol-difference-types.ts";
+import type { Group } from "../compare/differences.ts";
 import type { Support } from "../trace/cluster/quorum.ts";
 import type { CompareMessages } from "./compare.en.ts";
 import { list } from "./grammar.zh-CN.ts";

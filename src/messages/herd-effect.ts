@@ -1,4 +1,4 @@
-import type { Group } from "../compare/protocol-difference-types.ts";
+import type { Group } from "../compare/differences.ts";
 
 /**
  * Splits groups that are sorted by their number of watches. In the last, which has the fewest, each server watches only

@@ -1,4 +1,4 @@
-import type { Difference, Group } from "../compare/protocol-difference-types.ts";
+import type { Difference, Group } from "../compare/differences.ts";
 
 type Fate = Extract<Difference, { kind: "writes" }>["fates"][number]["is"];
 

@@ -1,5 +1,5 @@
 import { compareMessagesOf } from "../messages/translations.ts";
-import type { ProtocolService } from "../protocols/api/protocol-interface.ts";
+import type { ProtocolService } from "../protocols/service.ts";
 import { createMeasuredRuns } from "./api/simulate-for-protocol-comparison.ts";
 import { createTracePrinter } from "./api/trace-printer.ts";
 import { simulate } from "./simulation/simulate.ts";

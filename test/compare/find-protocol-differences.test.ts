@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { findDifferences } from "../../src/compare/find-protocol-differences.ts";
-import type { Difference } from "../../src/compare/protocol-difference-types.ts";
-import type { Row } from "../../src/compare/results-per-protocol.ts";
+import type { Difference } from "../../src/compare/differences.ts";
+import { findDifferences } from "../../src/compare/find-differences.ts";
+import type { Row } from "../../src/compare/results.ts";
 import { languages } from "../../src/messages/languages.ts";
 import { compareMessagesOf } from "../../src/messages/translations.ts";
 import { formatDifference } from "../../src/render/compare/comparison-report.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { RunMeter, type RunResult } from "../../src/compare/measure-simulation-run.ts";
+import { RunMeter, type RunResult } from "../../src/compare/run-meter.ts";
 import type { AnyEvent } from "../../src/trace/format/protocol-events.ts";
 
 const runResult: RunResult = { leader: 2, t: 9000, servers: [] };

@@ -1,4 +1,4 @@
-import type { Row } from "../../src/compare/results-per-protocol.ts";
+import type { Row } from "../../src/compare/results.ts";
 
 /** Builds a row of a comparison. By default, the protocol elects S2 in 200 ms and has nothing else to report. */
 export function row(protocol: string, changes: Partial<Row> = {}): Row {

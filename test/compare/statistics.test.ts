@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Run } from "../../src/compare/results-per-protocol.ts";
+import type { Run } from "../../src/compare/results.ts";
 import { buildHistogram, median, RunStatistics } from "../../src/compare/statistics.ts";
 
 describe("the median", () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { builtin, normalize } from "../../src/app/protocols/parse-scenario.ts";
-import { RunMeter } from "../../src/compare/measure-simulation-run.ts";
+import { RunMeter } from "../../src/compare/run-meter.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";

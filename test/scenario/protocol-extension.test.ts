@@ -12,7 +12,7 @@ import { listSchema, sid } from "../../src/scenario/schema/valibot-helpers.ts";
 import { findIgnoredFields } from "../../src/scenario/warnings/ignored-fields.ts";
 import { applyChanges } from "../../src/scenario/what-if/apply-changes.ts";
 import { parseChanges } from "../../src/scenario/what-if/parse-changes.ts";
-import { runProtocol } from "../../src/simulation/protocol-runner/run-protocol.ts";
+import { runProtocol } from "../../src/simulation/protocol-runner/run.ts";
 import { protocol } from "../protocols/fake-protocol/protocol.ts";
 import { fakeOnlyExtensions } from "../protocols/fake-protocol/register.ts";
 import { failure } from "./helpers.ts";

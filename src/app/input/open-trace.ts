@@ -1,5 +1,5 @@
 import { addFileToError } from "../../errors/invalid-trace-error.ts";
-import type { Source } from "../../protocols/api/protocol-interface.ts";
+import type { Source } from "../../protocols/service.ts";
 import { extractJsonLines, stripPasteArtifacts } from "../../text/clean-copied-text.ts";
 import { isHeader } from "../../trace/format/protocol-events.ts";
 import type { Gap } from "../../trace/read/detect-missing-lines.ts";

@@ -1,4 +1,4 @@
-import type { ProtocolService } from "../../protocols/api/protocol-interface.ts";
+import type { ProtocolService } from "../../protocols/service.ts";
 import { zookeeper } from "../../zookeeper/index.ts";
 import { protocols } from "./registry.ts";
 
@@ -8,6 +8,6 @@ export async function loadProtocol(name: string = zookeeper.name): Promise<Proto
   const registered = Object.hasOwn(protocols, name) ? protocols[name] : undefined;
   if (!registered)
     throw new RangeError(`no protocol ${name}; known: ${[zookeeper.name, ...Object.keys(protocols)].join(", ")}`);
-  const { createActorService } = await import("../../protocols/shared/implement-protocol-interface.ts");
+  const { createActorService } = await import("../../protocols/adapter.ts");
   return createActorService(registered.extension, await registered.load());
 }

@@ -1,4 +1,4 @@
-import type { ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
+import type { ExplainTools, Source } from "../../protocols/service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
 import { explain } from "../explain.ts";

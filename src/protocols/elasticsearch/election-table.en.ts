@@ -1,5 +1,5 @@
 import { duration, plural, pluralForm, shortServers } from "../../messages/grammar.en.ts";
-import type { ShortFactMessages } from "../api/protocol-output-interface.ts";
+import type { ShortFactMessages } from "../presenter.ts";
 import type { ZenFact } from "./explain/explanation-types.ts";
 
 /** The reasons why the nodes `sids` stop following their master. `tries` is the number of unanswered pings. */

@@ -1,7 +1,7 @@
 import { serverCell } from "../../messages/format-server-lists.ts";
 import { list, plural, pluralForm, serverList, shortServers } from "../../messages/grammar.en.ts";
 import { texts as tables } from "../../messages/vote-tables.en.ts";
-import type { FactMessages } from "../api/protocol-output-interface.ts";
+import type { FactMessages } from "../presenter.ts";
 import type { ZenEvent } from "./algorithm/events.ts";
 import type { RoundFact, Side, ZenFact } from "./explain/explanation-types.ts";
 

@@ -1,7 +1,7 @@
 import { serverCell } from "../../messages/format-server-lists.ts";
 import { servers } from "../../messages/grammar.zh-CN.ts";
 import { texts as tables } from "../../messages/vote-tables.zh-CN.ts";
-import type { FactMessages } from "../api/protocol-output-interface.ts";
+import type { FactMessages } from "../presenter.ts";
 import type { Side, ZenFact } from "./explain/explanation-types.ts";
 import type { ZenFullMessages } from "./explain-full.en.ts";
 

@@ -1,7 +1,7 @@
 import { texts as electionTable } from "../../messages/election-table.en.ts";
 import { plural, sentence, shortServers } from "../../messages/grammar.en.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
-import type { ShortFactMessages } from "../api/protocol-output-interface.ts";
+import type { ShortFactMessages } from "../presenter.ts";
 import { texts as inTable } from "./election-table.en.ts";
 import type { ZenFact } from "./explain/explanation-types.ts";
 

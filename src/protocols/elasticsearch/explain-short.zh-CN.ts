@@ -1,7 +1,7 @@
 import { texts as electionTable } from "../../messages/election-table.zh-CN.ts";
 import { servers } from "../../messages/grammar.zh-CN.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
-import type { ShortFactMessages } from "../api/protocol-output-interface.ts";
+import type { ShortFactMessages } from "../presenter.ts";
 import { texts as inTable } from "./election-table.zh-CN.ts";
 import type { ZenFact } from "./explain/explanation-types.ts";
 

@@ -1,4 +1,4 @@
-import { defineProtocolModule } from "../api/define-protocol.ts";
+import { defineProtocolModule } from "../presenter.ts";
 import { zen } from "./algorithm/protocol-definition.ts";
 import { explain } from "./explain/explain-election.ts";
 import { summarize } from "./explain/summary-for-comparison.ts";

@@ -1,6 +1,6 @@
 import { capitalize, list, plural, pluralForm, servers, serversInOrder } from "../../messages/grammar.en.ts";
 import { texts as tables } from "../../messages/vote-tables.en.ts";
-import type { FactMessages } from "../api/protocol-output-interface.ts";
+import type { FactMessages } from "../presenter.ts";
 import type { Selector } from "./algorithm/model/partition-leader-selectors.ts";
 import type { Alike, KafkaFact, ReplicaState } from "./explain/explanation-types.ts";
 import type { KafkaTableMessages } from "./table-messages.en.ts";

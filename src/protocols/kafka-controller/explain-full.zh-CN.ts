@@ -1,6 +1,6 @@
 import { list, serversInOrder } from "../../messages/grammar.zh-CN.ts";
 import { texts as tables } from "../../messages/vote-tables.zh-CN.ts";
-import type { FactMessages } from "../api/protocol-output-interface.ts";
+import type { FactMessages } from "../presenter.ts";
 import type { Alike, KafkaFact, ReplicaState } from "./explain/explanation-types.ts";
 import { selectorClassNames } from "./explain-full.en.ts";
 import type { KafkaTableMessages } from "./table-messages.en.ts";

@@ -2,7 +2,7 @@ import { formatThousands } from "../../messages/format-numbers.ts";
 import { orderedLabel } from "../../messages/format-server-lists.ts";
 import { list, plural, pluralForm, servers, serversInOrder } from "../../messages/grammar.en.ts";
 import type { StepAction } from "../../trace/format/events.ts";
-import type { ShortFactMessages } from "../api/protocol-output-interface.ts";
+import type { ShortFactMessages } from "../presenter.ts";
 import type { Absence as Away } from "../zookeeper-clients/explain/why-participant-missed-election.ts";
 import { texts as sessions } from "../zookeeper-clients/explain-short.en.ts";
 import type { Alike, KafkaFact, ReplicaState } from "./explain/explanation-types.ts";

@@ -1,4 +1,4 @@
-import { defineProtocolModule } from "../api/define-protocol.ts";
+import { defineProtocolModule } from "../presenter.ts";
 import { labelZnodeMessage } from "../zookeeper-clients/presenter/sequence-diagram-labels.ts";
 import { controllerPath } from "./algorithm/model/znodes.ts";
 import { kafkaController as protocol } from "./algorithm/protocol-definition.ts";

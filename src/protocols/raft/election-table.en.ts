@@ -1,5 +1,5 @@
 import { plural, pluralForm, shortServers } from "../../messages/grammar.en.ts";
-import type { ShortFactMessages } from "../api/protocol-output-interface.ts";
+import type { ShortFactMessages } from "../presenter.ts";
 import type { Answer, Entries, RaftFact } from "./explain/explanation-types.ts";
 
 export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>

@@ -1,6 +1,6 @@
 import { plural, pluralForm, shortServers } from "../../messages/grammar.en.ts";
 import { texts as steps } from "../../messages/vote-tables.en.ts";
-import type { FactMessages } from "../api/protocol-output-interface.ts";
+import type { FactMessages } from "../presenter.ts";
 import type { End } from "./algorithm/log.ts";
 import type { Answer, Entries, LateFact, RaftFact, WonLateFact } from "./explain/explanation-types.ts";
 

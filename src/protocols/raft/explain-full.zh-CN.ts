@@ -1,6 +1,6 @@
 import { servers } from "../../messages/grammar.zh-CN.ts";
 import { texts as steps } from "../../messages/vote-tables.zh-CN.ts";
-import type { FactMessages } from "../api/protocol-output-interface.ts";
+import type { FactMessages } from "../presenter.ts";
 import type { End } from "./algorithm/log.ts";
 import type { Answer, Entries, RaftFact } from "./explain/explanation-types.ts";
 import type { RaftTableMessages } from "./explain-full.en.ts";

@@ -1,5 +1,4 @@
-import { defineProtocolModule } from "../api/define-protocol.ts";
-import { defaultLeaderTitle, type Presenter } from "../api/protocol-output-interface.ts";
+import { defaultLeaderTitle, defineProtocolModule, type Presenter } from "../presenter.ts";
 import { protocol } from "./algorithm/protocol-definition.ts";
 import { explain } from "./explain/explain-election.ts";
 import type { RaftFact } from "./explain/explanation-types.ts";

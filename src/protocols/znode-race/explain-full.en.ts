@@ -1,5 +1,5 @@
 import { list, plural, pluralForm, servers, serversInOrder } from "../../messages/grammar.en.ts";
-import type { FactMessages } from "../api/protocol-output-interface.ts";
+import type { FactMessages } from "../presenter.ts";
 import { texts as sessions } from "../zookeeper-clients/explain-full.en.ts";
 import type { RaceFact } from "./explain/explanation-types.ts";
 

@@ -1,6 +1,6 @@
 import { formatThousands } from "../../messages/format-numbers.ts";
 import { list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
-import type { ShortFactMessages } from "../api/protocol-output-interface.ts";
+import type { ShortFactMessages } from "../presenter.ts";
 import type { Absence } from "../zookeeper-clients/explain/why-participant-missed-election.ts";
 import { texts as sessions } from "../zookeeper-clients/explain-short.en.ts";
 import type { RaceFact } from "./explain/explanation-types.ts";

@@ -1,5 +1,4 @@
-import { defineProtocolModule } from "../api/define-protocol.ts";
-import { defaultLeaderTitle } from "../api/protocol-output-interface.ts";
+import { defaultLeaderTitle, defineProtocolModule } from "../presenter.ts";
 import { labelZnodeMessage } from "../zookeeper-clients/presenter/sequence-diagram-labels.ts";
 import { znodeRace as protocol } from "./algorithm/protocol-definition.ts";
 import { leaderPath } from "./algorithm/state-and-option-types.ts";

@@ -1,5 +1,5 @@
 import { texts as tables } from "../../messages/vote-tables.en.ts";
-import type { FactMessages } from "../api/protocol-output-interface.ts";
+import type { FactMessages } from "../presenter.ts";
 import type { SessionFact } from "./explain/explanation-types.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { texts as tables } from "../../messages/vote-tables.zh-CN.ts";
-import type { FactMessages } from "../api/protocol-output-interface.ts";
+import type { FactMessages } from "../presenter.ts";
 import type { SessionFact } from "./explain/explanation-types.ts";
 
 /** The Simplified Chinese sentences that `explain --full` prints about ZooKeeper sessions and split brain. */

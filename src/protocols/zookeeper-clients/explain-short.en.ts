@@ -3,7 +3,7 @@ import { formatThousands } from "../../messages/format-numbers.ts";
 import { sentence } from "../../messages/grammar.en.ts";
 import type { StepAction } from "../../trace/format/events.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
-import type { ShortFactMessages } from "../api/protocol-output-interface.ts";
+import type { ShortFactMessages } from "../presenter.ts";
 import type { SessionFact } from "./explain/explanation-types.ts";
 import type { Absence } from "./explain/why-participant-missed-election.ts";
 

@@ -1,6 +1,6 @@
-import type { Comparison } from "../../compare/comparison-types.ts";
-import { type Difference, needsSentence } from "../../compare/protocol-difference-types.ts";
-import type { Row } from "../../compare/results-per-protocol.ts";
+import type { Comparison } from "../../compare/differences.ts";
+import { type Difference, needsSentence } from "../../compare/differences.ts";
+import type { Row } from "../../compare/results.ts";
 import type { CompareMessages } from "../../messages/compare.en.ts";
 import { serverCell } from "../../messages/format-server-lists.ts";
 import type { TableMessages } from "../../messages/translations.ts";

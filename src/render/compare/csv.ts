@@ -1,4 +1,4 @@
-import type { Numbers, Row, Runs } from "../../compare/results-per-protocol.ts";
+import type { Numbers, Row, Runs } from "../../compare/results.ts";
 import { formatCsvLine } from "../csv.ts";
 
 const columns = [

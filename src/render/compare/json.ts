@@ -1,5 +1,5 @@
-import type { Comparison } from "../../compare/comparison-types.ts";
-import type { Row } from "../../compare/results-per-protocol.ts";
+import type { Comparison } from "../../compare/differences.ts";
+import type { Row } from "../../compare/results.ts";
 import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
 import { hexZxid } from "../../zxid.ts";
 

@@ -1,5 +1,5 @@
-import type { Comparison } from "../../compare/comparison-types.ts";
-import type { Numbers, Row, Runs } from "../../compare/results-per-protocol.ts";
+import type { Comparison } from "../../compare/differences.ts";
+import type { Numbers, Row, Runs } from "../../compare/results.ts";
 import type { CompareMessages } from "../../messages/compare.en.ts";
 import type { Block, Cell } from "../document.ts";
 import type { Symbols } from "../style.ts";

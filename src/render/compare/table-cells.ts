@@ -1,4 +1,4 @@
-import type { Row } from "../../compare/results-per-protocol.ts";
+import type { Row } from "../../compare/results.ts";
 import type { CompareMessages } from "../../messages/compare.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import type { Cell } from "../document.ts";

@@ -3,7 +3,6 @@ import { Timeline } from "../event-queue.ts";
 import type { Links } from "../network-links.ts";
 import { createSeededRandom } from "../seeded-random.ts";
 import { Channels } from "../tcp-channel.ts";
-import { interleave } from "./interleave-message-queues.ts";
 import type { Address } from "./protocol.ts";
 
 export interface Envelope<M> {
@@ -94,4 +93,70 @@ function groupByConnection<M>(envelopes: readonly Envelope<M>[]): Envelope<M>[][
     byEnds?.set(from, (byEnds.get(from) ?? new Map<Address, Envelope<M>[]>()).set(to, added));
   }
   return batches;
+}
+
+/** Merges non-empty queues in random order, but keeps the order within each. Calls `random` once per item. */
+export function interleave<T>(queues: readonly (readonly T[])[], random: () => number): T[] {
+  const count = queues.length;
+  // A Fenwick tree, which finds the nth non-empty queue in O(log n) time.
+  const nonEmptyQueueTree = [0];
+  const taken: number[] = [];
+  for (let i = 1; i <= count; i++) {
+    nonEmptyQueueTree.push(i & -i);
+    taken.push(0);
+  }
+  const firstStride = 1 << (31 - Math.clz32(count));
+  const merged: T[] = [];
+  for (let left = count; left > 0; ) {
+    let skip = Math.floor(random() * left);
+    let at = 0;
+    for (let stride = firstStride; stride > 0; stride >>= 1) {
+      if (at + stride > count) continue;
+      const within = nonEmptyQueueTree[at + stride] as number;
+      if (within > skip) continue;
+      skip -= within;
+      at += stride;
+    }
+    const queue = queues[at] as readonly T[];
+    const next = taken[at] as number;
+    merged.push(queue[next] as T);
+    taken[at] = next + 1;
+    if (next + 1 < queue.length) continue;
+    left--;
+    for (let i = at + 1; i <= count; i += i & -i) nonEmptyQueueTree[i] = (nonEmptyQueueTree[i] as number) - 1;
+  }
+  return merged;
+}
+
+/** Messages whose receiver is paused or unreachable. */
+export class Backlog<M> {
+  #envelopes: Envelope<M>[] = [];
+  /** For each paused process, the servers that crashed during its pause. */
+  readonly #missedCrashes = new Map<Address, number[]>();
+
+  add(envelope: Envelope<M>): void {
+    // The receiver's state can change during the delay, so the message may no longer be redundant.
+    if (!envelope.heartbeat) this.#envelopes.push({ ...envelope, redundant: false });
+  }
+
+  take(canRead: (envelope: Envelope<M>) => boolean): Envelope<M>[] {
+    const readable = this.#envelopes.filter(canRead);
+    this.#envelopes = this.#envelopes.filter((envelope) => !canRead(envelope));
+    return readable;
+  }
+
+  addMissedCrash(address: Address, crashed: number): void {
+    this.#missedCrashes.set(address, [...(this.#missedCrashes.get(address) ?? []), crashed]);
+  }
+
+  takeMissedCrashes(address: Address): readonly number[] {
+    const crashed = this.#missedCrashes.get(address) ?? [];
+    this.#missedCrashes.delete(address);
+    return crashed;
+  }
+
+  drop(crashed: number): void {
+    this.#missedCrashes.delete(crashed);
+    this.#envelopes = this.#envelopes.filter(({ from, to }) => from !== crashed && to !== crashed);
+  }
 }

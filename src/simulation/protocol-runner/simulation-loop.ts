@@ -6,14 +6,13 @@ import { WaitForecast } from "../estimate-events.ts";
 import { Timeline } from "../event-queue.ts";
 import { Links } from "../network-links.ts";
 import { createSeededRandom } from "../seeded-random.ts";
-import { type Emit, Reporter } from "./emit-trace-events.ts";
 import type { InitialState, TimerEffect } from "./initial-state.ts";
-import type { RunListener } from "./listener.ts";
-import { type Envelope, isAwaited, Network } from "./network.ts";
+import { Backlog, type Envelope, isAwaited, Network } from "./network.ts";
 import { ProcessAvailability } from "./processes.ts";
 import type { Address, ClusterView, Effect, Ensemble, Input, Message, Protocol, UntimedEvent } from "./protocol.ts";
+import type { RunListener } from "./reporter.ts";
+import { type Emit, Reporter } from "./reporter.ts";
 import { Timers } from "./timers.ts";
-import { Backlog } from "./undelivered-messages.ts";
 
 /** Timers and the network need independent random numbers, so the timers' seed is XORed with this. */
 const seedOfTimers = 0x7135;

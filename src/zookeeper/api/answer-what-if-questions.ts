@@ -1,6 +1,6 @@
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
-import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
+import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/service.ts";
 import type { Block } from "../../render/document.ts";
 import { renderBlocks } from "../../render/text-or-markdown.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";

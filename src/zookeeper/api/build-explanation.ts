@@ -3,7 +3,7 @@
 import { type Path, pathToLocation } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { addFileToError, TraceError } from "../../errors/invalid-trace-error.ts";
-import type { ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
+import type { ExplainTools, Source } from "../../protocols/service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import { toJson } from "../../trace/format/encode-as-ndjson.ts";

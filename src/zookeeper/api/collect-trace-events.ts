@@ -1,4 +1,4 @@
-import type { TracePrinter } from "../../protocols/api/protocol-interface.ts";
+import type { TracePrinter } from "../../protocols/service.ts";
 import type { Header, TraceEvent, TraceLine } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 import { TraceView } from "../../trace/trace-view.ts";

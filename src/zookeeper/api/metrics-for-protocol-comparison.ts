@@ -1,5 +1,5 @@
-import type { ProtocolMeasurements } from "../../compare/measure-simulation-run.ts";
-import type { Summary } from "../../compare/simulation-metrics-types.ts";
+import type { Summary } from "../../compare/results.ts";
+import type { ProtocolMeasurements } from "../../compare/run-meter.ts";
 import { initialServerStates } from "../../trace/cluster/initial-states.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import { OutageTracker } from "../../trace/trackers/outages.ts";

@@ -1,6 +1,6 @@
 import { languages } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
-import type { TracePrinter } from "../../protocols/api/protocol-interface.ts";
+import type { TracePrinter } from "../../protocols/service.ts";
 import { titleOf } from "../../render/headings.ts";
 import { symbolsFor } from "../../render/style.ts";
 import { buildElectionAnimation } from "../views/animation/election-animation.ts";

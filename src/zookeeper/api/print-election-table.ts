@@ -1,6 +1,6 @@
 import { electionTableMessagesOf } from "../../messages/translations.ts";
-import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
-import { checkStep } from "../../protocols/api/validate-step-number.ts";
+import type { TableOptions, TracePrinter } from "../../protocols/service.ts";
+import { checkStep } from "../../protocols/service.ts";
 import { titleOf } from "../../render/headings.ts";
 import { isPicture, type PrintOptions, printElectionTable } from "../../render/picture/picture-formats.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";

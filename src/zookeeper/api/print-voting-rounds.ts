@@ -1,5 +1,5 @@
-import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
-import { checkStep } from "../../protocols/api/validate-step-number.ts";
+import type { TableOptions, TracePrinter } from "../../protocols/service.ts";
+import { checkStep } from "../../protocols/service.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
 import { renderBlocks } from "../../render/text-or-markdown.ts";
 import type { ResultEvent, TraceLine } from "../../trace/format/events.ts";

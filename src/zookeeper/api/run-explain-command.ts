@@ -1,6 +1,6 @@
 import { electionTableMessagesOf } from "../../messages/translations.ts";
-import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/api/protocol-interface.ts";
-import { checkStep } from "../../protocols/api/validate-step-number.ts";
+import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/service.ts";
+import { checkStep } from "../../protocols/service.ts";
 import { symbolsFor } from "../../render/style.ts";
 import { renderBlocks } from "../../render/text-or-markdown.ts";
 import type { Explanation } from "../explain/explanation.ts";

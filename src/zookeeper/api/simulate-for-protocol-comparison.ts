@@ -1,5 +1,5 @@
-import { RunMeter } from "../../compare/measure-simulation-run.ts";
-import type { MeasuredRuns } from "../../protocols/api/protocol-interface.ts";
+import { RunMeter } from "../../compare/run-meter.ts";
+import type { MeasuredRuns } from "../../protocols/service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { withSeed } from "../../scenario/normalize/validate-network-settings.ts";
 import { isRandomNetwork } from "../../simulation/network-links.ts";

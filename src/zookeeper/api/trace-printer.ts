@@ -1,4 +1,4 @@
-import type { TableOptions, TracePrinter } from "../../protocols/api/protocol-interface.ts";
+import type { TableOptions, TracePrinter } from "../../protocols/service.ts";
 import type { Style } from "../../render/style.ts";
 import { createDiagramPrinter, createElectionTablePrinter } from "./print-election-table.ts";
 

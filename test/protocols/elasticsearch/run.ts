@@ -5,7 +5,7 @@ import { zen } from "../../../src/protocols/elasticsearch/algorithm/protocol-def
 import type { ZenTrace } from "../../../src/protocols/elasticsearch/explain/events-to-explanation-entries.ts";
 import type { elasticsearchExtension } from "../../../src/protocols/elasticsearch/schemas/scenario-options.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
-import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { OwnEvent } from "../../../src/trace/format/protocol-events.ts";
 import { read } from "../../scenario/helpers.ts";

@@ -10,7 +10,7 @@ import { presenter as raftTelling } from "../../../src/protocols/raft/index.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
-import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
 import { run } from "../../cli/fake-io.ts";

@@ -1,8 +1,8 @@
 /** Registers the fake protocol. A test of the whole program mocks the protocol registry with `withFakeProtocol`. */
 import * as v from "valibot";
 import { InputError } from "../../../src/errors/input-error.ts";
-import type { Fact, Presenter } from "../../../src/protocols/api/protocol-output-interface.ts";
-import { buildCsvColumns } from "../../../src/render/non-zookeeper-protocols/csv.ts";
+import { buildCsvColumns } from "../../../src/protocols/csv.ts";
+import type { Fact, Presenter } from "../../../src/protocols/presenter.ts";
 import type { ProtocolExtension, ProtocolExtensions } from "../../../src/scenario/model/protocol-specific-fields.ts";
 import {
   dualSchema,

@@ -6,7 +6,7 @@ import { kafkaController } from "../../../src/protocols/kafka-controller/index.t
 import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/schemas/scenario-options.ts";
 import type { Cluster, Server, Step } from "../../../src/scenario/model/cluster.ts";
 import { defaultTiming } from "../../../src/scenario/model/defaults.ts";
-import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 
 export const { presenter } = kafkaController;
 

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import * as v from "valibot";
 import { describe, expect, test } from "vitest";
 import { readScenario } from "../../../src/app/protocols/parse-scenario.ts";
-import type { Fact, FactMessages } from "../../../src/protocols/api/protocol-output-interface.ts";
+import type { Fact, FactMessages } from "../../../src/protocols/presenter.ts";
 import { protocol } from "../../../src/protocols/raft/algorithm/protocol-definition.ts";
 import type { RaftTrace } from "../../../src/protocols/raft/explain/reconstruct-run-from-trace.ts";
 import { presenter } from "../../../src/protocols/raft/index.ts";
@@ -12,7 +12,7 @@ import { raftExtension } from "../../../src/protocols/raft/schemas/scenario-opti
 import { blocksToMarkdown } from "../../../src/render/markdown.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
-import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import { viewOf } from "../../../src/trace/trace-view.ts";
 import { run } from "../../cli/fake-io.ts";

@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { protocol } from "../../../src/protocols/raft/algorithm/protocol-definition.ts";
 import { defaultNetwork, defaultTiming } from "../../../src/scenario/model/defaults.ts";
-import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { property, runs } from "../../property-runs.ts";
 import { type Run, randomRun } from "./arbitrary.ts";
 import { NaiveRaft, type TraceLine } from "./reference-model.ts";

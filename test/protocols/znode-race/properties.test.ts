@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { znodeRace } from "../../../src/protocols/znode-race/algorithm/protocol-definition.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
-import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
 import { findViolations, type RawEvent, randomFaultScenario } from "../zookeeper-clients/faults.ts";

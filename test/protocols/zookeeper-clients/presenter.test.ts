@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import type { ProtocolModule } from "../../../src/protocols/api/define-protocol.ts";
 import { curator } from "../../../src/protocols/curator/index.ts";
+import type { ProtocolModule } from "../../../src/protocols/presenter.ts";
 import { znodeRace } from "../../../src/protocols/znode-race/index.ts";
-import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import { viewOf } from "../../../src/trace/trace-view.ts";
 import { read } from "../../scenario/helpers.ts";

@@ -6,7 +6,7 @@
 import { expect, test } from "vitest";
 import { readScenario, resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario.ts";
 import { protocols } from "../../../src/app/protocols/registry.ts";
-import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { ProtocolEvent } from "../../../src/trace/format/protocol-events.ts";
 

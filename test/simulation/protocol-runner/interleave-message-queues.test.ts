@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { interleave } from "../../../src/simulation/protocol-runner/interleave-message-queues.ts";
+import { interleave } from "../../../src/simulation/protocol-runner/network.ts";
 import { createSeededRandom } from "../../../src/simulation/seeded-random.ts";
 
 /**

@@ -8,7 +8,7 @@ import { readDescription } from "../../../src/scenario/importers/read-scenario-t
 import { normalize } from "../../../src/scenario/normalize/normalize.ts";
 import { resolveProtocolOptions } from "../../../src/scenario/normalize/protocol-options.ts";
 import { createInitialState } from "../../../src/simulation/protocol-runner/initial-state.ts";
-import { runProtocol } from "../../../src/simulation/protocol-runner/run-protocol.ts";
+import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import type { OwnEvent, ProtocolResult } from "../../../src/trace/format/protocol-events.ts";
 import { protocol } from "../../protocols/fake-protocol/protocol.ts";
 import { fakeOnlyExtensions } from "../../protocols/fake-protocol/register.ts";

@@ -3,7 +3,7 @@
 import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/query/numbered-event.ts";
 import { type Range, viewOf } from "../../../trace/trace-view.ts";
-import type { Statement } from "../../api/protocol-output-interface.ts";
+import type { Statement } from "../../presenter.ts";
 import type { StateEvent, ZenEvent } from "../algorithm/events.ts";
 import type { ZenFact } from "./explanation-types.ts";
 

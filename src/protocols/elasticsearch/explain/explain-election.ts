@@ -1,5 +1,5 @@
 import { viewOf } from "../../../trace/trace-view.ts";
-import type { Part, ProtocolExplanation } from "../../api/protocol-output-interface.ts";
+import type { Part, ProtocolExplanation } from "../../presenter.ts";
 import { majority } from "../algorithm/options.ts";
 import { isDecidedByStateVersion, ordersByStateVersion } from "./candidate-ranking.ts";
 import { collectFacts, listZenEvents, type ZenStatement, type ZenTrace } from "./events-to-explanation-entries.ts";

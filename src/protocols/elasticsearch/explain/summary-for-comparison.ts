@@ -1,4 +1,4 @@
-import type { Summary } from "../../../compare/simulation-metrics-types.ts";
+import type { Summary } from "../../../compare/results.ts";
 import { measureTimeWithoutService } from "../../../compare/time-without-service.ts";
 import { listZenEvents, type ZenTrace } from "./events-to-explanation-entries.ts";
 import { minimumMasterNodesOf } from "./explain-election.ts";

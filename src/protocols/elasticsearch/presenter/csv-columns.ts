@@ -1,4 +1,4 @@
-import { buildCsvColumns } from "../../../render/non-zookeeper-protocols/csv.ts";
+import { buildCsvColumns } from "../../csv.ts";
 
 export const csvColumns =
   buildCsvColumns(`sid from to reason master sees versions masters need chosen why have version nodes

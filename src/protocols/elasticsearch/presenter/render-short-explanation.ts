@@ -1,5 +1,5 @@
 import { groupBy } from "../../../trace/query/group-by.ts";
-import type { Presenter, ServerGroupFact } from "../../api/protocol-output-interface.ts";
+import type { Presenter, ServerGroupFact } from "../../presenter.ts";
 import type { ZenEvent } from "../algorithm/events.ts";
 import { explain } from "../explain/explain-election.ts";
 import type { ZenFact } from "../explain/explanation-types.ts";

@@ -4,7 +4,7 @@ import type { Block, Cell, CellLine } from "../../../render/document.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { groupBy } from "../../../trace/query/group-by.ts";
 import type { Range } from "../../../trace/trace-view.ts";
-import type { Section } from "../../api/protocol-output-interface.ts";
+import type { Section } from "../../presenter.ts";
 import type { ZenEvent } from "../algorithm/events.ts";
 import { isDecidedByStateVersion } from "../explain/candidate-ranking.ts";
 import {

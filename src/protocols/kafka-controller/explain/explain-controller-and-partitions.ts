@@ -4,7 +4,7 @@
  */
 import type { StepAction } from "../../../trace/format/events.ts";
 import { lineOf, viewOf } from "../../../trace/trace-view.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../api/protocol-output-interface.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../presenter.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
 import { raceFacts } from "./explain-controller-election.ts";
 import { mergeConsecutiveRpcFacts, rpcFacts } from "./explain-controller-requests.ts";

@@ -4,7 +4,7 @@
  */
 
 import { type Range, viewOf } from "../../../trace/trace-view.ts";
-import type { Statement } from "../../api/protocol-output-interface.ts";
+import type { Statement } from "../../presenter.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
 import type { KafkaFact } from "./explanation-types.ts";
 import { sumOf } from "./group-identical-partitions.ts";

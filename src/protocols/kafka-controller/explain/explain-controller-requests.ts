@@ -2,7 +2,7 @@
 
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { lineOf, viewOf } from "../../../trace/trace-view.ts";
-import type { Statement } from "../../api/protocol-output-interface.ts";
+import type { Statement } from "../../presenter.ts";
 import type { KafkaFact } from "./explanation-types.ts";
 import { groupByKey } from "./group-identical-partitions.ts";
 import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace-types.ts";

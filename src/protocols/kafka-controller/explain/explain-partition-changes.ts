@@ -3,7 +3,7 @@
  */
 
 import { lineOf, viewOf } from "../../../trace/trace-view.ts";
-import type { Statement } from "../../api/protocol-output-interface.ts";
+import type { Statement } from "../../presenter.ts";
 import { decodePartitionState, statePath } from "../algorithm/model/znodes.ts";
 import type { KafkaFact } from "./explanation-types.ts";
 import { groupByKey, sumOf, toPartitionGroup } from "./group-identical-partitions.ts";

@@ -1,6 +1,6 @@
 import type { Leadership } from "../../../trace/query/leadership-periods.ts";
 import { type Range, viewOf } from "../../../trace/trace-view.ts";
-import type { Statement } from "../../api/protocol-output-interface.ts";
+import type { Statement } from "../../presenter.ts";
 import { initialEpoch } from "../algorithm/initial-state.ts";
 import type { KafkaFact } from "./explanation-types.ts";
 import type { KafkaTrace } from "./trace-types.ts";

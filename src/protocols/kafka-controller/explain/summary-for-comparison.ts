@@ -1,4 +1,4 @@
-import type { Summary } from "../../../compare/simulation-metrics-types.ts";
+import type { Summary } from "../../../compare/results.ts";
 import { viewOf } from "../../../trace/trace-view.ts";
 import { measureZnodeOutages } from "../../zookeeper-clients/explain/time-without-leader.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";

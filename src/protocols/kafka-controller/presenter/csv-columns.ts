@@ -1,4 +1,4 @@
-import { buildCsvColumns } from "../../../render/non-zookeeper-protocols/csv.ts";
+import { buildCsvColumns } from "../../csv.ts";
 import { znodeColumns } from "../../zookeeper-clients/presenter/csv-columns.ts";
 
 export const csvColumns =

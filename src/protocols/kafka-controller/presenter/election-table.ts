@@ -2,9 +2,9 @@
  * Renders Kafka's election table, which shows who owns the znode /controller. A table of partition leaders follows it.
  */
 import { type Range, type TraceView, viewOf } from "../../../trace/trace-view.ts";
-import type { Presenter } from "../../api/protocol-output-interface.ts";
-import { renderProtocolElectionTable } from "../../election-table/build-table.ts";
-import type { ProtocolRow } from "../../election-table/protocol-specific-rows-interface.ts";
+import { renderProtocolElectionTable } from "../../election-table.ts";
+import type { Presenter } from "../../presenter.ts";
+import type { ProtocolRow } from "../../step-rows.ts";
 import type { ZnodeElectionTableMessages } from "../../zookeeper-clients/election-table.en.ts";
 import { runningCell } from "../../zookeeper-clients/presenter/election-table/cells.ts";
 import { renderFooterSentences } from "../../zookeeper-clients/presenter/election-table/footer.ts";

@@ -9,7 +9,7 @@ import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import { lineOf, type Range, viewOf } from "../../../trace/trace-view.ts";
-import type { Section } from "../../api/protocol-output-interface.ts";
+import type { Section } from "../../presenter.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
 import { groupByKey, sumOf } from "../explain/group-identical-partitions.ts";
 import { findWrittenRecords, leaderChanges } from "../explain/records-kept-after-leader-change.ts";

@@ -1,4 +1,4 @@
-import type { Statement } from "../../api/protocol-output-interface.ts";
+import type { Statement } from "../../presenter.ts";
 import type { Answer, RaftFact } from "./explanation-types.ts";
 import type { Candidacy, RaftEventOf, RaftRun, Step } from "./reconstruct-run-from-trace.ts";
 import { type RepeatedFailedTerms, roundsOf, sortBySid, votesOf } from "./voting-rounds.ts";

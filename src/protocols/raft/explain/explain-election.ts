@@ -1,6 +1,6 @@
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Occurrence } from "../../../trace/query/numbered-event.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../api/protocol-output-interface.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../presenter.ts";
 import { endOf } from "../algorithm/log.ts";
 import { detectSlowNetwork } from "./detect-slow-network.ts";
 import { buildElectionFacts } from "./explain-candidates-and-votes.ts";

@@ -1,6 +1,6 @@
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import type { Statement } from "../../api/protocol-output-interface.ts";
+import type { Statement } from "../../presenter.ts";
 import {
   commonPrefixLength,
   type End,

@@ -1,6 +1,6 @@
 import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
 import type { Occurrence } from "../../../trace/query/numbered-event.ts";
-import type { Statement } from "../../api/protocol-output-interface.ts";
+import type { Statement } from "../../presenter.ts";
 import { groupRefusals } from "./explain-candidates-and-votes.ts";
 import type { LateFact, WonLateFact } from "./explanation-types.ts";
 import { eventsOfType, type RaftEventOf, type RaftRun, type Step } from "./reconstruct-run-from-trace.ts";

@@ -1,4 +1,4 @@
-import type { Summary } from "../../../compare/simulation-metrics-types.ts";
+import type { Summary } from "../../../compare/results.ts";
 import { measureTimeWithoutService } from "../../../compare/time-without-service.ts";
 import type { RaftTrace } from "./reconstruct-run-from-trace.ts";
 import { writeOutcomeOf } from "./uncommitted-writes.ts";

@@ -1,4 +1,4 @@
-import type { Summary } from "../../../compare/simulation-metrics-types.ts";
+import type { Summary } from "../../../compare/results.ts";
 import { initialCommitIndex, initialTerm } from "../algorithm/initial-state.ts";
 import { commonPrefixLength, emptyLog, entriesUpTo, type Log, lengthOf } from "../algorithm/log.ts";
 import {

@@ -1,4 +1,4 @@
-import type { Statement } from "../../api/protocol-output-interface.ts";
+import type { Statement } from "../../presenter.ts";
 import { endOf, isUpToDate } from "../algorithm/log.ts";
 import type { RaftFact } from "./explanation-types.ts";
 import { eventsOfType, type RaftRun, type RaftTrace, type Step } from "./reconstruct-run-from-trace.ts";

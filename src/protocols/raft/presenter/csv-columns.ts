@@ -1,4 +1,4 @@
-import { buildCsvColumns } from "../../../render/non-zookeeper-protocols/csv.ts";
+import { buildCsvColumns } from "../../csv.ts";
 
 /** The CSV columns of a Raft trace. New columns go last, so that the columns of zk-elect 0.1 keep their positions. */
 export const csvColumns =

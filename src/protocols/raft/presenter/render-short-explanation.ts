@@ -1,5 +1,5 @@
 import { groupBy } from "../../../trace/query/group-by.ts";
-import type { FactMessages, Presenter, ServerGroupFact } from "../../api/protocol-output-interface.ts";
+import type { FactMessages, Presenter, ServerGroupFact } from "../../presenter.ts";
 import type { RaftFact } from "../explain/explanation-types.ts";
 import { analyzeRun, type TimedRaftEvent } from "../explain/reconstruct-run-from-trace.ts";
 import { explainLosses } from "../explain/why-others-did-not-win.ts";

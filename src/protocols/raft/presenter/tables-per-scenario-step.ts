@@ -5,7 +5,7 @@ import type { Symbols } from "../../../render/style.ts";
 import { groupBy } from "../../../trace/query/group-by.ts";
 import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
 import type { Occurrence } from "../../../trace/query/numbered-event.ts";
-import type { Section } from "../../api/protocol-output-interface.ts";
+import type { Section } from "../../presenter.ts";
 import { commonPrefixLength, type End, endOf, entriesAfter, type Log } from "../algorithm/log.ts";
 import { buildLateWinFacts, findLateRequests } from "../explain/late-votes.ts";
 import {

@@ -1,6 +1,6 @@
-import type { Summary } from "../../../compare/simulation-metrics-types.ts";
+import type { Summary } from "../../../compare/results.ts";
 import { type Step, viewOf } from "../../../trace/trace-view.ts";
-import type { Part, ProtocolExplanation, Statement } from "../../api/protocol-output-interface.ts";
+import type { Part, ProtocolExplanation, Statement } from "../../presenter.ts";
 import {
   expiryNoticeFacts,
   leaderlessGapFacts,

@@ -1,5 +1,5 @@
 import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
-import type { Section } from "../../api/protocol-output-interface.ts";
+import type { Section } from "../../presenter.ts";
 import type { SessionFact } from "../../zookeeper-clients/explain/explanation-types.ts";
 import { leaderPath, type RaceEvent } from "../algorithm/state-and-option-types.ts";
 

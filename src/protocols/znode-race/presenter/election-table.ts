@@ -3,8 +3,8 @@
  * which server owns the znode, which servers learn of its deletion, and which server creates it next.
  */
 import { viewOf } from "../../../trace/trace-view.ts";
-import { defaultLeaderTitle, type Presenter } from "../../api/protocol-output-interface.ts";
-import { renderProtocolElectionTable } from "../../election-table/build-table.ts";
+import { renderProtocolElectionTable } from "../../election-table.ts";
+import { defaultLeaderTitle, type Presenter } from "../../presenter.ts";
 import { runningCell } from "../../zookeeper-clients/presenter/election-table/cells.ts";
 import { renderFooterSentences } from "../../zookeeper-clients/presenter/election-table/footer.ts";
 import { buildZnodeRows, ownerAt } from "../../zookeeper-clients/presenter/election-table/rows-about-leader-znode.ts";

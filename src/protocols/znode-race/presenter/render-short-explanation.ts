@@ -1,5 +1,5 @@
 import { viewOf } from "../../../trace/trace-view.ts";
-import type { Presenter } from "../../api/protocol-output-interface.ts";
+import type { Presenter } from "../../presenter.ts";
 import { explainNonLeaders } from "../../zookeeper-clients/explain/why-participants-lost-election.ts";
 import {
   collectStepStatistics,

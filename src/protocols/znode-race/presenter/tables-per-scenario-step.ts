@@ -2,7 +2,7 @@ import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Language } from "../../../messages/languages.ts";
 import type { Block, Cell } from "../../../render/document.ts";
 import type { Symbols } from "../../../render/style.ts";
-import type { Section } from "../../api/protocol-output-interface.ts";
+import type { Section } from "../../presenter.ts";
 import { leaderPath } from "../algorithm/state-and-option-types.ts";
 import {
   collectStepStatistics,

@@ -1,7 +1,7 @@
 import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
 import { groupBy } from "../../../trace/query/group-by.ts";
 import { viewOf, type WholeTrace } from "../../../trace/trace-view.ts";
-import type { ServerGroupFact } from "../../api/protocol-output-interface.ts";
+import type { ServerGroupFact } from "../../presenter.ts";
 import { type Absence, absenceOf } from "./why-participant-missed-election.ts";
 
 /**

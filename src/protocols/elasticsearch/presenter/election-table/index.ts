@@ -1,7 +1,7 @@
 import type { Block } from "../../../../render/document.ts";
 import { viewOf } from "../../../../trace/trace-view.ts";
-import type { ElectionTableOptions } from "../../../api/protocol-output-interface.ts";
-import { renderProtocolElectionTable } from "../../../election-table/build-table.ts";
+import { renderProtocolElectionTable } from "../../../election-table.ts";
+import type { ElectionTableOptions } from "../../../presenter.ts";
 import type { ZenElectionTableMessages } from "../../election-table.en.ts";
 import { ordersByStateVersion } from "../../explain/candidate-ranking.ts";
 import type { ZenTrace } from "../../explain/events-to-explanation-entries.ts";

@@ -1,7 +1,7 @@
 import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
 import type { Occurrence } from "../../../../trace/query/numbered-event.ts";
 import type { Range } from "../../../../trace/trace-view.ts";
-import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
+import type { ProtocolRow } from "../../../step-rows.ts";
 import type { PingRoundEvent } from "../../algorithm/events.ts";
 import type { ZenElectionTableMessages } from "../../election-table.en.ts";
 import { listZenEvents, type ZenTrace } from "../../explain/events-to-explanation-entries.ts";

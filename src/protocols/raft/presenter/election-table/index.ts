@@ -1,9 +1,9 @@
 import type { Block } from "../../../../render/document.ts";
 import { viewOf } from "../../../../trace/trace-view.ts";
 import type { ServerStatus } from "../../../../trace/trackers/server-status.ts";
-import { defaultLeaderTitle, type ElectionTableOptions } from "../../../api/protocol-output-interface.ts";
-import { renderProtocolElectionTable } from "../../../election-table/build-table.ts";
-import type { ElectionTableExtension } from "../../../election-table/protocol-specific-rows-interface.ts";
+import { renderProtocolElectionTable } from "../../../election-table.ts";
+import { defaultLeaderTitle, type ElectionTableOptions } from "../../../presenter.ts";
+import type { ElectionTableExtension } from "../../../step-rows.ts";
 import type { RaftElectionTableMessages } from "../../election-table.en.ts";
 import { explain } from "../../explain/explain-election.ts";
 import {

@@ -1,6 +1,6 @@
 import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
 import { maxOf, minOf } from "../../../../trace/cluster/min-max.ts";
-import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
+import type { ProtocolRow } from "../../../step-rows.ts";
 import type { RaftElectionTableMessages } from "../../election-table.en.ts";
 import type { Candidacy, RaftRun, Step } from "../../explain/reconstruct-run-from-trace.ts";
 import { type Round, roundsOf, votesOf } from "../../explain/voting-rounds.ts";

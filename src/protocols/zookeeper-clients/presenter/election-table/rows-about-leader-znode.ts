@@ -5,7 +5,7 @@
 import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
 import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
 import type { Range, TraceView } from "../../../../trace/trace-view.ts";
-import type { ProtocolRow } from "../../../election-table/protocol-specific-rows-interface.ts";
+import type { ProtocolRow } from "../../../step-rows.ts";
 import type { ZnodeEvent } from "../../algorithm/session-and-watch-trace-events.ts";
 import type { ZnodeElectionTableMessages } from "../../election-table.en.ts";
 

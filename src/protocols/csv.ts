@@ -1,5 +1,5 @@
-import { sanitize } from "../../text/strip-control-characters.ts";
-import { formatCsvLine } from "../csv.ts";
+import { formatCsvLine } from "../render/csv.ts";
+import { sanitize } from "../text/strip-control-characters.ts";
 
 const shared = `t type index sid from to reason term kind leader repeats
   action.start action.fail action.restart action.wipe action.pause action.resume action.partition action.cut action.heal

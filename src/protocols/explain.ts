@@ -1,41 +1,34 @@
-import { addFileToError, TraceError } from "../../errors/invalid-trace-error.ts";
-import type { Language } from "../../messages/languages.ts";
-import { explanationMessagesOf, protocolMessagesOf } from "../../messages/translations.ts";
-import type { Block } from "../../render/document.ts";
-import {
-  buildFullExplanationBlocks,
-  type FullExplanationText,
-} from "../../render/non-zookeeper-protocols/full-explanation.ts";
-import {
-  buildShortExplanationBlocks,
-  type ShortExplanationText,
-} from "../../render/non-zookeeper-protocols/short-explanation.ts";
-import type { Style } from "../../render/style.ts";
-import { renderBlocks } from "../../render/text-or-markdown.ts";
-import type { Cluster } from "../../scenario/model/cluster.ts";
-import { traceHeader } from "../../simulation/trace-header.ts";
-import { sanitize } from "../../text/strip-control-characters.ts";
-import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
-import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { addFileToError, TraceError } from "../errors/invalid-trace-error.ts";
+import type { ExplanationMessages } from "../messages/headings.en.ts";
+import type { Language } from "../messages/languages.ts";
+import type { ProtocolMessages } from "../messages/protocols.en.ts";
+import { explanationMessagesOf, protocolMessagesOf, type TableMessages } from "../messages/translations.ts";
+import type { Block } from "../render/document.ts";
+import type { Style } from "../render/style.ts";
+import { renderBlocks } from "../render/text-or-markdown.ts";
+import type { Cluster } from "../scenario/model/cluster.ts";
+import { traceHeader } from "../simulation/trace-header.ts";
+import { sanitize } from "../text/strip-control-characters.ts";
+import { expectedLeader } from "../trace/cluster/expected-leader.ts";
+import { sidsOf, sortUnique } from "../trace/cluster/sort-server-ids.ts";
 import {
   isHeader,
   isResult,
   type ProtocolEvent,
   type ProtocolResult,
   type ProtocolTrace,
-} from "../../trace/format/protocol-events.ts";
-import { viewOf } from "../../trace/trace-view.ts";
-import type { ProtocolModule } from "../api/define-protocol.ts";
-import type { ExplainOptions, ExplainResult, ProtocolService, Source } from "../api/protocol-interface.ts";
+} from "../trace/format/protocol-events.ts";
+import { viewOf } from "../trace/trace-view.ts";
+import { renderExplanationJson } from "./explain-json.ts";
 import type {
   Fact,
   FactMessages,
   ProtocolExplanation,
+  ProtocolModule,
   ShortFactMessages,
   Statement,
-} from "../api/protocol-output-interface.ts";
-import { checkStep } from "../api/validate-step-number.ts";
-import { renderExplanationJson } from "./explanation-as-json.ts";
+} from "./presenter.ts";
+import { checkStep, type ExplainOptions, type ExplainResult, type ProtocolService, type Source } from "./service.ts";
 
 /**
  * `inputLines` has each event's line number in the input file. `cutAfter` is the last usable line of a truncated trace.
@@ -228,4 +221,122 @@ function formatFullExplanation(
     cutAfter: located.cutAfter,
     unexpected: result?.expect === "failed" ? { expected: expectedLeader(header), found: result.leader } : undefined,
   };
+}
+
+interface ShortExplanationText {
+  readonly answer: string;
+  readonly steps: readonly { readonly number: number; readonly sentences: readonly string[] }[];
+  readonly others: readonly { readonly sids: readonly number[]; readonly text: string }[];
+  readonly notes: readonly string[];
+  readonly cut: string | undefined;
+  readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
+  readonly hasLeader: boolean;
+}
+
+function buildShortExplanationBlocks(
+  { answer, steps, others, notes, cut, unexpected, hasLeader }: ShortExplanationText,
+  words: ExplanationMessages,
+  messages: TableMessages,
+): Block[] {
+  const blocks: Block[] = [{ kind: "line", text: answer, tone: "strong" }];
+  if (unexpected) {
+    blocks.push({ kind: "line", text: messages.expected(false, unexpected.expected, unexpected.found), tone: "bad" });
+  }
+  if (steps.length > 0) blocks.push({ kind: "subheading", text: words.happened });
+  for (const { number, sentences } of steps) {
+    const label = steps.length > 1 ? { label: String(number) } : {};
+    blocks.push({ kind: "entry", ...label, text: words.sentences(sentences) });
+  }
+  if (cut !== undefined) {
+    blocks.push({ kind: "subheading", text: words.unknown });
+    blocks.push({ kind: "entry", text: cut });
+  }
+  if (others.length > 0) blocks.push({ kind: "subheading", text: hasLeader ? words.whyNot : words.whyNobody });
+  for (const { sids, text } of others) blocks.push({ kind: "entry", label: words.servers(sids), text });
+  for (const text of notes) blocks.push({ kind: "line", text, tone: "quiet" });
+  return blocks;
+}
+
+export interface TextWithEvidence {
+  readonly text: string;
+  readonly lines: readonly number[];
+}
+
+interface FullExplanationText {
+  readonly answer: TextWithEvidence;
+  readonly parts: readonly {
+    readonly heading: string;
+    /** The start of the step in ms. Absent if the part describes no step. */
+    readonly at?: number;
+    readonly told: readonly (TextWithEvidence & { readonly label?: string })[];
+  }[];
+  readonly today: readonly string[];
+  /** If the trace is truncated, the number of its last usable line. */
+  readonly cutAfter: number | undefined;
+  readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
+}
+
+interface RenderContext {
+  readonly messages: TableMessages;
+  readonly words: ProtocolMessages;
+  readonly explanationMessages: ExplanationMessages;
+  /** Whether to cite the trace lines after each sentence. */
+  readonly source: boolean;
+}
+
+function buildFullExplanationBlocks(
+  { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
+  { messages, words, explanationMessages, source }: RenderContext,
+): Block[] {
+  const note = ({ lines }: TextWithEvidence) =>
+    source && lines.length > 0 ? { note: formatLineRanges(lines, words) } : {};
+  const blocks: Block[] = [{ kind: "line", text: answer.text, tone: "strong" }];
+  if (source && answer.lines.length > 0) {
+    blocks.push({ kind: "line", text: formatLineRanges(answer.lines, words), tone: "quiet" });
+  }
+  if (unexpected) {
+    const text = messages.expected(false, unexpected.expected, unexpected.found);
+    blocks.push({ kind: "line", text, tone: "bad" });
+  }
+  const lastStep = parts.findLast(({ at }) => at !== undefined);
+  for (const part of parts) {
+    const { heading, at = 0, told } = part;
+    const begins = at > 0 ? messages.at(at) : undefined;
+    const when = cutAfter !== undefined && part === lastStep ? words.upToCut(begins) : begins;
+    blocks.push({ kind: "heading", text: heading, ...(when !== undefined && { note: when }) });
+    for (const one of told) {
+      const label = one.label === undefined ? {} : { label: formatLabel(one.label) };
+      blocks.push({ kind: "entry", ...label, text: one.text, ...note(one) });
+    }
+  }
+  if (cutAfter !== undefined) {
+    blocks.push({ kind: "subheading", text: explanationMessages.unknown });
+    blocks.push({ kind: "entry", text: explanationMessages.cut(cutAfter) });
+  }
+  if (today.length > 0) {
+    blocks.push({ kind: "heading", text: words.today });
+    for (const text of today) blocks.push({ kind: "entry", text });
+  }
+  return blocks;
+}
+
+/** A sid becomes "S3". Other labels, such as Kafka partition names, stay as they are. */
+function formatLabel(label: string): string {
+  return /^\d+$/.test(label) ? `S${label}` : label;
+}
+
+const maxRanges = 12;
+
+/** Such as "3, 7-9". A long list becomes a count with its first and last line. */
+function formatLineRanges(lines: readonly number[], words: ProtocolMessages): string {
+  const sorted = sortUnique(lines);
+  const texts: string[] = [];
+  for (let at = 0; at < sorted.length; ) {
+    let last = at;
+    while (sorted[last + 1] === (sorted[last] ?? 0) + 1) last++;
+    texts.push(last === at ? String(sorted[at]) : `${sorted[at]}-${sorted[last]}`);
+    at = last + 1;
+  }
+  if (texts.length <= maxRanges) return words.lines(texts);
+  return words.manyLines(sorted.length, sorted[0] ?? 0, sorted.at(-1) ?? 0);
 }

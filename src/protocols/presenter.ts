@@ -1,12 +1,13 @@
-import type { Summary } from "../../compare/simulation-metrics-types.ts";
-import type { Language } from "../../messages/languages.ts";
-import { protocolMessagesOf } from "../../messages/translations.ts";
-import type { Block } from "../../render/document.ts";
-import type { ArrowLabel } from "../../render/mermaid.ts";
-import type { Symbols } from "../../render/style.ts";
-import type { MessageEvent, OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
-import type { LineSchema } from "../../trace/format/schema.ts";
-import type { Segment } from "../../trace/trace-view.ts";
+import type { Summary } from "../compare/results.ts";
+import type { Language } from "../messages/languages.ts";
+import { protocolMessagesOf } from "../messages/translations.ts";
+import type { Block } from "../render/document.ts";
+import type { ArrowLabel } from "../render/mermaid.ts";
+import type { Symbols } from "../render/style.ts";
+import type { Message, Protocol, UntimedEvent } from "../simulation/protocol-runner/protocol.ts";
+import type { MessageEvent, OwnEvent, ProtocolEvent, ProtocolTrace } from "../trace/format/protocol-events.ts";
+import type { LineSchema } from "../trace/format/schema.ts";
+import type { Segment } from "../trace/trace-view.ts";
 
 /**
  * One sentence of an explanation, as data that can be printed in any language. `kind` selects the message, and the
@@ -103,4 +104,21 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
 
 export function defaultLeaderTitle(language: Language): string {
   return protocolMessagesOf(language).leader;
+}
+
+export interface ProtocolModule {
+  // biome-ignore lint/suspicious/noExplicitAny: only the protocol itself knows its types
+  readonly protocol: Protocol<any, any, any, any>;
+  // biome-ignore lint/suspicious/noExplicitAny: only the protocol itself knows its types
+  readonly presenter: Presenter<any, any>;
+}
+
+export function defineProtocolModule<
+  S,
+  M extends Message,
+  E extends UntimedEvent & Omit<OwnEvent, "t">,
+  O,
+  F extends Fact,
+>(protocol: Protocol<S, M, E, O>, presenter: Presenter<E & { readonly t: number }, F>): ProtocolModule {
+  return { protocol, presenter };
 }

@@ -1,13 +1,52 @@
-import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
-import type { ProtocolElectionTableMessages } from "../../messages/protocol-table.en.ts";
-import type { CellShape, ElectionTableCell, ElectionTableRow } from "../../render/election-table/table-types.ts";
-import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import type { OwnEvent, ProtocolEvent } from "../../trace/format/protocol-events.ts";
-import type { Segment, TraceView } from "../../trace/trace-view.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
-import type { ServerStatus } from "../../trace/trackers/server-status.ts";
-import { findLeaderChanges } from "./leader-changes.ts";
-import type { ElectionTableExtension, ProtocolRow } from "./protocol-specific-rows-interface.ts";
+import type { ElectionTableMessages } from "../messages/election-table.en.ts";
+import type { ProtocolElectionTableMessages } from "../messages/protocol-table.en.ts";
+import type { Block } from "../render/document.ts";
+import type { CellShape, ElectionTableCell, ElectionTableRow } from "../render/election-table/table-types.ts";
+import { sidsOf } from "../trace/cluster/sort-server-ids.ts";
+import type { StepAction } from "../trace/format/events.ts";
+import type { AnyEvent, OwnEvent, ProtocolEvent } from "../trace/format/protocol-events.ts";
+import type { Segment, TraceView } from "../trace/trace-view.ts";
+import { parseSidList } from "../trace/trackers/leadership-tracker.ts";
+import type { ServerStatus } from "../trace/trackers/server-status.ts";
+
+/** What one protocol adds to the election table. All strings are already in the user's language. */
+export interface ElectionTableExtension<E extends OwnEvent> {
+  /** Such as "controller" or "master", without an article. */
+  readonly leaderTitle: string;
+  /** The lines that state the election rule. */
+  readonly above: readonly string[];
+  /** The heading of the column that shows each row's `count`. */
+  readonly counts?: string;
+  /** A column after those of the servers, for example for the ZooKeeper service. */
+  readonly extraColumn?: {
+    readonly head: string;
+    /** The state just before the event at `index`. */
+    cell(index: number): ElectionTableCell;
+  };
+  /** A running server just before the event at `index`. Undefined selects the default cell. */
+  cell?(sid: number, status: ServerStatus, index: number): ElectionTableCell | undefined;
+  /** The label of a step such as Curator's `close`. Undefined selects the default label. */
+  step?(action: StepAction): string | undefined;
+  /** The label of the row in which `sids` become leader, such as "S2 leads". */
+  elected?(sids: readonly number[]): string;
+  /** The protocol's extra rows for one step. The caller sorts them by `index`. */
+  rows?(segment: Segment<ProtocolEvent<E>>): readonly ProtocolRow[];
+  /** The reasons for the result, and what happened to the writes. */
+  below(segments: readonly Segment<ProtocolEvent<E>>[]): readonly Block[];
+}
+
+export interface ProtocolRow {
+  /** The index of the first event that the row covers. */
+  readonly index: number;
+  readonly label: string;
+  /** The row shows the servers just before the event with this index. Defaults to `index`. */
+  readonly at?: number;
+  /** By sid. A server without an entry gets its default cell, such as "follows". */
+  readonly cells: ReadonlyMap<number, ElectionTableCell>;
+  readonly count?: string;
+  /** Whether `count` is high enough to elect a leader. */
+  readonly decides?: boolean;
+}
 
 export interface StepRows<E extends OwnEvent> {
   readonly segment: Segment<ProtocolEvent<E>>;
@@ -140,4 +179,57 @@ function describeCell<E extends OwnEvent>(
   if (isCutOff) return { text: protocolWords.cutOff, tone: "gone" };
   if (state === "FOLLOWING") return { text: words.holding.follows };
   return { text: state === "OBSERVING" ? words.holding.observes : protocolWords.waits };
+}
+
+export interface LeaderChange {
+  /** The index of the change's first event. */
+  readonly index: number;
+  /** The index of the event at which the new leader takes over. */
+  readonly electedAt: number;
+  readonly elected: readonly number[];
+  readonly formerLeaders: readonly number[];
+}
+
+/** A new leader that is elected this soon after the old one steps down shares its row. */
+const takeoverWindowMs = 100;
+
+/**
+ * Ignores a leadership of less than 1 ms, and a change that the step causes directly, which the step's own row shows.
+ */
+function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segment: Segment<E>): LeaderChange[] {
+  const changes: (LeaderChange & { readonly t: number })[] = [];
+  for (const { t, first, last } of findLeadershipBoundaries(view, segment)) {
+    const before = leadersAt(view, first);
+    const after = leadersAt(view, last + 1);
+    const elected = after.filter((sid) => !before.includes(sid));
+    const formerLeaders = before.filter((sid) => !after.includes(sid));
+    const isStopped = formerLeaders.every((sid) => view.servers.of(sid, last + 1)?.presence !== "up");
+    const isCausedByStep = segment.step !== undefined && t === segment.start && isStopped;
+    if (elected.length === 0 && (isCausedByStep || formerLeaders.length === 0)) continue;
+    const previous = changes.at(-1);
+    const takesOver = previous?.elected.length === 0 && elected.length > 0 && t - previous.t <= takeoverWindowMs;
+    if (takesOver) changes.pop();
+    changes.push({ t, index: takesOver ? previous.index : first, electedAt: first, elected, formerLeaders });
+  }
+  return changes;
+}
+
+/** Changes in the same millisecond count as one moment. */
+function findLeadershipBoundaries<E extends AnyEvent>(view: TraceView<E>, { from, to }: Segment<E>) {
+  const moments = new Map<number, { readonly t: number; readonly first: number; last: number }>();
+  const ends = view.leaderships.flatMap(({ began, ended }) => [began, ended].filter((at) => at !== undefined));
+  const within = ends.filter(({ index, event }) => index >= from && index < to && event.type !== "step");
+  for (const { event, index } of within.sort((a, b) => a.index - b.index)) {
+    const known = moments.get(event.t);
+    if (known) known.last = index;
+    else moments.set(event.t, { t: event.t, first: index, last: index });
+  }
+  return moments.values();
+}
+
+function leadersAt<E extends AnyEvent>(view: TraceView<E>, index: number): number[] {
+  return view
+    .leadersAt(index)
+    .map(({ sid }) => sid)
+    .sort((a, b) => a - b);
 }

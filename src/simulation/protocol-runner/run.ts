@@ -1,11 +1,10 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { ProtocolResult } from "../../trace/format/protocol-events.ts";
-import type { Emit } from "./emit-trace-events.ts";
-import { countFirstElectionVoters } from "./first-election.ts";
+import { Links } from "../network-links.ts";
 import { createInitialState, type InitialState } from "./initial-state.ts";
-import type { RunListener } from "./listener.ts";
 import type { Message, Protocol, UntimedEvent } from "./protocol.ts";
+import type { Emit, RunListener } from "./reporter.ts";
 import { ActorSimulation, maxInputs } from "./simulation-loop.ts";
 
 /**
@@ -30,4 +29,17 @@ export function runProtocol<S, M extends Message, E extends UntimedEvent, O>(
     simulation.run(step, index);
   });
   return simulation.result(cluster.expect);
+}
+
+/**
+ * The servers that will vote after the first step, for rejecting a huge simulation before it runs. Returns 0 unless the
+ * step starts a leaderless cluster or crashes the leader, and also if the election might not finish.
+ */
+function countFirstElectionVoters(cluster: Cluster, up: readonly number[]): number {
+  const { leader, network, steps } = cluster;
+  const [step] = steps;
+  if (!step || step.forMs !== undefined || network.loss === 1 || Links.of(cluster) !== null) return 0;
+  const { action } = step;
+  if (leader === null) return action.kind === "start" ? action.sids.length : 0;
+  return action.kind === "fail" && action.sids.includes(leader) ? up.length - action.sids.length : 0;
 }

@@ -1,12 +1,13 @@
-import type { Run } from "../../compare/results-per-protocol.ts";
-import type { Language } from "../../messages/languages.ts";
-import type { PictureFormat } from "../../render/picture/picture-formats.ts";
-import type { Style } from "../../render/style.ts";
-import type { Cluster } from "../../scenario/model/cluster.ts";
-import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
-import type { Change } from "../../scenario/model/what-if-change.ts";
-import type { AnyEvent, AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
-import type { NumberedTraceLine } from "../../trace/read/read-trace.ts";
+import type { Run } from "../compare/results.ts";
+import { InputError } from "../errors/input-error.ts";
+import type { Language } from "../messages/languages.ts";
+import type { PictureFormat } from "../render/picture/picture-formats.ts";
+import type { Style } from "../render/style.ts";
+import type { Cluster } from "../scenario/model/cluster.ts";
+import type { Description } from "../scenario/model/unvalidated-scenario.ts";
+import type { Change } from "../scenario/model/what-if-change.ts";
+import type { AnyEvent, AnyLine, AnyResult } from "../trace/format/protocol-events.ts";
+import type { NumberedTraceLine } from "../trace/read/read-trace.ts";
 
 /** The command-line options that only some protocols support. */
 export type ProtocolQueryOption = "rounds" | "phases" | "server" | "round" | "why-not" | "what-if";
@@ -100,4 +101,10 @@ export interface ProtocolService {
   /** The election rule in a few words, for `compare`. */
   decides(language: Language): string;
   measured(cluster: Cluster): MeasuredRuns;
+}
+
+export function checkStep(step: number | undefined, { steps }: { readonly steps: readonly unknown[] }): void {
+  if (step !== undefined && step > steps.length) {
+    throw new InputError([{ path: "--step", fault: ["noStep", step, steps.length] }]);
+  }
 }

@@ -1,8 +1,7 @@
 import type { ServerState, StepEvent } from "../trace/format/events.ts";
 import type { AnyEvent, MessageEvent, RoleEvent } from "../trace/format/protocol-events.ts";
 import { LeadershipTimes } from "./leader-time.ts";
-import type { Run } from "./results-per-protocol.ts";
-import type { Summary } from "./simulation-metrics-types.ts";
+import type { Run, Summary } from "./results.ts";
 
 export interface RunResult {
   readonly leader: number | null;

@@ -1,9 +1,9 @@
-import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
-import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
-import type { StepAction } from "../../trace/format/events.ts";
-import type { ProtocolResult, ProtocolTrace } from "../../trace/format/protocol-events.ts";
-import { hexZxid } from "../../zxid.ts";
-import type { Fact, ProtocolExplanation, Statement } from "../api/protocol-output-interface.ts";
+import { escapeJsonForTerminal } from "../errors/quote-value.ts";
+import { expectedLeader } from "../trace/cluster/expected-leader.ts";
+import type { StepAction } from "../trace/format/events.ts";
+import type { ProtocolResult, ProtocolTrace } from "../trace/format/protocol-events.ts";
+import { hexZxid } from "../zxid.ts";
+import type { Fact, ProtocolExplanation, Statement } from "./presenter.ts";
 
 /**
  * One sentence of an explanation, as data. `events` lists the line numbers of the trace events that the sentence is

@@ -1,7 +1,7 @@
 import { supportOf } from "../trace/cluster/quorum.ts";
 import type { StepAction, TraceCluster } from "../trace/format/events.ts";
-import { type Difference, groupRows, type Span, type Two } from "./protocol-difference-types.ts";
-import type { Row } from "./results-per-protocol.ts";
+import { type Difference, groupRows, type Span, type Two } from "./differences.ts";
+import type { Row } from "./results.ts";
 
 const maxDifferences = 6;
 

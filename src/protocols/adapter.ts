@@ -1,0 +1,60 @@
+import { RunMeter } from "../compare/run-meter.ts";
+import type { Cluster } from "../scenario/model/cluster.ts";
+import type { ProtocolExtension } from "../scenario/model/protocol-specific-fields.ts";
+import { withSeed } from "../scenario/normalize/validate-network-settings.ts";
+import { createInitialState } from "../simulation/protocol-runner/initial-state.ts";
+import type { RunListener } from "../simulation/protocol-runner/reporter.ts";
+import { runProtocol } from "../simulation/protocol-runner/run.ts";
+import { traceHeader } from "../simulation/trace-header.ts";
+import type { ProtocolEvent } from "../trace/format/protocol-events.ts";
+import { explainActorProtocol } from "./explain.ts";
+import type { ProtocolModule } from "./presenter.ts";
+import { createTracePrinter } from "./print.ts";
+import type { MeasuredRuns, ProtocolService } from "./service.ts";
+
+/** Makes a protocol such as Raft available to the commands. ZooKeeper's own protocol has its own service. */
+export function createActorService(extension: ProtocolExtension<unknown>, loaded: ProtocolModule): ProtocolService {
+  const { protocol, presenter } = loaded;
+  const { name } = protocol;
+  const optionsOf = (cluster: Cluster) => extension.options(cluster.parts?.[name], cluster);
+  const simulate: ProtocolService["simulate"] = (cluster, emit, options) =>
+    runProtocol(protocol, cluster, optionsOf(cluster), emit, options);
+  return {
+    name,
+    questions: [],
+    simulate,
+    tables: async (options, style) => createTracePrinter(presenter, options, style),
+    explain: (source, options, { style }) =>
+      explainActorProtocol({ name, presenter, simulate }, source, options, style),
+    decides: (language) => presenter.decides(language),
+    measured: (cluster) => createMeasuredRuns(loaded, cluster, optionsOf(cluster)),
+  };
+}
+
+function createMeasuredRuns({ protocol, presenter }: ProtocolModule, cluster: Cluster, options: unknown): MeasuredRuns {
+  const header = traceHeader(cluster);
+  const initialState = createInitialState(protocol, cluster, options);
+  return {
+    run: (seed, again) => {
+      let drawn = false;
+      const meter = new RunMeter(cluster.leader);
+      const events: ProtocolEvent[] = [];
+      const emit = (event: ProtocolEvent) => {
+        meter.add(event);
+        events.push(event);
+      };
+      const observer: RunListener = {
+        keepsEvents: true,
+        messages: !again,
+        untilRest: again === true,
+        onRandomNumber: () => {
+          drawn = true;
+        },
+        onNoLeader: (eligible) => meter.vacant(eligible),
+      };
+      const result = runProtocol(protocol, withSeed(cluster, seed), options, emit, observer, initialState);
+      const summary = presenter.summary({ header, events, result });
+      return { run: meter.finish(result, { ...summary, eligible: result.eligible }), drawn };
+    },
+  };
+}

@@ -1,0 +1,236 @@
+import type { ElectionTableMessages } from "../messages/election-table.en.ts";
+import { electionTableMessagesOf, protocolElectionTableMessagesOf } from "../messages/translations.ts";
+import type { Block } from "../render/document.ts";
+import { collapseSteps, maxSlideRows } from "../render/election-table/collapse-rows.ts";
+import { addNetwork, trackNetwork } from "../render/election-table/network-faults.ts";
+import type { ElectionTableRow } from "../render/election-table/table-types.ts";
+import { buildElectionTableHeading } from "../render/election-table-heading.ts";
+import { titleOf } from "../render/headings.ts";
+import { buildFailedExpectationBlocks } from "../render/report-leader-mismatch.ts";
+import { sanitize } from "../text/strip-control-characters.ts";
+import { sidsOf } from "../trace/cluster/sort-server-ids.ts";
+import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../trace/format/protocol-events.ts";
+import type { Span } from "../trace/query/leadership-periods.ts";
+import { lineOf, viewOf } from "../trace/trace-view.ts";
+import { parseSidList } from "../trace/trackers/leadership-tracker.ts";
+import type { ElectionTableOptions } from "./presenter.ts";
+import {
+  buildStepRows,
+  cellsAt,
+  type ElectionTableContext,
+  type ElectionTableExtension,
+  type StepRows,
+} from "./step-rows.ts";
+
+/** The election table of every protocol except ZooKeeper's own. If `step` is given, the trace must have that step. */
+export function renderProtocolElectionTable<E extends OwnEvent>(
+  trace: ProtocolTrace<E>,
+  { language, full, step, isSlide = false }: Omit<ElectionTableOptions, "signs">,
+  extension: ElectionTableExtension<E>,
+): Block[] {
+  const view = viewOf<ProtocolEvent<E>>(trace);
+  const words = electionTableMessagesOf(language);
+  const context: ElectionTableContext<E> = {
+    view,
+    extension,
+    words,
+    protocolWords: protocolElectionTableMessagesOf(language),
+  };
+  const allSteps = view.segments.map((segment) => buildStepRows(segment, context));
+  const requestedSteps = step === undefined ? allSteps : allSteps.filter(({ segment }) => segment.number === step);
+  const shown =
+    full || step !== undefined
+      ? requestedSteps
+      : collapseStepRows(requestedSteps, words, isSlide ? maxSlideRows : maxScreenRows);
+  const outcome = describeOutcome(requestedSteps, context);
+  // The title describes the whole run, so omit it when only one of several steps is shown.
+  const title = step === undefined || view.steps.length === 1 ? titleOf(trace.header, language) : undefined;
+  const subject = title ?? describeStepForHeadline(requestedSteps, context);
+  const rows = [...firstRow(shown, context), ...shown.flatMap((chapter) => chapter.rows)];
+  const counts = rows.some(({ count }) => count !== undefined) ? extension.counts : undefined;
+  const electionTable = {
+    columns: [
+      ...sidsOf(view.trace.header.cluster.servers).map(words.server),
+      ...(extension.extraColumn ? [extension.extraColumn.head] : []),
+    ],
+    ...(counts !== undefined && { counts }),
+    rows: dimUnchangedCells(rows),
+  };
+  return [
+    ...buildElectionTableHeading({ subject, outcome, legend: extension.above }, trace.header, words),
+    {
+      kind: "election-table",
+      electionTable: isSlide
+        ? addNetwork(electionTable, trackNetwork(view, extension.extraColumn !== undefined))
+        : electionTable,
+      join: (heads) => joinHeadings(heads, words.columns),
+    },
+    ...extension.below(requestedSteps.map(({ segment }) => segment)).map(sanitizeBlock),
+    ...[
+      ...describeLeaderOverlaps(requestedSteps, context),
+      // The headline of a long table scrolls out of view, so repeat the result.
+      ...(rows.length > maxRowsWithoutRepeat ? [words.ends(outcome)] : []),
+      describeLeaderlessTime(requestedSteps, context),
+    ].flatMap((text): Block[] => (text === undefined ? [] : [{ kind: "line", text }])),
+    ...buildFailedExpectationBlocks(trace, words.expected),
+  ];
+}
+
+const maxRowsWithoutRepeat = 12;
+
+function firstRow<E extends OwnEvent>(
+  [first]: readonly StepRows<E>[],
+  context: ElectionTableContext<E>,
+): ElectionTableRow[] {
+  const { view, words } = context;
+  const index = first?.segment.from ?? 0;
+  const isUp = [...view.servers.at(index).values()].some(({ presence }) => presence !== "off");
+  return isUp ? [{ label: words.first, cells: cellsAt(index, context), line: view.lineBefore(index) }] : [];
+}
+
+/** Also sanitizes the text of all cells. */
+function dimUnchangedCells(rows: readonly ElectionTableRow[]): ElectionTableRow[] {
+  return rows.map((row, at) => ({
+    ...row,
+    cells: row.cells.map((cell, column) => {
+      const isSame = cell.tone === undefined && rows[at - 1]?.cells[column]?.text === cell.text;
+      return { ...cell, text: sanitize(cell.text), ...(isSame && { tone: "same" as const }) };
+    }),
+  }));
+}
+
+function joinHeadings(heads: readonly string[], columns: (sids: readonly number[]) => string): string {
+  const sids = heads.flatMap((head) => (/^S\d+$/.test(head) ? [Number(head.slice(1))] : []));
+  return [columns(sids), ...heads.filter((head) => !/^S\d+$/.test(head))].filter((text) => text !== "").join(" ");
+}
+
+function sanitizeBlock(block: Block): Block {
+  return "text" in block ? { ...block, text: sanitize(block.text) } : block;
+}
+
+/** Leaves room for the text around the table. */
+const maxScreenRows = 20;
+/** The steps that stay at the start when the middle of a long run is omitted. */
+const leadingStepCount = 3;
+
+/**
+ * Steps shrink to one row each, except for the last election. If that is not enough, steps in the middle are hidden.
+ */
+function collapseStepRows<E extends OwnEvent>(
+  chapters: readonly StepRows<E>[],
+  words: ElectionTableMessages,
+  maxRows: number,
+): readonly StepRows<E>[] {
+  return collapseSteps(chapters, maxRows, {
+    countRows: ({ rows }) => rows.length,
+    electsLeader: ({ elected }) => elected.length > 0,
+    toOneRow: (chapter) => collapseToOneRow(chapter, words),
+    omitSteps: (folded) => omitMiddleSteps(folded, words, maxRows),
+  });
+}
+
+function countRows<E extends OwnEvent>(chapters: readonly StepRows<E>[]): number {
+  return chapters.reduce((sum, { rows }) => sum + rows.length, 0);
+}
+
+function collapseToOneRow<E extends OwnEvent>(chapter: StepRows<E>, words: ElectionTableMessages): StepRows<E> {
+  const { rows, elected, label, segment } = chapter;
+  const end = rows.at(-1);
+  if (!end || !segment.step || rows.length < 2) return chapter;
+  const [leader] = elected;
+  const row = { label: leader === undefined ? label : words.wins(label, leader), cells: end.cells };
+  return { ...chapter, rows: [{ ...row, line: lineOf(segment.to - 1) }] };
+}
+
+function omitMiddleSteps<E extends OwnEvent>(
+  chapters: readonly StepRows<E>[],
+  words: ElectionTableMessages,
+  maxRows: number,
+): StepRows<E>[] {
+  const head = chapters.slice(0, leadingStepCount);
+  let from = chapters.length - 1;
+  while (from > leadingStepCount + 1 && countRows([...head, ...chapters.slice(from - 1)]) < maxRows) from--;
+  const [next, end] = [chapters[leadingStepCount], chapters[from - 1]];
+  if (!next || !end) return [...chapters];
+  const label = words.moreSteps(next.segment.number, end.segment.number);
+  const leftOut: ElectionTableRow = { label, cells: [], line: lineOf(end.segment.to - 1) };
+  return [...head, { ...next, rows: [leftOut], elected: [] }, ...chapters.slice(from)];
+}
+
+/** Who leads at the end, as a clause without a capital letter or full stop. */
+function describeOutcome<E extends OwnEvent>(
+  chapters: readonly StepRows<E>[],
+  { view, extension, protocolWords }: ElectionTableContext<E>,
+): string {
+  const end = chapters.at(-1)?.segment.to ?? view.trace.events.length;
+  const leaders = view.leadersAt(end).map(({ sid }) => sid);
+  const [leader] = leaders;
+  if (leader === undefined) return protocolWords.nobody(extension.leaderTitle);
+  if (leaders.length > 1) return protocolWords.several(extension.leaderTitle, leaders);
+  const elected = chapters.flatMap((chapter) => [...chapter.elected].reverse());
+  if (elected.length === 0) return protocolWords.stays(extension.leaderTitle, leader);
+  return elected.length === 1
+    ? protocolWords.becomes(extension.leaderTitle, leader)
+    : protocolWords.isInTheEnd(extension.leaderTitle, leader);
+}
+
+/** Undefined unless the table shows exactly one step. */
+function describeStepForHeadline<E extends OwnEvent>(
+  chapters: readonly StepRows<E>[],
+  { view, extension, words, protocolWords }: ElectionTableContext<E>,
+): string | undefined {
+  const steps = chapters.filter(({ segment }) => segment.step);
+  const [only] = steps;
+  if (!only || steps.length > 1) return undefined;
+  const failed = parseSidList(only.segment.step?.action["fail"]);
+  const leaders = view.leadersAt(only.segment.from).map(({ sid }) => sid);
+  const leader = failed.find((sid) => leaders.includes(sid));
+  if (leader === undefined) return words.subject(only.label);
+  return protocolWords.failsInOffice(
+    extension.leaderTitle,
+    leader,
+    failed.filter((sid) => sid !== leader),
+  );
+}
+
+function describeLeaderOverlaps<E extends OwnEvent>(
+  chapters: readonly StepRows<E>[],
+  context: ElectionTableContext<E>,
+): string[] {
+  const { view, extension, protocolWords } = context;
+  const overlapsByLeaders = new Map<string, { readonly sids: readonly number[]; ms: number | undefined }>();
+  for (const overlap of view.overlaps.filter(endsIn(chapters, context))) {
+    const sids = overlap.leaderships.map(({ sid }) => sid);
+    const ms = lengthOf(overlap);
+    const known = overlapsByLeaders.get(sids.join());
+    if (!known) overlapsByLeaders.set(sids.join(), { sids, ms });
+    else known.ms = known.ms === undefined || ms === undefined ? undefined : known.ms + ms;
+  }
+  return [...overlapsByLeaders.values()]
+    .slice(0, 2)
+    .map(({ sids, ms }) => protocolWords.overlap(extension.leaderTitle, sids, ms));
+}
+
+function describeLeaderlessTime<E extends OwnEvent>(
+  chapters: readonly StepRows<E>[],
+  context: ElectionTableContext<E>,
+): string | undefined {
+  const { view, extension, protocolWords } = context;
+  const times = view.vacancies.filter(endsIn(chapters, context)).map(lengthOf);
+  if (times.includes(undefined)) return protocolWords.vacantFromThen(extension.leaderTitle);
+  return times.length === 0 ? undefined : protocolWords.vacancy(extension.leaderTitle, times as number[]);
+}
+
+/** A span that never ends counts for the trace's last step. */
+function endsIn<E extends OwnEvent>(
+  chapters: readonly StepRows<E>[],
+  { view }: ElectionTableContext<E>,
+): (span: Span) => boolean {
+  const [from, to] = [chapters[0]?.segment.from ?? 0, chapters.at(-1)?.segment.to ?? 0];
+  return ({ ended }) => (ended ? ended.index >= from && ended.index < to : to === view.trace.events.length);
+}
+
+/** Undefined if the span lasts to the end of the trace. */
+function lengthOf({ began, ended }: Span): number | undefined {
+  return ended && ended.event.t - (began?.event.t ?? 0);
+}
