@@ -4,10 +4,6 @@ import { createMeasuredRuns } from "./api/simulate-for-protocol-comparison.ts";
 import { createTracePrinter } from "./api/trace-printer.ts";
 import { simulate } from "./simulation/simulate.ts";
 
-/**
- * Connects the commands to ZooKeeper's protocol (FastLeaderElection, then Zab). The code for `explain` is loaded on
- * demand.
- */
 export const zookeeper: ProtocolService = {
   name: "zookeeper",
   questions: ["rounds", "phases", "server", "round", "why-not", "what-if"],

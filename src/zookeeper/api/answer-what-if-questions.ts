@@ -15,7 +15,6 @@ import { runWhyNot } from "../what-if/why-not.ts";
 import { clusterOf, simulateAndExplain } from "./build-explanation.ts";
 import { renderExplanationJson } from "./explanation-as-json.ts";
 
-/** Answers `--why-not` and `--what-if` by rerunning the scenario with changes. */
 export async function explainWithChanges(
   source: Source,
   options: ExplainOptions,
@@ -34,7 +33,7 @@ async function explainWhyNot(
   tools: ExplainTools,
 ): Promise<ExplainResult> {
   const found = await clusterOf(source, tools);
-  // The search discards a variant that never settles, so it need not run that variant up to the event limit.
+  // The search discards a variant that never settles, so it need not run it up to the event limit.
   const runner: Runner = { change: tools.applyChanges, run: (cluster) => simulateAndExplain(cluster, true) };
   const baseline = "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runner };
   const { servers, expect } = "others" in baseline ? baseline : baseline.before.explanation;
@@ -65,7 +64,6 @@ async function explainWhatIf(
   return { text: print(json, blocks, options, tools), met: explanation.expect?.met !== false };
 }
 
-/** Throws if `--why-not` and `--what-if` are used together, or with `--server`, `--round`, `--brief` or `--source`. */
 function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainOptions): void {
   const flag = whyNot === undefined ? "--what-if" : "--why-not";
   const others = { "--what-if": whyNot === undefined ? undefined : whatIf, "--server": server, "--round": round };

@@ -1,5 +1,3 @@
-/** Builds explanations from a scenario, which is simulated first, or from an existing trace. */
-
 import { type Path, pathToLocation } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { addFileToError, TraceError } from "../../errors/invalid-trace-error.ts";
@@ -16,7 +14,6 @@ import type { Explanation } from "../explain/explanation.ts";
 import { simulate } from "../simulation/simulate.ts";
 import type { ExplainedRun } from "../what-if/result-types.ts";
 
-/** Builds the full explanation of a scenario or a trace. */
 export async function buildExplanation(source: Source, options: { readonly condenses: boolean }): Promise<Explanation> {
   let explainer: Explainer | undefined;
   const end = await feed(source, (header) => {
@@ -27,7 +24,7 @@ export async function buildExplanation(source: Source, options: { readonly conde
   return explainer.finish(end.result, end.line);
 }
 
-/** Returns how an election ended, and its trace without the `send`, `receive` and `timeout` events. */
+/** The view omits `send`, `receive` and `timeout` events. */
 export async function buildConclusionWithView(
   source: Source,
 ): Promise<{ conclusion: Conclusion; view: ZooKeeperView }> {
@@ -53,19 +50,13 @@ export async function buildConclusionWithView(
 }
 
 export function simulateAndExplain(cluster: Cluster, givesUp = false): ExplainedRun {
-  // The callers (`--what-if` and `--why-not`) need no individual notifications. So let the explainer omit them for a
-  // large ensemble.
+  // `--what-if` and `--why-not` need no individual notifications.
   const explainer = new Explainer(traceHeader(cluster), { condenses: true });
   const { result, line } = feedCluster(cluster, explainer, givesUp);
   return { explanation: explainer.finish(result, line), result };
 }
 
-/**
- * Extracts the scenario from the input, so that the caller can simulate it again with changes.
- *
- * Real logs contain no scenario to simulate. For them, the function returns an explanation of the logged election
- * instead.
- */
+/** Returns the scenario, to rerun it with changes. Real logs have none, so for them it returns their explanation. */
 export async function clusterOf(
   source: Source,
   { normalize, reportTruncatedTrace }: Pick<ExplainTools, "normalize" | "reportTruncatedTrace">,
@@ -87,10 +78,8 @@ export async function clusterOf(
   return normalize({ data: cluster, faults: [], place });
 }
 
-/** What `explain --brief` reports: who leads and why, whether that was expected, and whether the trace is truncated. */
 export type BriefExplanation = Pick<Explanation, "answer" | "unknown"> & { readonly expect: ResultEvent["expect"] };
 
-/** Works out only who leads and why, for a scenario or a trace, without storing its events. */
 export async function buildBriefExplanation(source: Source): Promise<BriefExplanation> {
   let explainer: BriefExplainer | undefined;
   const start = (header: Header) => {
@@ -107,16 +96,13 @@ interface EventSink {
 }
 
 interface TraceEnd {
-  /** The trace's final `result` line. Undefined if the trace is truncated. */
+  /** Undefined if the trace is truncated. */
   readonly result: ResultEvent | undefined;
-  /** The line number of the trace's result, or of the last line that could be read if the trace is truncated. */
+  /** The line of the result, or the last line that could be read. */
   readonly line: number;
 }
 
-/**
- * Simulates a scenario or reads a trace. Calls `start` with the header, then passes every event to the object that
- * `start` returned.
- */
+/** Simulates a scenario or reads a trace, and passes every event to the sink that `start` returns. */
 async function feed(source: Source, start: (header: Header) => EventSink): Promise<TraceEnd> {
   if (source.kind === "trace") return feedTrace(source, start);
   return feedCluster(source.cluster, start(traceHeader(source.cluster)));
@@ -147,10 +133,8 @@ async function feedTrace(
       }
     }
   } catch (error) {
-    // If the error only says that the trace is truncated, continue with the events read so far. Rethrow all other
-    // errors.
+    // A truncated trace is explained as far as it goes.
     if (!(sink && error instanceof TraceError && error.cut)) throw addFileToError(source.name, error);
-    // Find the number of the last complete line of the truncated trace.
     last = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
   }
   return { result, line: last };

@@ -9,7 +9,7 @@ interface CollectedEvents {
   readonly lines: number[];
 }
 
-/** Creates a trace printer that collects the selected events and calls `print` once, when the trace ends. */
+/** Collects the selected events, and calls `print` when the trace ends. */
 export function collectView(
   isShown: (type: TraceEvent["type"]) => boolean,
   print: (view: ZooKeeperView) => string,

@@ -5,15 +5,12 @@ import { type FactFilter, filterExplanation } from "../explain/filter-explanatio
 import { javaReferencesOf } from "../explain/zookeeper-source-references.ts";
 import type { WhatIfData, WhyNotData } from "../what-if/json-output.ts";
 
-/** The options for a JSON explanation. With `source`, each entry names the related ZooKeeper Java methods. */
 interface JsonOptions extends FactFilter {
   readonly source?: boolean;
 }
 
-/** The fields of an explanation that `--brief` prints. */
 type Brief = Pick<Explanation, "answer" | "unknown">;
 
-/** The answers to `--why-not` and `--what-if`, as fields of the JSON explanation. */
 interface Answered {
   readonly whyNot?: WhyNotData;
   readonly whatIf?: WhatIfData;
@@ -41,16 +38,11 @@ interface WholeDocument extends Envelope, Omit<Explanation, "parts">, Answered {
   readonly parts: readonly SourcedPart[];
 }
 
-/** The short document that `--brief` prints. */
 interface BriefDocument extends Envelope, Brief {}
 
 /** Explains why a ZooKeeper election ended as it did. */
 export type ExplanationDocument = WholeDocument | BriefDocument;
 
-/**
- * Renders an explanation as one JSON document, reduced to the selected servers, rounds or step. Zxids are written as
- * `"0x…"`.
- */
 export function renderExplanationJson(
   explanation: Explanation | Brief,
   options: JsonOptions = {},

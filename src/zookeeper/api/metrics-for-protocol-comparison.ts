@@ -6,10 +6,7 @@ import { OutageTracker } from "../../trace/trackers/outages.ts";
 import { type Batch, batchOutcomeOf } from "../rounds/transactions-proposed-together.ts";
 import { HistoryTracker } from "../rounds/zxid-tracker.ts";
 
-/**
- * Collects the ZooKeeper-specific measurements for `compare`: rounds, the outcome of writes, and the time without
- * service.
- */
+/** The measurements for `compare`: rounds, the outcome of writes, and the time without service. */
 export class ZooKeeperSummary {
   readonly #history: HistoryTracker;
   readonly #rounds = new RoundCounter();
@@ -22,8 +19,7 @@ export class ZooKeeperSummary {
   constructor(header: Header) {
     this.#history = new HistoryTracker(header);
     this.#outages = new OutageTracker(header.cluster, initialServerStates(header.cluster));
-    // A scenario with `until: elected` stops before the Zab phases. No server gets to serve clients, so downtime cannot
-    // be measured.
+    // With `until: elected`, no server gets to serve clients, so downtime cannot be measured.
     this.#simulatesZab = header.cluster["until"] !== "elected";
     const { leader, committed } = header.cluster;
     this.#knowsInitialCommits = leader != null || committed !== undefined;
@@ -38,8 +34,7 @@ export class ZooKeeperSummary {
 
   finish({ leader }: ResultEvent): ProtocolMeasurements {
     return {
-      // `eligible` lists the servers that could have been elected. In Raft there can be several, depending on timing.
-      // ZooKeeper always elects the same server as long as every vote arrives in time.
+      // Unlike Raft, ZooKeeper always elects the same server as long as every vote arrives in time.
       eligible: leader === null ? [] : [leader],
       watches: null,
       attempts: { count: this.#rounds.finish(), unit: "round" },
@@ -59,7 +54,7 @@ export class ZooKeeperSummary {
   }
 
   #writeOutcome(leader: number | null): Summary["write"] {
-    // This result describes what a leader failure did to the writes. If no leader failed, there is nothing to report.
+    // Only a leader failure puts writes at risk.
     if (!this.#lostLeader) return "none";
     if (this.#history.committedLosses.length > 0) return "committed-lost";
     const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knowsInitialCommits);
@@ -73,29 +68,20 @@ export class ZooKeeperSummary {
   }
 }
 
-/** Checks whether a new leader committed these transactions when it started to serve clients. */
 function isCommittedByNewLeader({ committed }: Batch): boolean {
   return committed?.type === "phase";
 }
 
-/** One period in which a server is LOOKING. */
 interface LookingPeriod {
-  /**
-   * The number of leaders that had already been elected when the server became LOOKING. It identifies the election that
-   * the server takes part in.
-   */
+  /** How many leaders had been elected when the server became LOOKING. It identifies the server's election. */
   readonly leadersBefore: number;
-  /** The highest voting round that the server has reached since it became LOOKING. */
   round: number;
 }
 
 /** Counts the voting rounds of all elections in a simulation, including elections without a winner. */
 class RoundCounter {
   readonly #lookingPeriods = new Map<number, LookingPeriod>();
-  /**
-   * Maps each election to its number of voting rounds. Elections are numbered from 0, and the number increases whenever
-   * a leader is elected.
-   */
+  /** Keyed by `leadersBefore`. */
   readonly #roundsByElection = new Map<number, number>();
   #elected = 0;
 

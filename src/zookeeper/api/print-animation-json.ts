@@ -7,7 +7,6 @@ import { buildElectionAnimation } from "../views/animation/election-animation.ts
 import { animationMessagesOf } from "../views/translations.ts";
 import { collectView } from "./collect-trace-events.ts";
 
-/** Creates a printer that turns a trace into JSON for the HTML page, with one animation per language. */
 export function createAnimationPrinter(): TracePrinter {
   return collectView(
     (type) => type !== "timeout",

@@ -8,7 +8,6 @@ import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 import { type ElectionTableOptions, renderElectionTable } from "../views/election-table/index.ts";
 import { collectView } from "./collect-trace-events.ts";
 
-/** Creates a printer that renders a trace as the election table, with one column per server. */
 export function createElectionTablePrinter(
   options: TableOptions,
   format: PrintOptions["format"],
@@ -24,7 +23,6 @@ export function createElectionTablePrinter(
   );
 }
 
-/** Creates a printer that renders a trace as a Mermaid sequence diagram. */
 export async function createDiagramPrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
   const { renderVoteDiagram } = await import("../views/election-table/mermaid-vote-diagram.ts");
   return collectView(
@@ -33,7 +31,6 @@ export async function createDiagramPrinter(options: TableOptions, style: () => S
   );
 }
 
-/** @throws InputError if `--step` names a step that the trace does not have */
 function toElectionTableOptions(
   view: ZooKeeperView,
   { format, full, step }: TableOptions,

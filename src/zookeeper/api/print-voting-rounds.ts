@@ -8,7 +8,6 @@ import { type RoundSelection, renderMessageTables } from "../views/message-table
 import { roundLogToCsv } from "../views/message-tables/votes-as-csv.ts";
 import { checkRounds, checkServers } from "./validate-options.ts";
 
-/** Creates a printer that renders every vote of a trace, round by round, as tables or CSV. */
 export function createRoundsPrinter(
   { format, rounds, server, phases, step }: TableOptions,
   style: () => Style,

@@ -18,7 +18,6 @@ import { buildBriefExplanation, buildConclusionWithView, buildExplanation } from
 import { renderExplanationJson } from "./explanation-as-json.ts";
 import { checkRounds, checkServers } from "./validate-options.ts";
 
-/** Runs `explain` for a ZooKeeper scenario or trace, and returns the text in the requested format. */
 export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<ExplainResult> {
   // For ZooKeeper, the output formats "document" and "json" are the same.
   const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
@@ -33,7 +32,6 @@ export async function explain(source: Source, asked: ExplainOptions, tools: Expl
   return { text: await print(explanation, options, tools), met: explanation.expect?.met !== false };
 }
 
-/** Checks whether the options ask for the short explanation, rather than the details of each server. */
 function isShort({ format, full, server, round, source }: ExplainOptions): boolean {
   return format !== "json" && !full && server === undefined && round === undefined && !source;
 }
@@ -58,7 +56,6 @@ async function explainShort(source: Source, options: ExplainOptions, { style }: 
   };
 }
 
-/** Renders the one-line answer for `--brief`, without storing the events. */
 async function explainBrief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
   const { answer, unknown, expect } = await buildBriefExplanation(source);
   const met = expect !== "failed";

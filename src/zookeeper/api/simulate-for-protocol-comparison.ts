@@ -7,7 +7,6 @@ import { traceHeader } from "../../simulation/trace-header.ts";
 import { simulate } from "../simulation/simulate.ts";
 import { ZooKeeperSummary } from "./metrics-for-protocol-comparison.ts";
 
-/** Creates a runner for `compare`. Each run simulates the cluster with one seed and measures the result. */
 export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
   const header = traceHeader(cluster);
   return {

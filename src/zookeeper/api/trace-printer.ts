@@ -2,10 +2,6 @@ import type { TableOptions, TracePrinter } from "../../protocols/service.ts";
 import type { Style } from "../../render/style.ts";
 import { createDiagramPrinter, createElectionTablePrinter } from "./print-election-table.ts";
 
-/**
- * Creates the printer that the options ask for: the default election table, the Mermaid diagram, the HTML page's
- * animation, or the round-by-round vote tables.
- */
 export async function createTracePrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
   const { format } = options;
   if (format === "animation") return (await import("./print-animation-json.ts")).createAnimationPrinter();
@@ -15,7 +11,6 @@ export async function createTracePrinter(options: TableOptions, style: () => Sty
   return (await import("./print-voting-rounds.ts")).createRoundsPrinter(options, style);
 }
 
-/** Checks whether any option asks for the round-by-round vote tables instead of the default table. */
 function showsMessages({ messages, rounds, server, phases }: TableOptions): boolean {
   return messages === true || rounds !== undefined || server !== undefined || phases === true;
 }

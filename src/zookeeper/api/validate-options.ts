@@ -2,11 +2,6 @@ import { InputError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import { maxOf } from "../../trace/cluster/min-max.ts";
 
-/**
- * Checks the servers given with `--server`.
- *
- * @throws InputError if one of them is not configured
- */
 export function checkServers(asked: readonly number[], servers: readonly { readonly sid: number }[]): void {
   const known = servers.map(({ sid }) => sid);
   const unknown = asked.filter((sid) => !known.includes(sid));
@@ -14,12 +9,6 @@ export function checkServers(asked: readonly number[], servers: readonly { reado
   throw new InputError(unknown.map((sid) => ({ path: "--server", fault: ["noServer", sid, summarizeSids(known)] })));
 }
 
-/**
- * Checks that at least one round in the requested range exists.
- *
- * @param rounds the existing rounds, in any order
- * @throws InputError if none of the requested rounds exists
- */
 export function checkRounds(
   asked: { readonly from: number; readonly to: number } | undefined,
   rounds: readonly number[],

@@ -36,8 +36,7 @@ export class Explainer {
 
   /** Processes the next trace event. `line` is its line number in the trace, where the header is line 1. */
   add(event: TraceEvent, line: number): void {
-    // Real logs can show two processes running with the same sid. Ignore the notifications that the duplicate process
-    // received.
+    // Real logs can show two processes with the same sid. Ignore what the duplicate received.
     if (event.type === "receive" && event.claimed) return;
     this.#notes.add(event, line);
     this.#conclusion.add(event, line);
@@ -82,9 +81,7 @@ export class Explainer {
   }
 }
 
-/**
- * Works out only who leads and why, for `explain --brief`. It stores no events, so it can handle a trace of any length.
- */
+/** For `explain --brief`. It stores no events, so it can handle a trace of any length. */
 export class BriefExplainer {
   readonly #elections: ElectionTracker;
 

@@ -1,5 +1,3 @@
-/** Types for the entries ("facts") in the explanation of an election, such as a vote change or a decision. */
-
 import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
 import type { PeerState, Reason, Rule, ServerState, StateReason, Vote } from "../../trace/format/events.ts";
 import type { OfServer, Proven } from "./line-references.ts";

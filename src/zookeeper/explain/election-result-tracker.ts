@@ -5,22 +5,18 @@ import type { Explanation, Loss, Unknown } from "./explanation.ts";
 import { buildAnswer } from "./why-leader-won.ts";
 import { explainLosses } from "./why-others-lost.ts";
 
-/** How an election ended: who won, why each other server lost, and what the trace does not show. */
+/** Who won, why each other server lost, and what the trace does not show. */
 export type Conclusion = Pick<Explanation, "answer" | "others" | "unknown" | "expect">;
 
-/**
- * Works out who won an election and why, reading the trace event by event. Its memory grows with the number of servers,
- * not with the length of the trace.
- */
+/** Its memory grows with the number of servers, not with the length of the trace. */
 export class ConclusionTracker {
   readonly elections: ElectionTracker;
-  /** The servers that have at least one event in the trace. */
   readonly seen = new Set<number>();
   readonly #header: Header;
   readonly #heardFrom = new Set<number>();
   #hasSends = false;
   #hasReceives = false;
-  /** The sid of the previous event. It saves a `seen.add` call when consecutive events come from the same server. */
+  /** Saves a `seen.add` call when consecutive events come from the same server. */
   #lastSid = -1;
 
   constructor(header: Header) {
@@ -28,14 +24,10 @@ export class ConclusionTracker {
     this.elections = new ElectionTracker(header);
   }
 
-  /** Processes the next trace event. `line` is its line number in the trace, where the header is line 1. */
   add(event: TraceEvent, line: number): void {
     if (event.type === "receive") {
-      // Real logs can show two processes running with the same sid. Ignore the notifications that the duplicate process
-      // received.
+      // Real logs can show two processes with the same sid. Ignore what the duplicate received.
       if (event.claimed) return;
-      // A trace may show votes arriving from other servers, but never show a vote being sent. The explanation then
-      // warns that lost votes cannot be detected. This flag records the arrivals.
       if (event.from !== event.sid) this.#hasReceives = true;
       if (this.seen.size < this.#header.cluster.servers.length) this.#heardFrom.add(event.from);
     } else if (event.type === "send") {
@@ -48,12 +40,6 @@ export class ConclusionTracker {
     }
   }
 
-  /**
-   * Returns who won the election and why, after the last event has been added.
-   *
-   * @param result the trace's result line; undefined if the trace is truncated
-   * @param line the line number of the result, or of the last line that could be read
-   */
   finish(result: ResultEvent | undefined, line: number): Conclusion {
     if (result) this.elections.finish(result, line);
     const answer = buildAnswer(this.elections);
@@ -73,7 +59,6 @@ export class ConclusionTracker {
     };
   }
 
-  /** Returns the servers that may have been running but have no events in the trace. */
   #findSilentServers(): number[] {
     const isLog = this.#header.source === "log";
     const missing = this.#header.cluster.servers.filter(({ sid, state, inferred = [] }) => {
@@ -84,10 +69,6 @@ export class ConclusionTracker {
   }
 }
 
-/**
- * Returns a copy of `Loss` that says "it is unknown why this server lost the election". It is used for a server that
- * has no events in the trace.
- */
 function withUnknownReason({ sid, winner }: Loss): Loss {
   return { sid, criterion: "unknown", own: null, winner, comparison: undefined, events: [] };
 }

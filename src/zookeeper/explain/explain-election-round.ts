@@ -5,7 +5,6 @@ import type { Fact } from "./explanation.ts";
 import type { EventIndex } from "./trackers/events-by-server.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
 
-/** Builds the explanation entries for what one server did in one election round, in the order of the events. */
 export function buildRoundFacts(row: Row, round: number, cluster: TraceCluster, eventIndex: EventIndex): Fact[] {
   const explainedVotes = new Set<VoteEvent>();
   const facts: Fact[] = [];
@@ -29,7 +28,7 @@ export function buildRoundFacts(row: Row, round: number, cluster: TraceCluster, 
   return facts.sort((a, b) => (a.events.at(-1) ?? 0) - (b.events.at(-1) ?? 0));
 }
 
-/** Builds the explanation entry for an initial vote, or for a vote change whose cause is not in the trace. */
+/** An initial vote, or a vote change whose cause is not in the trace. */
 function buildVoteFact(cast: VoteEvent, round: number, eventIndex: EventIndex): Fact {
   const { sid, t, vote, was, electionEpoch, by } = cast;
   const common = { sid, t, round, events: [eventIndex.lineOf(cast)] };
@@ -78,8 +77,6 @@ function buildReceivedVoteFact(
     };
   }
   if (by === "equal") return { kind: "agreed", ...common, vote, events };
-  // If `by` names the field that decided between the two votes, pass it on. Otherwise, `comparisonOf` uses the first
-  // field in which the votes differ.
   const rule = by === "peerEpoch" || by === "zxid" || by === "sid" || by === "weight" ? by : undefined;
   const comparison = comparisonOf(vote, against, rule);
   if (outcome === "adopted")

@@ -6,10 +6,6 @@ import { rangeOf } from "../rounds/zxid-set.ts";
 import type { EventIndex } from "./trackers/events-by-server.ts";
 import type { AcknowledgedFact, DiscoveredFact, LoggedFact, SynchronizedFact } from "./zab-phase-types.ts";
 
-/**
- * Explains what follows an election: the leader chooses a new epoch, synchronizes each learner, and collects their
- * acknowledgements.
- */
 export function buildPhaseFacts(
   section: Section,
   header: Header,
@@ -56,8 +52,8 @@ function buildSynchronizedFact(
   const epochWrite = epochs.find(
     (other) => isCurrentEpochOf(other, leader) && other.sid === sid && eventIndex.lineOf(other) > line,
   );
-  // After a TRUNC, a learner can reload the dropped transactions from its snapshot. `inTree` lists these transactions.
-  // In a trace made from real logs, `inTree` appears only in the learner's later `broadcast` event, so find that event.
+  // After a TRUNC, a learner can reload the dropped transactions from its snapshot (`inTree`). Real logs show that only
+  // in the learner's later `broadcast` event.
   const broadcastEvent = phases.find(
     (other) =>
       other.sid === sid && other.phase === "broadcast" && eventIndex.lineOf(other) > line && other.detail.inTree,
@@ -106,7 +102,6 @@ function isCurrentEpochOf({ leader, file }: EpochEvent, of: number): boolean {
   return leader === of && file === "currentEpoch";
 }
 
-/** Lists the writes that were proposed during a scenario step and are still uncommitted at its end. */
 export function buildLoggedFacts({ batches, written }: Section, header: Header, eventIndex: EventIndex): LoggedFact[] {
   return batches.flatMap(({ range, proposed, servers, committed }): LoggedFact[] => {
     if (!proposed || committed || !written.includes(proposed)) return [];

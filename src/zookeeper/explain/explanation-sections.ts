@@ -14,18 +14,15 @@ import type { EventIndex } from "./trackers/events-by-server.ts";
 import type { TransactionTracker } from "./trackers/transaction-tracker.ts";
 import { canWin } from "./why-leader-won.ts";
 
-/** The data about the whole trace that `buildPart` needs to explain one scenario step or election. */
 export interface PartContext {
   readonly header: Header;
   readonly eventIndex: EventIndex;
   readonly transactions: TransactionTracker;
   readonly sections: readonly Section[];
-  /** The servers that have at least one event in the trace. */
   readonly seen: ReadonlySet<number>;
   readonly elections: ElectionTracker;
 }
 
-/** Builds the explanation of one scenario step or election: its cause, voting rounds, decisions and results. */
 export function buildPart(section: Section, index: number, traceContext: PartContext): Part {
   const header = { ...traceContext.header, cluster: section.cluster };
   const context = { ...traceContext, header };
@@ -62,7 +59,6 @@ export function buildPart(section: Section, index: number, traceContext: PartCon
   };
 }
 
-/** Returns the trace line on which a scenario step or election begins. */
 function firstLineOf({ step, looking }: Section, eventIndex: EventIndex): number {
   const first = step ?? looking[0];
   return first ? eventIndex.lineOf(first) : 0;
@@ -128,16 +124,13 @@ function decisionFacts(section: Section, context: PartContext): Fact[] {
   });
 }
 
-/**
- * Returns the state of the leader that a server chose in `event`. It is not always LEADING: for example, a server can
- * choose a leader that has just crashed.
- */
+/** Not always LEADING: a server can choose a leader that has just crashed. */
 function leaderState(event: DecideEvent, section: Section, { eventIndex, seen, elections }: PartContext): ServerState {
   const { leader, electionEpoch } = event;
   const decides = section.decisions.some(
     (other) => other.sid === leader && other.leader === leader && other.electionEpoch === electionEpoch,
   );
-  // The trace may not show what state `leader` was in, for example if its log is missing. In that case, assume LEADING.
+  // If the trace does not show the leader's state, assume LEADING.
   const isUnknown = !seen.has(leader) || elections.isUnknownAt(leader, eventIndex.lineOf(event));
   return decides || isUnknown ? "LEADING" : eventIndex.leaderStateAt(event);
 }
@@ -157,7 +150,6 @@ function joinedFact(event: DecideEvent, { header, eventIndex }: PartContext): Jo
   };
 }
 
-/** Lists the new epochs and the committed writes of one scenario step or election. */
 function buildEpochAndCommitFacts(section: Section, { eventIndex, seen }: PartContext): Fact[] {
   const broadcastEvents = section.phases.filter(({ phase }) => phase === "broadcast");
   const established = groupBy(broadcastEvents, ({ detail }) => `${detail.leader} ${detail.epoch}`).flatMap(
@@ -166,8 +158,7 @@ function buildEpochAndCommitFacts(section: Section, { eventIndex, seen }: PartCo
       const { leader, epoch } = detail;
       if (epoch === undefined) return [];
       const sids = sidsOf(phases);
-      // If the leader is not among these servers, it was already serving, and they only joined it. Its epoch is then
-      // not new, so leave it out of the explanation.
+      // If the leader is not among these servers, they only joined it, and its epoch is not new.
       if (!sids.includes(leader) && seen.has(leader)) return [];
       return [
         { kind: "established", sid: leader, t, epoch, sids, events: phases.map((phase) => eventIndex.lineOf(phase)) },
@@ -181,7 +172,6 @@ function buildEpochAndCommitFacts(section: Section, { eventIndex, seen }: PartCo
   return [...established, ...committed];
 }
 
-/** Collects the facts that explain a missing quorum: the support for each vote, and whether enough servers are up. */
 function buildNoQuorumFacts(
   { proposals, end, states }: Section,
   endLine: number,
@@ -224,7 +214,6 @@ function buildVoteSupportFact(
   ];
 }
 
-/** Returns an explanation entry if too few voters are running to form a quorum. */
 function buildTooFewFacts(states: ReadonlyMap<number, ServerState>, { cluster }: Header): Fact[] {
   const voters = cluster.servers.filter(({ role }) => role === "participant").map(({ sid }) => sid);
   const up = voters.filter((sid) => states.get(sid) !== "DOWN");

@@ -1,8 +1,6 @@
 /**
- * Types for the result of `zk-elect explain`, which `--json` prints unchanged.
- *
- * An explanation consists of "facts". A fact records one thing that happened, such as a vote change, and the trace
- * lines that prove it. `zookeeper/locales/en/explain-full.ts` turns facts into sentences.
+ * Types for the result of `zk-elect explain`, which `--json` prints unchanged. An explanation consists of "facts". A
+ * fact records one thing that happened, such as a vote change, and the trace lines that prove it.
  */
 
 import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";

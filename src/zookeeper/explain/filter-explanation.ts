@@ -1,18 +1,14 @@
 import type { Explanation, Fact, Part } from "./explanation.ts";
 
-/**
- * The `--server`, `--round` and `--step` options, which narrow down an explanation. An unset field selects everything.
- */
+/** `--server`, `--round` and `--step`. An unset field selects everything. */
 export interface FactFilter {
-  /** Limits the explanation to what concerns these servers. */
   readonly server?: readonly number[] | undefined;
-  /** Limits the explanation to the election rounds in this inclusive range. */
   readonly round?: { readonly from: number; readonly to: number } | undefined;
-  /** Limits the explanation to this scenario step (1-based), including any elections before the next step. */
+  /** From 1. Includes any elections before the next step. */
   readonly step?: number | undefined;
 }
 
-/** Returns the scenario step number (from 1) for each section of an explanation, or 0 before the first step. */
+/** Each part's scenario step, from 1. It is 0 before the first step. */
 export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
   let number = 0;
   return parts.map(({ step }) => {
@@ -21,7 +17,6 @@ export function stepNumbers(parts: readonly Pick<Part, "step">[]): number[] {
   });
 }
 
-/** Reduces an explanation to the servers, rounds or scenario step that the user selected. */
 export function filterExplanation(whole: Explanation, filter: FactFilter): Explanation {
   const { server, round, step } = filter;
   const numbers = stepNumbers(whole.parts);
@@ -37,7 +32,6 @@ export function filterExplanation(whole: Explanation, filter: FactFilter): Expla
   };
 }
 
-/** Checks whether the filter selects at least one of these servers. */
 export function includesSelectedServer(sids: readonly number[], { server }: FactFilter): boolean {
   return server === undefined || server.some((sid) => sids.includes(sid));
 }
@@ -46,7 +40,6 @@ export function isInRounds(round: number | undefined, { round: asked }: FactFilt
   return asked === undefined || (round !== undefined && round >= asked.from && round <= asked.to);
 }
 
-/** Checks whether an entry of an explanation is about a server that the user selected with `--server`. */
 export function isAboutSelectedServer(fact: Fact, { server }: FactFilter): boolean {
   return server === undefined || server.some((sid) => isAboutServer(fact, sid));
 }
@@ -59,10 +52,6 @@ function isAboutServer(fact: Fact, server: number): boolean {
   return concerns.includes(fact.kind) && "sids" in fact && fact.sids.includes(server);
 }
 
-/**
- * Returns the voting round that an entry of the `explain` output belongs to. Returns undefined for entries such as a
- * crash or the final choice of a leader.
- */
 export function roundOf(fact: Fact): number | undefined {
   return "round" in fact && fact.kind !== "decided" ? fact.round : undefined;
 }

@@ -9,7 +9,6 @@ import type {
   VoteChangedFact,
 } from "./explanation.ts";
 
-/** An entry of an explanation in which a server casts a vote: its first vote, or a changed one. */
 export type CastFact = InitialVoteFact | VoteChangedFact | ElectionJoinedFact;
 
 /** What one server did at the point where two runs first differ. */
@@ -21,7 +20,6 @@ export type ServerAction =
   /** The server neither voted nor chose a leader at this point. `vote` is the sid that it last voted for, or null. */
   | { readonly kind: "nothing"; readonly vote: number | null; readonly down: boolean };
 
-/** The first point at which two runs differ. */
 export type FirstDivergence =
   | {
       readonly kind: "server";
@@ -45,7 +43,6 @@ export type FirstDivergence =
    */
   | { readonly kind: "leader"; readonly leaders: readonly [number | null, number | null] };
 
-/** Returns the leader at the end of the run, or null if there is none. */
 export function finalLeaderOf({ answer }: Explanation): number | null {
   return answer.kind === "none" ? null : answer.leader;
 }
@@ -86,14 +83,11 @@ function observersOf({ servers }: Explanation): ReadonlySet<number> {
 
 interface Pair {
   readonly parts: readonly [Part | undefined, Part | undefined];
-  /** The sids that are down after this scenario step or election, as `[original simulation, changed simulation]`. */
+  /** The sids that are down after each part. */
   readonly down: readonly [readonly number[], readonly number[]];
 }
 
-/**
- * Aligns the explanations of two runs, scenario step by scenario step. A step that only one run has is paired with
- * undefined.
- */
+/** Aligns two runs step by step. A step that only one run has is paired with undefined. */
 function pairParts(ones: readonly Part[], others: readonly Part[]): Pair[] {
   const pairs: Pair[] = [];
   let [a, b] = [0, 0];
@@ -113,10 +107,7 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
   return (part ?? before)?.down ?? [];
 }
 
-/**
- * Helps to align the steps of two simulations when their next steps differ. Returns the simulation ("one" or "other")
- * whose next step must be skipped to make them match again. Returns undefined if that is unclear.
- */
+/** Which run must skip a step for the two to match again. Undefined if that is unclear. */
 function findExtraPart(
   [one, nextOne]: readonly Part[],
   [other, nextOther]: readonly Part[],
@@ -128,8 +119,8 @@ function findExtraPart(
 }
 
 /**
- * Returns true if two simulations are at corresponding scenario steps. `--what-if` can add servers to a step or remove
- * them, so one shared server is enough: `fail: [1, 2]` corresponds to `fail: [2]`.
+ * `--what-if` can add servers to a step or remove them, so one shared server is enough: `fail: [1, 2]` matches `fail:
+ * [2]`.
  */
 function isSameStep(one: Part, other: Part): boolean {
   if (!one.step || !other.step) return one.step === other.step;
@@ -140,7 +131,6 @@ function isSameStep(one: Part, other: Part): boolean {
   return kind === "partition" || value.some((sid) => otherValue.includes(sid));
 }
 
-/** One action of a server in an election: it votes for `leader`, or it makes its final choice of `leader`. */
 interface Act {
   readonly t: number;
   readonly round: number | null;
@@ -148,15 +138,10 @@ interface Act {
   readonly action: ServerAction;
 }
 
-/**
- * Extracts one property of a vote, such as its candidate or its zxid. Two simulations are then compared by that
- * property.
- */
 type ComparedValue = (act: Act) => string | number | null;
 
 const chosenLeader: ComparedValue = ({ leader }) => leader;
 
-/** Returns the rule that made a server change its vote, or null for any other action. */
 const ruleOf: ComparedValue = ({ action }) =>
   action.kind === "voted" && action.fact.kind !== "initial-vote" ? (action.fact.comparison?.rule ?? null) : null;
 
@@ -169,16 +154,12 @@ const epochAndZxidOf: ComparedValue = ({ action }) => {
 type Acts = ReadonlyMap<number, readonly Act[]>;
 type ActsOf = (part: Part) => Acts;
 
-/**
- * Returns a function that lists each server's votes in one scenario step or election. If a server votes several times
- * in a round, only its last vote is listed.
- */
+/** If a server votes several times in a round, only its last vote is listed. */
 function createVoteLister(observers: ReadonlySet<number>): ActsOf {
   return ({ facts }) => {
     const acts = new Map<number, Act[]>();
     for (const fact of facts) {
       if (fact.kind !== "initial-vote" && fact.kind !== "vote-changed" && fact.kind !== "election-joined") continue;
-      // Skip observers, because their votes do not count in an election.
       if (fact.vote?.leader == null || observers.has(fact.sid)) continue;
       const { sid, t, round, vote } = fact;
       const list = acts.get(sid) ?? [];
@@ -189,7 +170,6 @@ function createVoteLister(observers: ReadonlySet<number>): ActsOf {
   };
 }
 
-/** Maps each sid to the leaders that this server settled on during one scenario step or election. */
 function decisionsOf({ facts }: Part): Acts {
   const acts = new Map<number, Act[]>();
   for (const fact of facts) {
@@ -201,12 +181,8 @@ function decisionsOf({ facts }: Part): Acts {
 }
 
 /**
- * Compares one scenario step in two simulations, and returns the earliest action in which a server differs.
- *
- * @param actsOf one function per simulation that lists the actions to compare
- * @param votes one function per simulation that lists the votes. It is used only to report the last vote of a server
- *   that did not act.
- * @param aspect selects the property to compare, such as the chosen leader
+ * Returns the earliest action in which a server differs.
+ * @param votes used only to report the last vote of a server that did not act
  */
 function divergenceIn(
   pair: Pair,
@@ -224,8 +200,6 @@ function divergenceIn(
   }
   if (!first) return undefined;
   const { sid, act, acts } = first;
-  // Describes what the server did at the first difference. `side` is 0 for the original simulation and 1 for the
-  // changed one.
   const actionInRun = (side: 0 | 1): ServerAction => {
     const own = acts[side];
     return own && own.round === act.round ? own.action : describeInaction(sid, act.t, pair, side, votes[side]);
@@ -259,11 +233,7 @@ function earlier(one: Act | undefined, other: Act | undefined): Act | undefined 
   return (other.round ?? 0) < (one.round ?? 0) ? other : one;
 }
 
-/**
- * Describes a server that did nothing at time `t`: its last vote, and whether it was down.
- *
- * @param side 0 for the original simulation, or 1 for the changed one
- */
+/** `side` is 0 for the original run, and 1 for the changed one. */
 function describeInaction(sid: number, t: number, { parts, down }: Pair, side: 0 | 1, votes: ActsOf): ServerAction {
   const part = parts[side];
   const cast =

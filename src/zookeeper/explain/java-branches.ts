@@ -31,7 +31,6 @@ const branchOf: Partial<Record<Fact["kind"], JavaBranch>> = {
   joined: "report",
 };
 
-/** Returns the branches of lookForLeader that ran, in source order, each with the servers that ran it. */
 export function findExecutedBranches(
   facts: readonly Fact[],
 ): { readonly branch: JavaBranch; readonly sids: readonly number[] }[] {

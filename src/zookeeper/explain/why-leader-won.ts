@@ -8,7 +8,6 @@ import { endsMidElection } from "../timeline/unfinished-election.ts";
 import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
 import type { Answer, Field } from "./explanation.ts";
 
-/** Determines which server leads at the end of the trace and why, or why no server does. */
 export function buildAnswer(elections: ElectionTracker): Answer {
   const { header, result } = elections;
   const leader = findFinalLeader(elections);
@@ -19,14 +18,12 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     const ofLog = header.source === "log" && { ofLog: true };
     if (ledFromTheStart(leader, elections)) return { kind: "in-office", leader, ...ofLog, events: resultLines };
     const last = elections.standings.get(leader)?.changed;
-    // The leader seems to have taken over through a reconfiguration. Missing log lines can give the same impression, so
-    // believe it only if the ensemble's members really changed.
+    // Missing log lines can look like a handover, so also require a membership change.
     return last?.event.reason === "reconfigured" && elections.hasChangedMembers
       ? { kind: "unseen", leader, tookOver: true, events: [last.line, ...resultLines] }
       : { kind: "unseen", leader, events: resultLines };
   }
   const { event, line } = won.decide;
-  // If the logs contain the decision but no votes, they cannot show why this leader won.
   if (event.supporters.length === 0) return { kind: "unseen", leader, events: [line, ...resultLines] };
   const events = [line, ...resultLines];
   const returned = won.returned ?? (event.via === "joined" ? won.decide : undefined);
@@ -38,7 +35,7 @@ export function buildAnswer(elections: ElectionTracker): Answer {
   const field = compareInitialVotes(won, servers);
   const cast = field.sids.flatMap((sid) => won.standings.get(sid)?.initial?.line ?? []);
   const candidates = event.supporters.filter((sid) => servers.some((server) => server.sid === sid && canWin(server)));
-  // A server can change its vote after the winner has counted it. Returns true for such a server.
+  // A server can change its vote after the winner has counted it.
   const hasChangedVote = (sid: number) => !field.sids.includes(sid) && won.standings.get(sid)?.vote !== undefined;
   const by = findDecidingField(
     field,
@@ -52,9 +49,8 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
-    // `by` is the reason for the win, and "only" means that the winner had no rival. But every electable server starts
-    // by voting for itself, so any other electable supporter was once a rival. In that case, the reason is unknown
-    // (null).
+    // Every electable server first votes for itself, so any other electable supporter was a rival. The reason is then
+    // unknown.
     by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
     field,
     inOffice: result?.event.leader === leader || isFollowedByQuorum(elections, leader),
@@ -62,15 +58,11 @@ export function buildAnswer(elections: ElectionTracker): Answer {
   };
 }
 
-/** Checks whether a server can be elected, which means that it is a participant and its weight is not 0. */
 export function canWin({ role, weight }: TraceServer): boolean {
   return role === "participant" && weight !== 0;
 }
 
-/**
- * Checks whether a server was already the leader when the trace began. For real logs, it also checks that they show no
- * election with a winner.
- */
+/** Real logs must also show no election with a winner. */
 function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker): boolean {
   const { servers, leader: first } = header.cluster;
   if (leader !== first) return false;
@@ -78,7 +70,6 @@ function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker
   return !hasElected && !servers.some(({ sid, inferred = [] }) => sid === leader && inferred.includes("state"));
 }
 
-/** Finds the highest epoch and zxid among the initial votes of the election winner and its supporters. */
 function compareInitialVotes({ decide, standings }: WonElection, servers: readonly TraceServer[]): Field {
   const { vote, leader, electionEpoch } = decide.event;
   const electable = servers.filter(canWin).flatMap(({ sid }) => standings.get(sid) ?? []);
@@ -86,8 +77,7 @@ function compareInitialVotes({ decide, standings }: WonElection, servers: readon
     if (sid === leader) return vote;
     if (sameVote(holds?.event.vote ?? null, vote)) return own;
     if (decision && sameVote(decision.event.vote, vote) && decision.event.electionEpoch === electionEpoch) return own;
-    // This server may already be in a later election. So also check whether it voted for the winner in its previous
-    // one.
+    // The server may already be in a later election, so also check its previous one.
     const held = before?.vote?.event;
     return held && sameVote(held.vote, vote) && held.electionEpoch === electionEpoch ? ownVote(before.initial) : null;
   };
@@ -111,10 +101,7 @@ function highest<T>(items: readonly T[], number: (item: T) => bigint): T[] {
   return items.filter((item) => number(item) === highestValue);
 }
 
-/**
- * Returns the vote field (peerEpoch, zxid or sid) that decided the election. Returns "only" if no other electable
- * server voted for the winner, and null if the field is unknown.
- */
+/** "only" means that no other electable server voted for the winner, and null that the field is unknown. */
 function findDecidingField({ sids, highestEpoch, highestZxid }: Field, supporters: readonly number[]) {
   if (!supporters.every((sid) => sids.includes(sid))) return null;
   if (sids.length < 2) return "only";
@@ -130,7 +117,6 @@ function buildNoLeaderAnswer(elections: ElectionTracker): Answer {
   const looking = header.cluster.servers.filter(({ sid }) => standings.get(sid)?.state === "LOOKING");
   const best = findBestSupportedVote(elections);
   const groups = groupSupportOf(header.cluster, up);
-  // True if any server is following or observing a leader.
   const follows = [...standings.values()].some(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
   const all = [...standings.values()];
   const votes = all.flatMap(({ vote }) => vote?.event.t ?? []);
@@ -160,7 +146,7 @@ function buildNoLeaderAnswer(elections: ElectionTracker): Answer {
   };
 }
 
-/** Returns the vote with the most supporters among the LOOKING servers. On a tie, it returns the better vote. */
+/** Considers only LOOKING servers. On a tie, the better vote wins. */
 export function findBestSupportedVote({ standings }: ElectionTracker) {
   let best: { vote: Vote; supporters: readonly number[]; line: number } | null = null;
   for (const { state, tally } of standings.values()) {

@@ -7,7 +7,6 @@ import type { Answer, Criterion, Loss } from "./explanation.ts";
 import { comparisonOf } from "./trackers/vote-comparison.ts";
 import { findBestSupportedVote } from "./why-leader-won.ts";
 
-/** Explains why each server other than the leader did not win the election. Gives one reason per server. */
 export function explainLosses(elections: ElectionTracker, answer: Answer): Loss[] {
   const leader = answer.kind === "none" ? undefined : answer.leader;
   const won = leader === undefined ? undefined : elections.electionOf(leader);
@@ -21,29 +20,19 @@ export function explainLosses(elections: ElectionTracker, answer: Answer): Loss[
         : lossWithoutWinner(server, elections, answer),
     )
     .map((loss): Loss => {
-      // A server is recorded as DOWN until it first appears in the logs, although it may be running. In that case, "it
-      // was down" is not a reliable reason for its loss.
+      // A server is recorded as DOWN until it first appears in the logs, although it may be running.
       const isUnknown = elections.isUnknownAt(loss.sid, won?.decide.line ?? Number.POSITIVE_INFINITY);
       return isUnknown && loss.criterion === "down" ? { ...loss, criterion: "unknown" } : loss;
     })
     .sort((a, b) => a.sid - b.sid);
 }
 
-/** Checks whether the logs end with this server LOOKING, which shows that it is running. */
 function isLookingAtEnd({ sid }: TraceServer, { header, standings }: ElectionTracker): boolean {
   return header.source === "log" && standings.get(sid)?.state === "LOOKING";
 }
 
-/**
- * A partly built record of why a server lost an election. It has the server's vote and the winner's vote, but not yet
- * the reason.
- */
 type LossWithoutReason = Omit<Loss, "criterion">;
 
-/**
- * Returns why a server cannot be elected: it is down, an observer, not a member, or has weight 0. Otherwise returns
- * undefined.
- */
 function findDisqualification(
   { role, weight, member }: TraceServer,
   standing: VoteTracker | undefined,
@@ -57,7 +46,6 @@ function findDisqualification(
   return weight === 0 ? ({ ...partialLoss, criterion: "weight", events: [] } as const) : undefined;
 }
 
-/** Explains why a server lost to the elected leader: its vote was worse, or did not arrive in time. */
 function explainLossToLeader(
   server: TraceServer,
   { decide, standings, later, reach }: WonElection,
@@ -68,7 +56,7 @@ function explainLossToLeader(
   const { vote: winner, leader, supporters, t } = decide.event;
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
-  // A DOWN server has either crashed or never started. True if this one crashed and missed the election.
+  // A DOWN server has either crashed or never started.
   const crashed = state === "DOWN" && standing?.changed !== undefined && !(isLookingAtLogEnd && later.has(sid));
   const { electionEpoch } = decide.event;
   const last = (decision ?? standing?.vote)?.event;
@@ -84,8 +72,7 @@ function explainLossToLeader(
   const isCompared =
     !cut || supporters.includes(sid) || didVoteArrive(sid, cut, initial?.line ?? 0, { leader, standings, reach });
   if (own && !isBetterVote(own, winner) && isCompared) return { ...partialLoss, criterion: lostBy(own, winner) };
-  // This server supported the winner, but the trace does not show its initial vote for itself. So it is unknown why
-  // this server was not elected.
+  // The server supported the winner, but the trace does not show its vote for itself.
   if (!own && (supporters.includes(sid) || decision?.event.leader === leader))
     return { ...partialLoss, criterion: "unknown" };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };
@@ -111,14 +98,10 @@ function lostBy(own: Vote, winner: Vote): Criterion {
 
 interface Cut {
   readonly how: NonNullable<Loss["how"]>;
-  /** The trace line that shows why the server could not reach the leader. */
   readonly line: number;
 }
 
-/**
- * Returns true if a server's vote reached the leader even though their connection was broken. The vote may have been
- * sent before the break, or passed on by a third server.
- */
+/** Despite a broken link, the vote may have been sent earlier, or passed on by a third server. */
 function didVoteArrive(
   sid: number,
   { how, line }: Cut,
@@ -126,7 +109,7 @@ function didVoteArrive(
   { leader, standings, reach }: Pick<WonElection, "standings" | "reach"> & { readonly leader: number },
 ): boolean {
   if (how === "loss" || voteLine < line) return true;
-  // The server cast no vote in this election: it was paused, or it was not LOOKING (`how` is "away").
+  // The server cast no vote in this election.
   if (how === "pause" || how === "away") return false;
   return [...standings.values()].some((other) => {
     const isUp = other.state !== "DOWN" && !reach.paused.has(other.sid);
@@ -144,7 +127,6 @@ function isOnOneSide(groups: NetworkReach["groups"], a: number, b: number): bool
   return a === b || !groups || groups.some((group) => group.includes(a) && group.includes(b));
 }
 
-/** Returns what kept a running server from reaching the leader, such as a partition, or undefined. */
 function findCut(
   standing: VoteTracker,
   leader: number,
@@ -165,24 +147,19 @@ function findCut(
   return lostTo === undefined ? undefined : { how: "loss", line: lost.get(lostTo) ?? 0 };
 }
 
-/**
- * Explains why a server is not the leader. Used if the trace ends without a leader, or does not show how the final
- * leader was elected.
- */
+/** For a trace that ends without a leader, or does not show how the final leader was elected. */
 function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answer: Answer): Loss {
   const { sid } = server;
   const standing = elections.standings.get(sid);
   const best = answer.kind === "none" ? findBestSupportedVote(elections) : null;
-  // Decide whether to compare this server's vote with the best one. In real logs, do so only for a LOOKING server,
-  // because a follower's last logged vote may be from an old election.
+  // In real logs, a follower's last vote may be from an old election.
   const isVoting = standing?.state === "LOOKING" || elections.header.source !== "log";
   const own = (isVoting && standing?.own) || null;
   const winner = best?.vote ?? null;
   const lines = [...(own && standing?.initial ? [standing.initial.line] : []), ...(best ? [best.line] : [])];
   const partialLoss = { sid, own, winner, comparison: comparisonOf(own, winner), events: sortLines(...lines) };
   const logsShowLeader = elections.header.source === "log" && answer.kind !== "none";
-  // A server that is DOWN at the end of the logs may have stopped only after the last election. In that case, being
-  // down is not the reason why it lost.
+  // A server that stopped after the last election did not lose because it was down.
   const stoppedAfterElection =
     logsShowLeader && (standing?.changed?.line ?? 0) > elections.lastDecision && elections.lastDecision > 0;
   const disqualification = findDisqualification(
@@ -199,18 +176,13 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   if (answer.kind !== "none") return { ...partialLoss, criterion: "unknown" };
   if (!winner || own?.leader === winner.leader) return { ...partialLoss, criterion: "short" };
   const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], elections.reach);
-  // Normally, a worse vote is the reason for losing. But if a partition or a cut link separated the server from the
-  // best candidate, report that instead (below).
+  // A partition or a cut link is reported in preference to a worse vote.
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...partialLoss, criterion: lostBy(own, winner) };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };
   return { ...partialLoss, criterion: own ? "short" : "unknown" };
 }
 
-/**
- * Explains that a server lost because the election was already over, so it only joined the existing leader. Returns
- * undefined if the server did not join that leader.
- */
 function explainLateJoin(standing: VoteTracker | undefined, leader: number): Loss | undefined {
   const { sid, own, initial, decision } = standing ?? {};
   if (sid === undefined || !own || !initial || decision?.event.via !== "joined") return undefined;
@@ -221,7 +193,7 @@ function explainLateJoin(standing: VoteTracker | undefined, leader: number): Los
   return { ...partialLoss, criterion: "late", began: initial.event.t };
 }
 
-/** Sorts and deduplicates line numbers. It drops 0, which means "no line". */
+/** Drops 0, which means "no line". */
 function sortLines(...lines: number[]): number[] {
   return [...new Set(lines)].filter((line) => line > 0).sort((a, b) => a - b);
 }

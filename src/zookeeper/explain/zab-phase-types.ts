@@ -1,5 +1,3 @@
-/** Types for the explanation entries ("facts") about Zab's discovery, synchronization and broadcast phases. */
-
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { SyncReason, ZxidRange } from "../../trace/format/events.ts";
 import type { PossibleConfirmation } from "../rounds/initial-zxids.ts";

@@ -2,14 +2,11 @@ import type { Support } from "../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { Fact } from "./explanation.ts";
 
-/**
- * A placeholder in lists of Java methods. It is replaced by QuorumMaj.containsQuorum or
- * QuorumHierarchical.containsQuorum, whichever the ensemble uses.
- */
+/** A placeholder for one of `verifiers`. */
 const verifier = "QuorumVerifier.containsQuorum";
 const verifiers = { votes: "QuorumMaj.containsQuorum", groups: "QuorumHierarchical.containsQuorum" };
 
-/** Maps each reason for becoming LOOKING to the Java methods that run as the server stops following or leading. */
+/** The methods that run as a server stops following or leading. */
 const methodsBeforeLooking: Partial<Record<StateReason, readonly string[]>> = {
   "leader-lost": ["Learner.readPacket", "Follower.followLeader"],
   "leader-silent": ["Learner.readPacket", "Follower.followLeader"],
@@ -20,11 +17,7 @@ const methodsBeforeLooking: Partial<Record<StateReason, readonly string[]>> = {
   "quorum-never": ["Leader.getEpochToPropose", "Leader.waitForNewLeaderAck", "Leader.lead"],
 };
 
-/**
- * Returns the Java methods that ZooKeeper 3.8 runs for an event such as a vote change, in execution order.
- *
- * @param unit whether this ensemble counts quorums in votes or in groups
- */
+/** The methods that ZooKeeper 3.8 runs for a fact, in execution order. */
 export function javaReferencesOf(fact: Fact, unit: Support["unit"]): string[] {
   const methods = [...precedingMethods(fact), ...methodsOf[fact.kind]];
   return methods.map((name) => (name === verifier ? verifiers[unit] : name));
@@ -42,7 +35,7 @@ function precedingMethods(fact: Fact): readonly string[] {
 }
 
 const methodsOf: Record<Fact["kind"], readonly string[]> = {
-  // Other servers notice a crash in this Java method, when their connection to the crashed server closes.
+  // Where other servers notice that the connection has closed.
   crashed: ["QuorumCnxManager.RecvWorker.run"],
   looking: ["QuorumPeer.run", "FastLeaderElection.lookForLeader"],
   "still-looking": ["FastLeaderElection.lookForLeader"],

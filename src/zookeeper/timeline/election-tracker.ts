@@ -13,58 +13,43 @@ import { NetworkSplit } from "../../trace/trackers/partition-side.ts";
 import { hasGuessedState, wasAlreadyRunning } from "./unknown-periods.ts";
 import { type EventAtLine, VoteTracker } from "./vote-tracker.ts";
 
-/** An election that has a winner, with each server's state and votes at the time of the decision. */
+/** Holds each server's state and votes at the time of the decision. */
 export interface WonElection {
-  /** The ensemble, with the members that it had during this election. */
   readonly cluster: TraceCluster;
   readonly decide: EventAtLine<DecideEvent>;
   readonly standings: ReadonlyMap<number, VoteTracker>;
   readonly reach: NetworkReach;
-  /**
-   * Votes that came too late for this election. Maps each sid to the first vote that the server cast for itself after
-   * the leader was chosen.
-   */
+  /** Each server's first vote for itself after the leader was chosen. */
   readonly later: ReadonlyMap<number, EventAtLine<VoteEvent>>;
-  /**
-   * A leader can be LOOKING briefly, and then lead again because its followers still follow it. In that case, this is
-   * the `decide` event in which it resumed leading.
-   */
+  /** Set if the leader was briefly LOOKING, and led again because its followers still followed it. */
   readonly returned?: EventAtLine<DecideEvent>;
 }
 
 /** Which servers can reach each other, according to the scenario's steps. */
 export interface NetworkReach {
-  /** The sids on each side of the current network partition. Null if there is no partition. */
+  /** The sides of the current partition, or null. */
   readonly groups: readonly (readonly number[])[] | null;
   readonly partitioned: number;
-  /** The network links that are currently cut. */
   readonly links: NetworkSplit;
-  /** The trace line of the scenario's last `cut` step. It is 0 before the first `cut` step and after a `heal` step. */
+  /** The trace line of the last `cut` step. It is 0 before the first one and after a `heal` step. */
   readonly linksCut: number;
-  /** Maps each paused server's sid to the trace line of the scenario step that paused it. */
+  /** The trace line of the step that paused each server. */
   readonly paused: ReadonlyMap<number, number>;
 }
 
 interface Election extends WonElection {
   readonly later: Map<number, EventAtLine<VoteEvent>>;
-  /**
-   * True if the election's winner has itself decided to lead. Followers can choose the winner earlier, and until the
-   * winner decides, this is false.
-   */
+  /** False while only followers have chosen the winner. */
   readonly certain: boolean;
 }
 
-/**
- * Processes trace events one by one, and keeps the current state of every server. For each leader, it also remembers
- * how that leader was elected. Memory use does not grow with the length of the trace.
- */
+/** Tracks every server's state, and how each leader was elected. Memory use does not grow with the trace. */
 export class ElectionTracker {
   #header: Header;
   readonly #standings = new Map<number, VoteTracker>();
-  /** The election that each current leader won, by sid. */
   readonly #elections = new Map<number, Election>();
   readonly #former = new Map<number, Election>();
-  /** Maps each sid to the first trace line at which the server's state is known. A real log may begin late. */
+  /** The first trace line at which each server's state is known. A real log may begin late. */
   readonly #knownFrom = new Map<number, number>();
   #reach: NetworkReach;
   #result: EventAtLine<ResultEvent> | undefined;
@@ -84,7 +69,7 @@ export class ElectionTracker {
       this.#knownFrom.set(sid, Number.POSITIVE_INFINITY);
   }
 
-  /** The trace header, with its server list updated after each reconfiguration. */
+  /** Its server list follows reconfigurations. */
   get header(): Header {
     return this.#header;
   }
@@ -101,12 +86,11 @@ export class ElectionTracker {
     return this.#result;
   }
 
-  /** True once any server has counted a quorum of votes and chosen a leader. */
   get hasElected(): boolean {
     return this.#hasElected;
   }
 
-  /** Whether any server has voted for a candidate. An observer's empty vote does not count. */
+  /** An observer's empty vote does not count. */
   get hasVotes(): boolean {
     return this.#hasVotes;
   }
@@ -115,7 +99,7 @@ export class ElectionTracker {
     return this.#hasChangedMembers;
   }
 
-  /** The trace line of the most recent `decide` event of any server, or 0 if there was none. */
+  /** The trace line of the last `decide` event, or 0. */
   get lastDecision(): number {
     return this.#lastDecision;
   }
@@ -124,10 +108,7 @@ export class ElectionTracker {
     return this.#elections.get(leader);
   }
 
-  /**
-   * Checks whether the state of server `sid` is unknown at a given line of the trace. This happens when the server's
-   * log begins later, or is missing. Call this only after all events have been added.
-   */
+  /** True if the server's log begins later, or is missing. Call this only after all events have been added. */
   isUnknownAt(sid: number, line: number): boolean {
     const known = this.#knownFrom.get(sid);
     return known !== undefined && (line < known || known === Number.POSITIVE_INFINITY);
@@ -166,15 +147,13 @@ export class ElectionTracker {
     for (const { later } of this.#elections.values()) if (!later.has(event.sid)) later.set(event.sid, { event, line });
   }
 
-  /** Records that a server chose a leader. */
   #decided(decide: EventAtLine<DecideEvent>): void {
     const { sid, leader, via, electionEpoch } = decide.event;
     this.#lastDecision = decide.line;
     if (via === "quorum") this.#hasElected = true;
     const known = this.#elections.get(leader);
     if (sid !== leader) {
-      // A follower can choose a server that is already leading. In that case it only rejoins, so record no new
-      // election.
+      // A follower that chooses a server that is already leading only rejoins.
       const leads = known?.certain === true || this.#leadsSince(leader, electionEpoch);
       const isNew = !leads && known?.decide.event.electionEpoch !== electionEpoch;
       if (via === "quorum" && isNew) this.#won(decide, false);
@@ -182,23 +161,18 @@ export class ElectionTracker {
     }
     const former = this.#former.get(leader);
     if (via === "quorum") this.#won(decide, true);
-    // This election was already recorded when a follower chose the winner. Now the winner has decided too, so mark the
-    // record as certain.
+    // A follower's decision has already recorded this election.
     else if (known?.decide.event.electionEpoch === electionEpoch)
       this.#elections.set(leader, { ...known, certain: true });
     else if (former) this.#elections.set(leader, { ...former, returned: decide });
     else this.#won(decide, true);
   }
 
-  /**
-   * Checks whether server `leader` is still LEADING from an earlier election. `electionEpoch` identifies the current
-   * election.
-   */
+  /** Whether `leader` is still LEADING from an election before `electionEpoch`. */
   #leadsSince(leader: number, electionEpoch: number): boolean {
     const { state, changed } = this.#standing(leader);
     if (state !== "LEADING" || this.header.source === "simulation") return state === "LEADING";
-    // In real logs, LEADING does not prove that the leader won an earlier election. It may simply have finished this
-    // election before its follower did. Compare the electionEpochs to tell the two cases apart.
+    // In real logs, the leader may simply have finished this election before its follower did.
     const server = this.header.cluster.servers.find(({ sid }) => sid === leader);
     return (changed?.event.electionEpoch ?? server?.electionEpoch) !== electionEpoch;
   }

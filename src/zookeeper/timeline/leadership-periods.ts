@@ -5,20 +5,17 @@ import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 /** A period in which one server is LEADING. Pausing the server does not end it. */
 export interface LeaderTerm {
   readonly sid: number;
-  /** The event in which the server became LEADING. Undefined if it was LEADING before the trace's first event. */
+  /** Undefined if the server was LEADING before the first event. */
   readonly began: Occurrence<StateEvent> | undefined;
   readonly decision: Occurrence<DecideEvent> | undefined;
-  /**
-   * The event in which the leader started serving clients. Undefined if it never did, or if the trace does not show it.
-   */
+  /** Undefined if the leader never served, or if the trace does not show it. */
   readonly serving: Occurrence<PhaseEvent> | undefined;
-  /** The event in which the server stopped LEADING. Undefined if it is still LEADING at the end of the trace. */
+  /** Undefined if the server is still LEADING at the end. */
   readonly ended: Occurrence<StateEvent> | undefined;
 }
 
 type OpenTerm = { -readonly [Field in keyof LeaderTerm]: LeaderTerm[Field] };
 
-/** Returns every period in which a server was LEADING, sorted by start time. */
 export function findLeaderTerms(view: ZooKeeperView): LeaderTerm[] {
   const terms: OpenTerm[] = [];
   const open = new Map<number, OpenTerm>();

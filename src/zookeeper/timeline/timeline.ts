@@ -1,9 +1,6 @@
 /**
- * Answers questions about a ZooKeeper trace, such as what a server was doing or who was elected. Output code should ask
- * the timeline instead of interpreting the events itself. Results are computed on first use and cached.
- *
- * A `moment` is an index into `view.trace.events`, and means "just before that event". An `Occurrence` is an event with
- * its index and its line in the trace.
+ * Output code should ask the timeline instead of interpreting the events itself. Results are computed on first use.
+ * A `moment` is an index into `view.trace.events`, and means "just before that event".
  */
 
 import { sameVote } from "../../trace/cluster/compare-votes.ts";
@@ -21,34 +18,29 @@ import { findLeaderTerms, type LeaderTerm } from "./leadership-periods.ts";
 import { isElectionUnfinished } from "./unfinished-election.ts";
 import { findUnknownStretches, type UnknownStretch } from "./unknown-periods.ts";
 
-/** What a server is doing, or `unknown` if the logs do not show it. */
 export type ServerSituation = ServerActivity | { readonly kind: "unknown" };
 
 /** Two or more servers are LEADING at the same time, for 1 ms or longer. A paused server does not count. */
 export interface LeaderOverlap extends Span {
   readonly sids: readonly number[];
-  /** How long there were several leaders, in ms. If there still are, the time is counted to the end of the trace. */
+  /** Counted to the end of the trace if there still are several leaders. */
   readonly ms: number;
-  /** The trace lines that prove that several servers were LEADING at once. */
+  /** The trace lines that prove it. */
   readonly events: readonly number[];
 }
 
-/** The outages in a trace. An outage is a period in which clients cannot write, although they could earlier. */
+/** An outage is a period in which clients cannot write, although they could earlier. */
 export interface OutageSummary {
-  /** The outages that are over, in order. */
+  /** Only those that are over. */
   readonly outages: readonly Outage[];
-  /** True if the ensemble has stopped serving clients and still has no leader when the trace ends. */
+  /** True if the ensemble has stopped serving and has no leader at the end. */
   readonly isLost: boolean;
 }
 
-/** The situation at the end of a trace: there is a leader, there is none, or the logs do not show it. */
 export type Outcome =
   | {
       readonly kind: "leader";
       readonly leader: number;
-      /**
-       * Whether a quorum follows the final leader: yes ("shown"), no ("missing"), or the logs do not say ("unknown").
-       */
       readonly quorum: "shown" | "unknown" | "missing";
     }
   /** No server leads with a quorum. */
@@ -60,7 +52,7 @@ export type Outcome =
 
 export class Timeline {
   readonly view: ZooKeeperView;
-  /** The number of trace events, which is also the index that stands for the end of the trace. */
+  /** The moment after the last event. */
   readonly end: number;
   #histories: ServerHistories | undefined;
   #unknown: readonly UnknownStretch[] | undefined;
@@ -69,40 +61,32 @@ export class Timeline {
   #service: OutageSummary | undefined;
   #outcome: Outcome | undefined;
 
-  /** Do not call this directly. Use `timelineOf`, which caches one timeline per trace view. */
+  /** Use `timelineOf`, which caches one timeline per view. */
   constructor(view: ZooKeeperView) {
     this.view = view;
     this.end = view.trace.events.length;
   }
 
-  /** Returns what a server is doing just before the trace event at index `moment`. */
   serverAt(sid: number, moment: number): ServerSituation {
     const isUnknown = this.unknownStretches.some((one) => one.sid === sid && one.from <= moment && moment <= one.to);
     return isUnknown ? { kind: "unknown" } : this.#servers.activityAt(sid, moment);
   }
 
-  /**
-   * Returns a server's state, such as LOOKING, just before event index `moment`, even if it is paused or cut off.
-   * Undefined if the logs do not show it.
-   */
+  /** The state even of a paused or cut-off server. Undefined if the logs do not show it. */
   stateAt(sid: number, moment: number): ServerState | undefined {
     return this.serverAt(sid, moment).kind === "unknown" ? undefined : this.view.servers.of(sid, moment)?.state;
   }
 
-  /**
-   * Returns the leader that server `sid` had chosen just before event index `moment`, even if the server is paused or
-   * cut off.
-   */
+  /** The leader even of a paused or cut-off server. */
   leaderOf(sid: number, moment: number): number | undefined {
     return this.#servers.leaderAt(sid, moment) ?? undefined;
   }
 
-  /** Returns a server's last vote before the event at index `moment`. Votes from its earlier elections do not count. */
+  /** Votes from the server's earlier elections do not count. */
   voteAt(sid: number, moment: number): Occurrence<VoteEvent> | undefined {
     return this.#servers.voteAt(sid, moment);
   }
 
-  /** Returns the sorted sids of `leader`'s followers just before the event at index `moment`, without observers. */
   followersAt(leader: number, moment: number): number[] {
     return sidsOf(this.view.trace.header.cluster.servers).filter((sid) => {
       const now = this.serverAt(sid, moment);
@@ -110,10 +94,7 @@ export class Timeline {
     });
   }
 
-  /**
-   * Returns the sorted sids of all servers that voted for the leader in a `decide` event. The event's own list can be
-   * shorter, because it has only the votes that the deciding server had counted.
-   */
+  /** The event's own list can be shorter: it has only the votes that the deciding server had counted. */
   votersFor({ event, index }: Occurrence<DecideEvent>): number[] {
     const others = [...votersOf(this.view.clusterAt(index))].filter((sid) => {
       const { kind } = this.serverAt(sid, index);
@@ -123,13 +104,12 @@ export class Timeline {
     return sortUnique([...event.supporters, ...others]);
   }
 
-  /** Every period in which a server was LEADING, in order. */
   get terms(): readonly LeaderTerm[] {
     this.#terms ??= findLeaderTerms(this.view);
     return this.#terms;
   }
 
-  /** Every period in which several servers were LEADING at once, in order. All output formats must report these. */
+  /** All output formats must report these. */
   get overlaps(): readonly LeaderOverlap[] {
     this.#overlaps ??= this.#findOverlaps();
     return this.#overlaps;
@@ -145,7 +125,6 @@ export class Timeline {
     return this.#service;
   }
 
-  /** Which server leads at the end of the trace, if any. */
   get outcome(): Outcome {
     this.#outcome ??= this.#findOutcome();
     return this.#outcome;
@@ -162,8 +141,7 @@ export class Timeline {
       const moment = (began?.index ?? -1) + 1;
       const shown = leaderships.filter((one) => {
         const { kind } = this.serverAt(one.sid, moment);
-        // In real logs, a leader that goes silent may have crashed. Treat it as still LEADING only if a later event
-        // shows when its leadership ended.
+        // A leader that goes silent may have crashed. It counts only if a later event ends its leadership.
         if (kind === "silent") return one.ended !== undefined;
         return kind === "leads" || kind === "elected";
       });
@@ -185,8 +163,7 @@ export class Timeline {
       if (silent) for (const { sid } of silent) tracker.silence(sid);
     });
     tracker.finish();
-    // Incomplete logs can make an outage look as if it never ended. So set `isLost` only if the trace's result also
-    // says that there is no leader.
+    // Incomplete logs can make an outage look endless, so the result must also say that there is no leader.
     return { outages: tracker.outages, isLost: tracker.isInOutage && result?.leader === null };
   }
 
@@ -211,7 +188,7 @@ export class Timeline {
 
 const timelines = new WeakMap<ZooKeeperView, Timeline>();
 
-/** Returns the cached timeline of a trace. The trace may lack `send`, `receive` and `timeout` events. */
+/** The trace may lack `send`, `receive` and `timeout` events. */
 export function timelineOf(view: ZooKeeperView): Timeline {
   const timeline = timelines.get(view) ?? new Timeline(view);
   timelines.set(view, timeline);

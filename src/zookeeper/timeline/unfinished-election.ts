@@ -1,21 +1,14 @@
-/** Detects logs that end in the middle of an election, so that no server has won or lost yet. */
-
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Header, ServerState, TraceServer } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 
-/**
- * An election counts as stuck after this many ms without a vote. A normal election ends about 200 ms after the last
- * vote.
- */
+/** An election without a vote for this long is stuck. A normal one ends about 200 ms after the last vote. */
 const stuckMs = 2000;
 
 interface TraceEndState {
-  /** When the trace ends, in ms. */
   readonly t: number;
-  /** The time of the last vote, in ms. */
   readonly lastVote: number | undefined;
-  /** Each server's last state in the trace, by sid. Servers whose state never changed are left out. */
+  /** Without the servers whose state never changed. */
   readonly states: ReadonlyMap<number, ServerState>;
 }
 
@@ -30,7 +23,6 @@ export function endsMidElection({ source, cluster }: Header, { t, lastVote, stat
   return guessed !== undefined || have >= need;
 }
 
-/** Checks whether real logs end in the middle of an election, with no leader yet. */
 export function isElectionUnfinished(view: ZooKeeperView): boolean {
   const { header, result, events } = view.trace;
   if (header.source !== "log" || !result || view.leadersAt(events.length).length > 0) return false;

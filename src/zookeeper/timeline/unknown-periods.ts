@@ -4,28 +4,15 @@ import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
 /** A period in which real logs do not show one server's state. */
 export interface UnknownStretch {
   readonly sid: number;
-  /**
-   * Why the server's state is unknown:
-   * - "no-events": no log shows any state of it.
-   * - "before-log": it was already running when its log begins.
-   * - "gap": one of its state changes is missing.
-   */
+  /** "before-log": the server was already running when its log begins. "gap": one of its state changes is missing. */
   readonly reason: "no-events" | "before-log" | "gap";
-  /** The index of a trace event. The server's state is unknown from the moment just before that event. */
+  /** The first and the last moment of the period, as event indexes. */
   readonly from: number;
-  /**
-   * The index of the trace event that ends the period in which the server's state is unknown. Equals the number of
-   * events if the period never ends.
-   */
   readonly to: number;
-  /**
-   * The trace line that next shows this server's state, as an array with one line number. The array is empty if no
-   * later line shows the state.
-   */
+  /** The trace line that next shows the server's state, if any. */
   readonly events: readonly number[];
 }
 
-/** Finds the periods in which real logs do not show a server's state. */
 export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
   const { header, events } = view.trace;
   if (header.source !== "log") return [];
@@ -41,15 +28,14 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
       if (before === undefined && wasAlreadyRunning(event)) {
         stretches.push({ ...end, reason: "before-log", from: 0 });
       } else if (before !== undefined && before !== event.from) {
-        // The log has skipped a state change, so the server's state is unknown for a while. A period of unknown state
-        // begins just before the event at index `from`. The state is still known right after the server's last event,
-        // so `from` is that event's index plus 2, not plus 1.
+        // The log has skipped a state change. The state is still known right after the server's last event, hence plus
+        // 2.
         const from = (lastSeen.get(sid) ?? 0) + 2;
         if (from <= index) stretches.push({ ...end, reason: "gap", from });
       }
       states.set(sid, event.to);
     }
-    // Ignore `send`, `receive` and `timeout` events, so that the result is the same for a trace that omits them.
+    // The result must be the same for a trace that omits these events.
     if (event.type !== "send" && event.type !== "receive" && event.type !== "timeout") lastSeen.set(sid, index);
   });
   for (const server of header.cluster.servers) {
@@ -60,12 +46,11 @@ export function findUnknownStretches(view: ZooKeeperView): UnknownStretch[] {
   return stretches;
 }
 
-/** Checks whether a server was already running when its log begins. Pass the server's first `state` event. */
+/** Pass the server's first `state` event. */
 export function wasAlreadyRunning({ from, reason }: StateEvent): boolean {
   return from === "DOWN" && reason !== "start" && reason !== "restart";
 }
 
-/** Checks whether a server's state in the trace header is only a guess, because no log shows it. */
 export function hasGuessedState({ inferred = [] }: TraceServer): boolean {
   return inferred.includes("state");
 }

@@ -13,35 +13,27 @@ export interface EventAtLine<Event> {
   readonly line: number;
 }
 
-/** Returns a server's initial vote, or null if it has none or is an observer. */
 export function ownVote(initial: EventAtLine<VoteEvent> | undefined): Vote | null {
   return initial && initial.event.vote.leader !== null ? initial.event.vote : null;
 }
 
-/** Tracks one server's state and votes. It keeps only the latest event of each kind, so its memory stays constant. */
+/** Keeps only the latest event of each kind, so its memory stays constant. */
 export class VoteTracker {
   readonly sid: number;
   state: ServerState;
-  /** The server's last state change; undefined if it is still in its initial state. */
+  /** Undefined if the server is still in its initial state. */
   changed: EventAtLine<StateEvent> | undefined;
-  /** The server's first vote in its current election. */
   initial: EventAtLine<VoteEvent> | undefined;
   vote: EventAtLine<VoteEvent> | undefined;
   tally: EventAtLine<TallyEvent> | undefined;
   decision: EventAtLine<DecideEvent> | undefined;
-  /** True if the server has served clients since its last state change. Assumed true if that change was not logged. */
+  /** Since the last state change. Assumed true if that change was not logged. */
   hasServed = false;
-  /**
-   * The first vote (`initial`) and the last vote (`vote`) that this server cast in its previous election. Both are
-   * forgotten when the server restarts.
-   */
+  /** The first and the last vote of the previous election. Both are forgotten when the server restarts. */
   before:
     | { readonly initial: EventAtLine<VoteEvent> | undefined; readonly vote: EventAtLine<VoteEvent> | undefined }
     | undefined;
-  /**
-   * The votes that this server has sent since it last became LOOKING, but that the network lost. Maps the recipient's
-   * sid to the trace line of the first loss.
-   */
+  /** Per recipient, the trace line of the first vote that was lost since the server became LOOKING. */
   lost: ReadonlyMap<number, number> = new Map();
 
   constructor(sid: number, state: ServerState) {
@@ -81,7 +73,6 @@ export class VoteTracker {
     }
   }
 
-  /** Returns a copy that later events do not change. */
   copy(): VoteTracker {
     return Object.assign(new VoteTracker(this.sid, this.state), this);
   }

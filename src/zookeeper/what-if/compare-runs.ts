@@ -5,11 +5,7 @@ import { toChangeFact } from "./describe-change.ts";
 import type { Runner } from "./rerun-with-changes.ts";
 import type { WhatIf } from "./result-types.ts";
 
-/**
- * Runs a scenario without and with the changes, and finds the first difference between the runs.
- *
- * @throws {InputError} if the changes make the cluster invalid
- */
+/** @throws InputError if the changes make the cluster invalid */
 export function runWhatIf(cluster: Cluster, changes: readonly Change[], { change, run }: Runner): WhatIf {
   const [before, after] = [run(cluster), run(change(cluster, changes))];
   return {

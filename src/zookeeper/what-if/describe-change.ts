@@ -2,7 +2,6 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChange } from "../../scenario/model/what-if-change.ts";
 import type { ChangeFact, StartOrder } from "./result-types.ts";
 
-/** Prepares a `--what-if` change for printing, by adding its command-line text and the value that it replaces. */
 export function toChangeFact(change: Change, cluster: Cluster): ChangeFact {
   const text = formatChange(change);
   if (change.field === "start") return { text, field: "start", value: change.order, was: startOrder(cluster) };
@@ -21,9 +20,6 @@ export function toChangeFact(change: Change, cluster: Cluster): ChangeFact {
   }
 }
 
-/**
- * Returns the order in which a scenario starts its servers. Example: `[[1], [2, 3]]` is S1, then S2 and S3 together.
- */
 export function startOrder({ steps }: Cluster): StartOrder {
   return steps.flatMap(({ action }) => (action.kind === "start" ? [action.sids] : []));
 }

@@ -5,37 +5,25 @@ import { moveInStartOrder } from "./propose-changes.ts";
 import type { Trials } from "./rerun-with-changes.ts";
 import type { ExplainedRun, StartOrder } from "./result-types.ts";
 
-/**
- * A list of scenario changes after one entry was made smaller or removed. For example, "set the zxid to 10" (`change`)
- * became "set the zxid to 9" (`instead`). `instead` is null if the entry was removed.
- */
+/** The changes after `change` was reduced to `instead`, or removed if that is null. */
 interface ReducedChanges {
   readonly change: Change;
   readonly instead: Change | null;
   readonly changes: readonly Change[];
 }
 
-/**
- * A simulation which shows that a smaller change to the scenario is not enough to make a server win. For example, the
- * server wins with zxid 10, but lost in this run with zxid 9.
- */
+/** A run which shows that the reduced change is not enough. */
 interface FailedReduction extends ReducedChanges {
   readonly run: ExplainedRun;
 }
 
-/**
- * The smallest scenario changes that make a server win the election. Each run in `attempts` partly or fully undoes one
- * of these changes, and shows that the server then loses.
- */
+/** Each of `attempts` partly or fully undoes one of the changes, and shows that the server then loses. */
 interface Minimal {
   readonly changes: readonly Change[];
   readonly attempts: readonly FailedReduction[];
 }
 
-/**
- * Minimizes a list of scenario changes, such as a raised zxid, that make server `trials.sid` win the election. Each
- * change is removed or reduced as far as the server still wins. Returns undefined if a required simulation cannot run.
- */
+/** Removes or reduces each change as far as the server still wins. Undefined if a required simulation cannot run. */
 export function minimizeChanges(trials: Trials, changes: readonly Change[]): Minimal | undefined {
   let kept = dropUnneededChanges(trials, changes);
   for (;;) {
@@ -63,12 +51,7 @@ function proveMinimal(
   return attempts.length === smaller.length ? { changes, attempts } : undefined;
 }
 
-/**
- * Returns the list of scenario changes without `removed`.
- *
- * Turning an observer into a voter can take two changes: a new role and a quorum group. If the role change is removed,
- * the group change is removed with it.
- */
+/** Turning an observer into a voter can take a role and a group. The group goes with the role. */
 function without(changes: readonly Change[], removed: Change): Change[] {
   return changes.filter(
     (change) =>
@@ -76,12 +59,7 @@ function without(changes: readonly Change[], removed: Change): Change[] {
   );
 }
 
-/**
- * Returns a copy of `changes` in which `change` is reduced by one step. For example, "set the zxid to 10" becomes "set
- * the zxid to 9". A change that has no smaller form is removed.
- *
- * Returns undefined for a change of quorum group, which cannot be removed by itself.
- */
+/** A change without a smaller form is removed. Undefined for a group, which cannot be removed by itself. */
 function nextSmaller(trials: Trials, changes: readonly Change[], change: Change): ReducedChanges | undefined {
   if (change.field === "group") return undefined;
   const instead = reduceChange(trials, change);
@@ -93,33 +71,21 @@ function replaceChange(changes: readonly Change[], change: Change, instead: Chan
   return changes.map((other) => (other === change ? instead : other));
 }
 
-/**
- * Moves a scenario change one step back towards the original scenario. For example, "set the zxid to 10" becomes "set
- * the zxid to 9". Returns null if nothing would be left of the change.
- */
+/** One step back towards the original scenario. Null if nothing would be left of the change. */
 function reduceChange({ cluster, sid }: Trials, change: Change): Change | null {
   if (change.field === "start") return laterStart(change.order, startOrder(cluster), sid);
   const range = rangeOf(cluster, change);
   return range && range.value - range.was > 1n ? withValue(change, range.value - 1n) : null;
 }
 
-/**
- * Moves server `sid` one step later in the start order, back towards its place in `originalOrder`. Returns the new
- * order as a scenario change, or null if the server would reach its original place.
- */
+/** Moves `sid` one step later. Null if it would reach its original place. */
 function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): Change | null {
   const place = (sids: StartOrder) => sids.findIndex((step) => step.includes(sid));
   const next = place(order) + 1;
   return next < place(originalOrder) ? { field: "start", order: moveInStartOrder(order, sid, next) } : null;
 }
 
-/**
- * Finds the lowest zxid or epoch with which server `trials.sid` still wins the election, by binary search. Returns the
- * list of scenario changes, updated with that value.
- *
- * @param smaller a reduced version of the list that is already known to win. The search continues downwards from its
- *   value. If it did not lower a zxid or epoch, its list is returned as it is.
- */
+/** A binary search for the lowest zxid or epoch that still wins, below `smaller`, which is known to win. */
 function findLowestValue(trials: Trials, changes: readonly Change[], smaller: ReducedChanges): readonly Change[] {
   const { change } = smaller;
   const range = smaller.instead && rangeOf(trials.cluster, smaller.instead);
@@ -133,7 +99,6 @@ function findLowestValue(trials: Trials, changes: readonly Change[], smaller: Re
   return replaceChange(changes, change, withValue(change, high));
 }
 
-/** Returns the original and the new value of a zxid or epoch change. Undefined for other changes. */
 function rangeOf(cluster: Cluster, change: Change): { was: bigint; value: bigint } | undefined {
   const server = "sid" in change ? cluster.servers.find(({ sid }) => sid === change.sid) : undefined;
   if (!server || (change.field !== "zxid" && change.field !== "epoch")) return undefined;

@@ -3,7 +3,6 @@ import type { Explanation } from "../explain/explanation.ts";
 import { finalLeaderOf } from "../explain/first-difference.ts";
 import type { ExplainedRun, SmallestChange, WhatIf, WhyNot } from "./result-types.ts";
 
-/** The outcome of one run of the scenario. */
 interface Outcome
   extends Pick<Explanation, "answer" | "others">,
     Pick<ResultEvent, "rounds" | "notifications" | "t" | "servers"> {
@@ -12,7 +11,6 @@ interface Outcome
 
 type Found = Extract<SmallestChange, { kind: "found" }>;
 
-/** The answer to `--why-not`. */
 export interface WhyNotData extends Omit<WhyNot, "before" | "smallest" | "isBack"> {
   /** True if the server named in `--why-not` is already the leader. */
   readonly leads: boolean;
@@ -23,20 +21,15 @@ export interface WhyNotData extends Omit<WhyNot, "before" | "smallest" | "isBack
   readonly smallest: (Omit<Found, "after"> & { readonly after: Outcome }) | Exclude<SmallestChange, Found> | null;
 }
 
-/**
- * The answer to `--what-if`: the outcomes without and with the changes, and the first point at which the runs differ.
- */
 export interface WhatIfData extends Omit<WhatIf, "before" | "after"> {
   readonly before: Outcome;
   readonly after: Outcome;
 }
 
-/** Converts a `--why-not` result to its JSON document. Zxids are still bigints. */
 export function toWhyNotData({ sid, loss, gaveUp, smallest }: WhyNot): WhyNotData {
   return { sid, leads: loss === null, loss, gaveUp, smallest: smallest && smallestData(smallest) };
 }
 
-/** Converts a `--what-if` result to its JSON document. Zxids are still bigints. */
 export function toWhatIfData({ changes, text, before, after, parting }: WhatIf): WhatIfData {
   return { changes, text, before: outcomeData(before), after: outcomeData(after), parting };
 }

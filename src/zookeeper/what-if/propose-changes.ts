@@ -6,16 +6,12 @@ import { maxEpoch, maxZxid } from "../../zxid.ts";
 import type { Explanation, Loss } from "../explain/explanation.ts";
 import { startOrder } from "./describe-change.ts";
 
-/**
- * Alternative ways to help a server win the election, in the order in which to try them. Each is a list of scenario
- * changes.
- */
+/** Alternative ways to help a server win, in the order in which to try them. */
 export type Fixes = readonly (readonly Change[])[];
 
-/** The highest usable zxid. FastLeaderElection ignores a zxid of all ones (`lastLoggedZxid == -1`). */
+/** FastLeaderElection ignores a zxid of all ones (`lastLoggedZxid == -1`). */
 const highestZxid = maxZxid - 1n;
 
-/** Proposes scenario changes that fix the reason why a server lost. Example: raise its zxid if it lost by zxid. */
 export function proposeFixes(loss: Loss, cluster: Cluster, explanation: Explanation): Fixes {
   const { sid, criterion, own, winner } = loss;
   switch (criterion) {
@@ -48,7 +44,7 @@ export function proposeFixes(loss: Loss, cluster: Cluster, explanation: Explanat
   }
 }
 
-/** Returns the changes that turn an observer into a voter. With hierarchical quorums, it joins the winner's group. */
+/** With hierarchical quorums, the new voter joins the winner's group. */
 function makeVoter(sid: number, { servers }: Cluster, winner: Vote | null): Change[] {
   const grouped = servers.filter(({ group }) => group !== undefined);
   const group = (grouped.find((server) => server.sid === winner?.leader) ?? grouped[0])?.group;
@@ -56,10 +52,7 @@ function makeVoter(sid: number, { servers }: Cluster, winner: Vote | null): Chan
   return group === undefined ? [role] : [role, { field: "group", sid, value: group }];
 }
 
-/**
- * Suggests removing a server's crash from the scenario, to help that server win the election. Without the crash, it
- * might stay the leader or have newer data.
- */
+/** Without its crash, the server might stay the leader or have newer data. */
 function proposeNoCrash(sid: number, { steps }: Cluster): Fixes {
   const fails = steps.some(({ action }) =>
     action.kind === "start" ? action.failed?.includes(sid) : action.kind === "fail" && action.sids.includes(sid),
@@ -75,18 +68,11 @@ function proposeEpoch(sid: number, value: number): Fixes {
   return value > maxEpoch ? [] : [[{ field: "epoch", sid, value }]];
 }
 
-/**
- * Suggests two ways for server `sid` to beat the winning vote. It can get the winner's zxid plus 1, or the winner's
- * epoch plus 1.
- */
 function proposeHigherVote(sid: number, winner: Vote): Fixes {
   return [...proposeZxid(sid, winner.zxid + 1n), ...proposeEpoch(sid, winner.peerEpoch + 1)];
 }
 
-/**
- * Suggests earlier start times for a server that lost because it started after the leader was chosen. The suggestion
- * closest to the original start order comes first.
- */
+/** The order closest to the original comes first. */
 function proposeEarlierStart({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explanation): Fixes {
   const order = startOrder(cluster);
   const indexes = cluster.steps.flatMap(({ action }, index) => (action.kind === "start" ? [index] : []));
@@ -101,12 +87,7 @@ function proposeEarlierStart({ sid, decided = 0 }: Loss, cluster: Cluster, { par
     .map((at) => [{ field: "start", order: moveInStartOrder(order, sid, at) }]);
 }
 
-/**
- * Moves server `sid` into the group at index `at`. `order` lists groups of servers that start together. A group that
- * becomes empty is removed.
- *
- * Example: moving server 3 to index 0 turns [[1], [2], [3]] into [[1, 3], [2]].
- */
+/** Moving server 3 to index 0 turns [[1], [2], [3]] into [[1, 3], [2]]. */
 export function moveInStartOrder(order: readonly (readonly number[])[], sid: number, at: number): number[][] {
   return order
     .map((sids, index) => {
@@ -116,10 +97,7 @@ export function moveInStartOrder(order: readonly (readonly number[])[], sid: num
     .filter((sids) => sids.length > 0);
 }
 
-/**
- * Suggests voting servers that could be started, so that server `sid` gets a quorum. Servers with a worse vote than
- * `sid` come first, because they cannot beat it.
- */
+/** Servers with a worse vote than `sid` come first, because they cannot beat it. */
 function proposeAnotherVoter(sid: number, { servers }: Cluster, { answer }: Explanation, own: Vote | null): Fixes {
   const up = answer.kind === "none" ? answer.up : [];
   const able = servers.filter((server) => {

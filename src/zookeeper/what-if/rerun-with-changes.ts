@@ -4,22 +4,13 @@ import { type Change, formatChanges } from "../../scenario/model/what-if-change.
 import { finalLeaderOf } from "../explain/first-difference.ts";
 import type { ExplainedRun } from "./result-types.ts";
 
-/**
- * Functions that modify and simulate a scenario. They are passed in, so that the what-if code does not import the
- * simulator.
- */
+/** Passed in, so that the search does not import the simulator. */
 export interface Runner {
-  /**
-   * Returns the cluster with the changes applied.
-   *
-   * @throws {InputError} if the changed cluster is invalid
-   */
+  /** @throws InputError if the changed cluster is invalid */
   change(cluster: Cluster, changes: readonly Change[]): Cluster;
-  /** Simulates the cluster and explains what happens. */
   run(cluster: Cluster): ExplainedRun;
 }
 
-/** A scenario, the result of its original run (`before`), and the functions to run it again. */
 export interface RerunnableScenario extends Runner {
   readonly cluster: Cluster;
   readonly before: ExplainedRun;
@@ -30,23 +21,16 @@ interface Trial {
   readonly run: ExplainedRun;
 }
 
-/**
- * Maximum number of simulations that `--why-not` runs to find a change that makes a server win. The built-in scenarios
- * need about ten.
- */
+/** The built-in scenarios need about ten. */
 export const maxRuns = 300;
 
-/**
- * Simulates variants of a scenario to find one in which server `sid` wins the election. Caches the result of each
- * variant.
- */
+/** Simulates and caches variants of a scenario, to find one in which server `sid` wins. */
 export class Trials {
   readonly cluster: Cluster;
   readonly sid: number;
   readonly #runner: Runner;
   readonly #known = new Map<string, Trial | undefined>();
 
-  /** @param sid the server that should win the election */
   constructor({ cluster, before, ...runner }: RerunnableScenario, sid: number) {
     this.cluster = cluster;
     this.sid = sid;
@@ -54,7 +38,7 @@ export class Trials {
     this.#known.set("", { cluster, run: before });
   }
 
-  /** Runs the scenario with these changes. Returns undefined if they make it invalid, or if `maxRuns` is reached. */
+  /** Undefined if the changes make the scenario invalid, or if `maxRuns` is reached. */
   runWith(changes: readonly Change[]): Trial | undefined {
     const key = formatChanges(changes);
     if (!this.#known.has(key)) this.#known.set(key, this.#known.size < maxRuns ? this.#try(changes) : undefined);

@@ -1,10 +1,7 @@
-/** The results of `--what-if` and `--why-not`, from which the text, the tables and the JSON output are rendered. */
-
 import type { ResultEvent } from "../../trace/format/events.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explain/explanation.ts";
 import type { FirstDivergence } from "../explain/first-difference.ts";
 
-/** The result of running a scenario, and its explanation. */
 export interface ExplainedRun {
   readonly explanation: Explanation;
   readonly result: ResultEvent;
@@ -28,10 +25,7 @@ export type ChangeFact = {
   | { readonly field: "start"; readonly value: StartOrder; readonly was: StartOrder }
 );
 
-/**
- * The order in which a scenario starts its servers. Example: [[1], [2, 3]] starts S1 first, and then S2 and S3
- * together.
- */
+/** [[1], [2, 3]] starts S1 first, and then S2 and S3 together. */
 export type StartOrder = readonly (readonly number[])[];
 
 /**
@@ -54,29 +48,23 @@ export interface Attempt {
 
 /** Why `--why-not` found no change to the scenario that makes the server win. */
 export type NoChange =
-  /** The input is real server logs. `--why-not` cannot rerun those with changes, as it does with a scenario. */
+  /** Real logs cannot be rerun. */
   | "log"
-  /** The scenario starts with a leader and never elects a new one, so there is no election to win. */
+  /** The scenario starts with a leader and never elects a new one. */
   | "no-election"
-  /** The server was cut off from the other servers, so even a better vote would not make it win. */
   | "cut-off"
-  /**
-   * The server cannot gather a quorum, even with the best vote. For example, a partition separates it from too many
-   * voters.
-   */
+  /** The server cannot gather a quorum, even with the best vote. */
   | "no-quorum"
-  /** The winner already has the highest possible epoch and zxid, so no change to the scenario can beat its vote. */
+  /** The winner already has the highest possible epoch and zxid. */
   | "limit"
-  /** `--why-not` gave up: none of the scenario changes that it tried made the given server the leader. */
+  /** The search gave up. */
   | "not-found";
 
-/** The smallest change that makes the server win, or the reason why none was found. */
 export type SmallestChange =
   | {
       readonly kind: "found";
       readonly changes: readonly ChangeFact[];
       readonly text: string;
-      /** The result of simulating the changed scenario, in which the server named in `--why-not` wins. */
       readonly after: ExplainedRun;
       /**
        * Simulations which show that the proposed scenario changes are necessary. Each one partly or fully undoes one
@@ -97,24 +85,19 @@ export type SmallestChange =
       readonly after?: Pick<Explanation, "servers" | "answer"> & { readonly loss: Loss };
     };
 
-/** The reason why a server did not win, and the smallest change that would make it win. */
 export interface WhyNot {
   readonly sid: number;
   readonly before: Explanation;
   /** The reason why the server lost, or null if it is the leader. */
   readonly loss: Loss | null;
-  /** True if the server was down during the election but is running at the end. Always false for real logs. */
+  /** Down during the election, but running at the end. Always false for real logs. */
   readonly isBack: boolean;
   /** The moment at which the server switched its vote to the winner, or null if it never did. */
   readonly gaveUp: VoteChangedFact | ElectionJoinedFact | null;
-  /**
-   * The smallest change to the scenario that would make server `sid` win the election. Null if it is already the
-   * leader.
-   */
+  /** Null if the server is already the leader. */
   readonly smallest: SmallestChange | null;
 }
 
-/** A comparison between a scenario and a changed version of it. */
 export interface WhatIf {
   readonly changes: readonly ChangeFact[];
   readonly text: string;

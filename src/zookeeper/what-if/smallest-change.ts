@@ -7,16 +7,10 @@ import { proposeFixes } from "./propose-changes.ts";
 import { type RerunnableScenario, Trials } from "./rerun-with-changes.ts";
 import type { NoChange, SmallestChange } from "./result-types.ts";
 
-/**
- * `--why-not` adds one change after another to a scenario, until a given server wins the election. It gives up after
- * this many. A large ensemble can need many, because each change starts at most one missing server.
- */
+/** A large ensemble can need many, because each fix starts at most one missing server. */
 const maxFixes = 30;
 
-/**
- * Finds the smallest change to a scenario that makes server `sid` win the election. It repeats three steps: simulate,
- * find why the server lost, and remove that cause.
- */
+/** Repeats three steps: simulate, find why the server lost, and remove that cause. */
 export function findSmallestChange(scenario: RerunnableScenario, sid: number): SmallestChange {
   const trials = new Trials(scenario, sid);
   let changes: readonly Change[] = [];
@@ -37,19 +31,13 @@ export function findSmallestChange(scenario: RerunnableScenario, sid: number): S
   return notFound(trials, changes, "not-found");
 }
 
-/** Merges two lists of scenario changes. If both set the same field of a server, `others` takes precedence. */
+/** If both set the same field of a server, `others` takes precedence. */
 export function mergeChanges(changes: readonly Change[], others: readonly Change[]): Change[] {
   const replaced = new Set(others.map(targetOf));
   return [...changes.filter((change) => !replaced.has(targetOf(change))), ...others];
 }
 
-/**
- * Creates a function that checks whether scenario changes bring a losing server closer to winning. Each of these counts
- * as progress:
- * - The server now loses for a different reason.
- * - The server now loses to a different vote.
- * - The server still lacks a quorum, but the changes start a server that was down.
- */
+/** Progress is losing for another reason or to another vote, or starting a server while a quorum is still missing. */
 function makesProgress(trials: Trials, before: Loss) {
   return (changes: readonly Change[]): boolean => {
     const explanation = trials.runWith(changes)?.run.explanation;
@@ -94,12 +82,7 @@ function notFound(trials: Trials, changes: readonly Change[], reason: NoChange, 
   return { kind: "none", reason, changes: facts, text: formatChanges(changes), ...(after && { after }) };
 }
 
-/**
- * Returns the reason why `--why-not` could not make a server win the election.
- *
- * @param tried true if the search's last step tested at least one scenario change, such as a higher zxid, without
- *   success
- */
+/** `tried` is true if the last step of the search tested at least one change. */
 function reasonOf({ criterion, winner }: Loss, tried: boolean): NoChange {
   if (criterion === "cut-off" || criterion === "no-election") return criterion;
   if (criterion === "short") return "no-quorum";

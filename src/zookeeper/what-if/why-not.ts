@@ -3,12 +3,7 @@ import type { RerunnableScenario } from "./rerun-with-changes.ts";
 import type { WhyNot } from "./result-types.ts";
 import { findSmallestChange } from "./smallest-change.ts";
 
-/**
- * Explains why server `sid` is not the leader, and finds the smallest scenario change that would make it win.
- *
- * @param baseline the scenario to rerun with changes. Real logs cannot be rerun, so for logs, pass their `Explanation`.
- * @param sid a configured server
- */
+/** Real logs cannot be rerun, so for logs `baseline` is their explanation. */
 export function runWhyNot(baseline: RerunnableScenario | Explanation, sid: number): WhyNot {
   const before = "before" in baseline ? baseline.before.explanation : baseline;
   const loss = before.others.find((other) => other.sid === sid);
@@ -23,7 +18,6 @@ export function runWhyNot(baseline: RerunnableScenario | Explanation, sid: numbe
   return { sid, before, loss, isBack, gaveUp: findSwitchToWinner(before, loss), smallest };
 }
 
-/** Returns the last event in which the losing server switched its vote to the winner, or null if it never did. */
 function findSwitchToWinner(
   { parts }: Explanation,
   { sid, winner }: Loss,

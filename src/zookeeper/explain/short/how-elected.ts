@@ -1,7 +1,3 @@
-/**
- * Extracts the details of a leader's election from a trace: who voted for it, and how long it waited before it decided.
- */
-
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { DecideEvent } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/query/numbered-event.ts";
@@ -13,8 +9,8 @@ import type { StepClaim } from "./item-types.ts";
 const sameElectionMs = 1000;
 
 /**
- * Returns the trace event in which a leader was elected. If the leader's own log is missing, the event in which a
- * follower chose it is used instead. Returns undefined if the trace shows no votes for the leader.
+ * If the leader's own log is missing, a follower's decision is used. Undefined if the trace shows no votes for the
+ * leader.
  */
 export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occurrence<DecideEvent> | undefined {
   const { sid, began, decision } = term;
@@ -25,11 +21,7 @@ export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occu
   });
 }
 
-/**
- * Describes how a leader was elected: its voters, its quorum and its followers.
- *
- * @param moment an event index; the followers are listed as they were just before that event
- */
+/** The followers are listed as they were just before the event at index `moment`. */
 export function describeElection(
   decision: Occurrence<DecideEvent>,
   moment: number,
@@ -50,10 +42,7 @@ export function describeElection(
   return { kind: "elected", leader, via, voters, support, outdated: isOrdered ? outdated : [], followers };
 }
 
-/**
- * Returns how long a leader waited between reaching a quorum and deciding. Returns undefined if that is unknown, or if
- * a scenario step (such as a pause) came in between.
- */
+/** The wait between reaching a quorum and deciding. Undefined if unknown, or if a scenario step came in between. */
 export function findWait({ event, index, line }: Occurrence<DecideEvent>, timeline: Timeline) {
   const { sid, leader, via, t } = event;
   const from = timeline.voteAt(sid, index)?.index;

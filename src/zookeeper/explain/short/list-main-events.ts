@@ -3,18 +3,14 @@ import type { Timeline } from "../../timeline/timeline.ts";
 import type { StepStatement } from "./item-types.ts";
 import { narrateSteps } from "./main-events.ts";
 
-/** Returns the short explanation's "What happened" list. Events that repeat forever are listed only once. */
 export function describeWhatHappened(timeline: Timeline): StepStatement[] {
   return addQuorumSize(dropRepetitions(narrateSteps(timeline)), timeline);
 }
 
-/** If the "What happened" list has more items than this, its earlier scenario steps are shortened. */
+/** A longer list has its earlier steps shortened. */
 const maxDetailed = 24;
 
-/**
- * Shortens a long "What happened" list. Drops details, such as votes, from the scenario steps before the last one that
- * elects a leader. A list made from real logs has no steps, so it stays unchanged.
- */
+/** Drops details from the steps before the last one that elects a leader. Real logs have no steps, so they keep all. */
 export function shortenEarlierSteps(statements: readonly StepStatement[]): readonly StepStatement[] {
   const last = statements.findLast(({ kind }) => kind === "elected")?.step ?? 0;
   if (statements.length <= maxDetailed) return statements;
@@ -36,10 +32,7 @@ const detailKinds: ReadonlySet<StepStatement["kind"]> = new Set([
   "outage",
 ] as const);
 
-/**
- * Removes repeated items from the "What happened" list, in scenario steps that loop forever. In such a step, a server
- * may keep joining and leaving a leader.
- */
+/** In a step that loops forever, a server may keep joining and leaving a leader. */
 function dropRepetitions(statements: readonly StepStatement[]): StepStatement[] {
   const isLoop = (one: StepStatement) =>
     one.kind === "repeats" || (one.kind === "looking" && one.reason === "leader-behind");
@@ -63,7 +56,6 @@ function dropRepetitions(statements: readonly StepStatement[]): StepStatement[] 
   });
 }
 
-/** Inserts a line such as "A quorum is 3 of 5 votes" into the "What happened" list, after the first votes. */
 function addQuorumSize(statements: StepStatement[], { view }: Timeline): StepStatement[] {
   const first = statements.findIndex((one) => one.kind === "looking" && one.votes.length > 0);
   const statement = statements[first];

@@ -1,5 +1,3 @@
-/** Builds the short explanation's "What happened" list from the events of a trace. */
-
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
@@ -29,20 +27,13 @@ class StepNarrator {
   readonly #timeline: Timeline;
   readonly #view: ZooKeeperView;
   readonly #changes: VoteChanges;
-  /**
-   * The periods of leadership, keyed by the index of the trace event at which the leader became LEADING or began to
-   * serve.
-   */
+  /** By the index of the event at which the leader became LEADING or began to serve. */
   readonly #terms = new Map<number, LeaderTerm>();
   readonly #overlaps: ReadonlyMap<number, LeaderOverlap>;
-  /** Each server's latest count of supporters for its current vote, by sid. */
   readonly #tallies = new Map<number, Occurrence<TallyEvent>>();
   readonly #quorums = new Map<number, Occurrence<TallyEvent>>();
-  /**
-   * The "S1 is LOOKING" lines of the explanation, by sid. Each stays here until the server's first vote is added to it.
-   */
+  /** The "S1 is LOOKING" items that still wait for the server's first vote, by sid. */
   readonly #looking = new Map<number, DraftItem<"looking">>();
-  /** The servers that change their state anywhere in the trace. */
   readonly #sidsWithStateEvents: ReadonlySet<number>;
   #list = new StatementList(0);
   #outagesListed = 0;
@@ -59,8 +50,8 @@ class StepNarrator {
     for (const term of timeline.terms)
       for (const one of [term.began, term.serving]) if (one) this.#terms.set(one.index, term);
     this.#overlaps = new Map(timeline.overlaps.map((overlap) => [overlap.began?.index ?? 0, overlap]));
-    // The explanation reports the startup time only for an ensemble that has never served clients. An ensemble from
-    // real logs, or one that starts with a leader, is assumed to have served them already.
+    // The startup time is reported only for an ensemble that has never served. One from real logs, or one that starts
+    // with a leader, is assumed to have served.
     this.#hasServed = this.#view.trace.header.source === "log" || timeline.terms.some(({ began }) => !began);
   }
 
@@ -100,16 +91,13 @@ class StepNarrator {
     }
   }
 
-  /** Adds an item to the explanation's "What happened" list, after any buffered vote changes that came before it. */
+  /** Buffered vote changes go first. */
   #addItem<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines?: readonly number[]) {
     this.#changes.flush(this.#list);
     return this.#list.add(claim, first, lines);
   }
 
-  /**
-   * Adds an item about one server to the "What happened" list, or merges it with a matching recent item. Example: "S1
-   * is down" and "S2 is down" become one item.
-   */
+  /** "S1 is down" and "S2 is down" become one item. */
   #addOrMergeItem<Claim extends Extract<StepClaim, { sids: unknown }>>(
     claim: Claim,
     occurrence: Occurrence<StateEvent | DecideEvent>,
@@ -192,8 +180,7 @@ class StepNarrator {
     const term = this.#terms.get(occurrence.index);
     const decision = term && findElectingDecision(term, this.#timeline);
     if (!decision) {
-      // A reconfiguration can make a server the leader without an election. But a log with missing lines can look the
-      // same. So also require a membership change in the trace.
+      // A log with missing lines can look like a handover, so also require a membership change.
       const isHandover = reason === "reconfigured" && this.#view.ofType("members").length > 0;
       this.#addItem(
         isHandover ? { kind: "takes-over", leader: sid } : { kind: "seen", sids: [sid], state: "LEADING" },
@@ -212,7 +199,7 @@ class StepNarrator {
   #decide(occurrence: Occurrence<DecideEvent>, segment: ZooKeeperSegment): void {
     const { sid, leader, via } = occurrence.event;
     if (sid === leader) return;
-    // The server's state change is the event right after its decision. So look two events ahead to get the new state.
+    // The state change is the event right after the decision.
     const observes = this.#timeline.stateAt(sid, occurrence.index + 2) === "OBSERVING";
     if (via === "joined") {
       this.#addOrMergeItem({ kind: "joins", sids: [sid], leader, observes }, occurrence);
@@ -220,16 +207,12 @@ class StepNarrator {
     }
     if (!observes && (this.#isLeaderAboutToLead(occurrence, segment) || this.#addFollower(occurrence))) return;
     const isCounted = occurrence.event.supporters.length > 0;
-    // Show the leader's state only if the trace has `state` events for that server. Otherwise the state is unknown.
     const isShown = this.#sidsWithStateEvents.has(leader);
     const leaderState = isShown ? this.#timeline.stateAt(leader, occurrence.index) : undefined;
     this.#addOrMergeItem({ kind: "follows", sids: [sid], leader, leaderState, observes, isCounted }, occurrence);
   }
 
-  /**
-   * Checks whether the server that a follower has just chosen becomes LEADING within 100 ms. If so, the explanation
-   * names the leader and the follower in one sentence.
-   */
+  /** If so, the explanation names the leader and the follower in one sentence. */
   #isLeaderAboutToLead(
     { event: { sid, leader, t }, index }: Occurrence<DecideEvent>,
     { to }: ZooKeeperSegment,
@@ -238,16 +221,12 @@ class StepNarrator {
     if (!term?.began || term.began.index >= to || term.began.event.t - t > mergeWindowMs) return false;
     const isFollowing = this.#timeline.leaderOf(sid, term.began.index) === leader;
     if (!isFollowing || !findElectingDecision(term, this.#timeline)) return false;
-    // List the vote changes collected so far. To keep the text short for a large ensemble, skip this if the previous
-    // item is already a vote change.
+    // For a large ensemble, avoid two vote changes in a row, to keep the text short.
     if (!this.#isLarge || this.#list.statements.at(-1)?.kind !== "vote-changed") this.#changes.flush(this.#list);
     return true;
   }
 
-  /**
-   * Adds a follower to the explanation's last line, if that line reports the election of the follower's leader. Returns
-   * true if the follower was added.
-   */
+  /** Succeeds only if the last item reports the election of the follower's leader. */
   #addFollower({ event, line }: Occurrence<DecideEvent>): boolean {
     if (this.#isLarge) this.#changes.reset(event.sid);
     else this.#changes.flush(this.#list);
@@ -270,10 +249,7 @@ class StepNarrator {
     this.#hasServed = true;
   }
 
-  /**
-   * Adds an outage to the explanation once it is over. An outage is a period in which clients cannot write, although
-   * they could earlier. `index` is the position of the next trace event.
-   */
+  /** Lists an outage once it is over. `index` is that of the next event. */
   #endOutages(index: number, { step }: ZooKeeperSegment, hasEnded: (t: number) => boolean): void {
     const outage = this.#timeline.service.outages[this.#outagesListed];
     if (!outage || index === 0 || !hasEnded(outage.ended)) return;
@@ -289,8 +265,8 @@ class StepNarrator {
   #finish(segment: ZooKeeperSegment): void {
     const { to, end, settled, events } = segment;
     const isLast = to === this.#timeline.end;
-    // An outage can end exactly on the boundary between two scenario steps. It belongs to the earlier step if that step
-    // has a `decide` or `phase` event on the boundary.
+    // An outage that ends on the boundary of two steps belongs to the earlier one if that has a `decide` or `phase`
+    // event there.
     const lastT = events.findLast(({ type }) => type === "phase" || type === "decide")?.t;
     this.#endOutages(to, segment, (ended) => isLast || ended < end || ended === lastT);
     this.#changes.flush(this.#list);

@@ -6,23 +6,15 @@ import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts
 import type { VoteRule } from "./item-types.ts";
 import type { StatementList } from "./merge-similar-events.ts";
 
-/**
- * The explanation lists at most this many vote changes in a row. Servers that make the same change count as one. If
- * there are more changes, all but the last are merged into one item.
- */
+/** With more different vote changes in a row, all but the last are merged into one item. */
 const maxGroups = 5;
 
-/** Buffers vote changes for the "What happened" list, so that only each server's latest vote is listed. */
+/** Buffers vote changes, so that only each server's latest vote is listed. */
 export class VoteChanges {
   readonly #view: ZooKeeperView;
-  /**
-   * The votes that the explanation has yet to mention. Maps each sid to the trace event index of that server's latest
-   * vote.
-   */
+  /** The event index of each server's latest vote that is not listed yet. */
   readonly #pending = new Map<number, number>();
-  /** Each server's vote as last shown in the "What happened" list, by sid. */
   readonly #lastListed = new Map<number, Vote>();
-  /** The sids of the servers that have joined a newer election, if the explanation has not mentioned this yet. */
   readonly #joinedNewerElection = new Set<number>();
 
   constructor(view: ZooKeeperView) {
@@ -34,11 +26,7 @@ export class VoteChanges {
     if (by === "electionEpoch") this.#joinedNewerElection.add(sid);
   }
 
-  /**
-   * Discards the buffered vote change of server `sid`, so that it is not printed.
-   *
-   * @param vote the server's current vote, if that vote is already in the output. Omit it if the server has no vote.
-   */
+  /** Discards a server's buffered change. `vote` is its current vote, if that is already listed. */
   reset(sid: number, vote?: Vote): void {
     this.#pending.delete(sid);
     this.#joinedNewerElection.delete(sid);
@@ -73,7 +61,6 @@ export class VoteChanges {
   }
 }
 
-/** Returns why `vote` replaced `was`, or undefined if they are the same. */
 function findVoteRule(was: Vote, vote: Vote): VoteRule | undefined {
   const field = firstDifference(vote, was);
   if (field === "equal") return undefined;

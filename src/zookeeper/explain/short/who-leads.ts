@@ -1,5 +1,3 @@
-/** The first lines of the short explanation: which server leads and why, or why none does. */
-
 import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { ServerState, Vote } from "../../../trace/format/events.ts";
@@ -10,7 +8,7 @@ import type { TwoLeadersClaim } from "./item-types.ts";
 import { describeOverlap } from "./main-events.ts";
 
 export type AnswerClaim =
-  /** The server was elected and is leading. `hasQuorum` is false if it has too few followers to serve clients. */
+  /** `hasQuorum` is false if the leader has too few followers to serve clients. */
   | {
       readonly kind: "leads";
       readonly leader: number;
@@ -20,22 +18,16 @@ export type AnswerClaim =
       /** True if two servers are LEADING, and the logs show a quorum for neither. */
       readonly isContested: boolean;
     }
-  /**
-   * Why the leader won: `by` says whether its epoch, its zxid or its sid decided the election. The servers in `tied`
-   * had the same epoch and zxid as the leader.
-   */
+  /** The servers in `tied` had the same epoch and zxid as the leader. */
   | {
       readonly kind: "won-by";
       readonly vote: Vote;
       readonly by: "peerEpoch" | "zxid" | "sid";
       readonly tied: readonly number[];
-      /** True if all servers that voted for the winner had the same epoch and zxid as the winner. */
+      /** True if that holds for all of the leader's voters. */
       readonly isAllTied: boolean;
     }
-  /**
-   * A server is the leader, but the trace does not show it winning an election. `how` gives the reason: for example, it
-   * has led from the start.
-   */
+  /** The trace does not show the leader winning an election. */
   | {
       readonly kind: "leads-unelected";
       readonly leader: number;
@@ -43,42 +35,20 @@ export type AnswerClaim =
       readonly hasQuorum: boolean;
     }
   | TwoLeadersClaim
-  /**
-   * The trace does not show who leads.
-   * - "cut": the trace is truncated
-   * - "open": the logs end during the election
-   * - "no-votes": the logs contain no votes
-   * - "not-shown": any other reason
-   */
+  /** "cut": the trace is truncated. "open": the logs end during the election. */
   | { readonly kind: "leader-unknown"; readonly why: "cut" | "open" | "no-votes" | "not-shown" }
-  /**
-   * There is no leader, for one of two reasons:
-   * - "too-few": not enough voting servers are running. `support` says how many are.
-   * - "split": no candidate has a quorum. `support` says how many votes the strongest candidate has.
-   */
+  /** `support` counts the running voters ("too-few"), or the votes of the strongest candidate ("split"). */
   | { readonly kind: "no-leader"; readonly why: "too-few" | "split"; readonly support: Support }
   | { readonly kind: "no-leader"; readonly why: "other" }
-  /**
-   * The logs end after `candidate` has gained a quorum of votes, but before any server has chosen it as leader.
-   * Normally, servers wait only 200 ms at this point (finalizeWait). `isOverdue` is true if they have waited much
-   * longer.
-   */
+  /** The logs end after `candidate` has a quorum of votes, but before any server has chosen it. */
   | { readonly kind: "undecided"; readonly candidate: number; readonly support: Support; readonly isOverdue: boolean }
-  /** Says that the servers `sids` were last seen in `state`. Used if the logs contain no votes. */
   | { readonly kind: "last-seen"; readonly sids: readonly number[]; readonly state: ServerState };
 
 export type AnswerStatement = AnswerClaim & Proven;
 
-/**
- * A server is reported as overdue if it is still LOOKING this many ms after it counted a quorum. Normally, it chooses
- * its leader after 200 ms (finalizeWait).
- */
+/** A server normally chooses its leader 200 ms (finalizeWait) after it counts a quorum. */
 const overdueMs = 2000;
 
-/**
- * Returns the opening lines of the short explanation: who leads and why, or why no server does. Adds a note if two
- * servers were LEADING at once.
- */
 export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatement[] {
   const { events } = answer;
   const claims = answer.kind === "none" ? describeNoLeader(answer, timeline) : describeLeader(answer, timeline);
@@ -88,10 +58,7 @@ export function describeAnswer(answer: Answer, timeline: Timeline): AnswerStatem
   return [...statements, ...summarizeEndedOverlaps(timeline)];
 }
 
-/**
- * Reports a past period in which two or more servers were LEADING at the same time. If this happened to several sets of
- * servers, only the set with the longest total time is reported.
- */
+/** If several sets of servers were LEADING together, only the set with the longest total time is reported. */
 function summarizeEndedOverlaps({ overlaps }: Timeline): AnswerStatement[] {
   const totals = new Map<string, TwoLeadersClaim & Proven>();
   for (const overlap of overlaps) {
@@ -107,7 +74,6 @@ function summarizeEndedOverlaps({ overlaps }: Timeline): AnswerStatement[] {
   return [...totals.values()].sort((a, b) => b.ms - a.ms).slice(0, 1);
 }
 
-/** Returns the `decide` event that elected the final leader. */
 export function findWinningDecision(answer: Answer, { view }: Timeline) {
   return answer.kind === "elected" ? view.ofType("decide").find(({ line }) => answer.events.includes(line)) : undefined;
 }
@@ -143,7 +109,6 @@ function describeNoLeader(
   const { view, outcome, end } = timeline;
   const { header, result } = view.trace;
   if (!result) return [{ kind: "leader-unknown", why: "cut" }];
-  // Check whether the logs contain no real votes. An observer's vote names no leader, so it does not count.
   if (header.source === "log" && view.ofType("vote").every(({ event }) => event.vote.leader === null)) {
     return [{ kind: "leader-unknown", why: "no-votes" }, ...describeLastStates(timeline)];
   }

@@ -1,5 +1,3 @@
-/** Why a server did not win the election, as shown in the short explanation's "Why not the others" list. */
-
 import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
@@ -14,52 +12,40 @@ export interface LossReason {
   readonly criterion:
     | Exclude<Criterion, "cut-off">
     | NonNullable<Loss["how"]>
-    /** The server lost because it was down during the election. It is running again at the end. */
+    /** Down during the election, but running again at the end. */
     | "back"
-    /** The server lost because the network is partitioned and its side has no quorum. */
+    /** On a side of a partition that has no quorum. */
     | "side"
-    /** The server lost because, according to the logs, the other servers heard nothing from it. */
+    /** According to the logs, the other servers heard nothing from it. */
     | "silent"
-    /** The server took no part in the election because it still considered itself the leader. */
+    /** Took no part, because it still considered itself the leader. */
     | "led"
-    /** The server is one of several that are LEADING when the trace ends. */
+    /** One of several that are LEADING at the end. */
     | "leading"
-    /** The server is FOLLOWING at the end, but the trace does not show how it voted. */
+    /** FOLLOWING at the end, but the trace does not show how it voted. */
     | "follower"
-    /** The server is still LOOKING at the end of the trace. */
+    /** Still LOOKING at the end. */
     | "looking";
-  /**
-   * A losing server can have a higher zxid or sid than the winner. This says which: for example, "sid" if the server
-   * had a higher sid but lost on zxid.
-   */
+  /** A field in which the loser was higher, but that was not compared. */
   readonly ahead: "zxid" | "sid" | undefined;
-  /**
-   * A server with the better vote can lose because its vote arrives too late. In that case, this names what made its
-   * vote better, such as "zxid".
-   */
+  /** What made a late vote better than the winner's. */
   readonly better: "peerEpoch" | "zxid" | "sid" | undefined;
-  /**
-   * The latency between the losing server and the leader, in ms. Set only if the server's vote arrived too late, and
-   * the scenario gives this link its own latency.
-   */
+  /** Of the link to the leader. Set only for a late vote, if the scenario gives that link its own latency. */
   readonly latency: Loss["latency"] | undefined;
-  /** True if the winner missed this server's vote, because the winner was not LOOKING yet when the vote was sent. */
+  /** True if the winner missed the vote because it was not LOOKING yet. */
   readonly isEarly: boolean;
-  /**
-   * The number of voters on the server's side of a partition, and the number needed. Set only if that side has no
-   * quorum.
-   */
+  /** The voters on the server's side of a partition. Set only if they are no quorum. */
   readonly side: Support | undefined;
 }
 
 export interface LossStatement extends LossReason, Proven {
   readonly sids: readonly number[];
-  /** The initial votes of the losing servers, as far as the trace shows them. */
+  /** The initial votes, as far as the trace shows them. */
   readonly own: readonly Vote[];
   readonly winner: Vote | null;
 }
 
-/** If a server lost for one of these reasons, report that reason even if the server was also cut off by a partition. */
+/** These reasons are reported even if a partition also cut the server off. */
 const cannotWinAnyway: ReadonlySet<LossReason["criterion"]> = new Set(["observer", "member", "weight", "down"]);
 
 export function describeLosses(
@@ -74,8 +60,7 @@ export function describeLosses(
     let reason = findLossReason(loss, moment, timeline);
     const { presence, reaches } = view.servers.of(loss.sid, moment) ?? {};
     const side = isSplit && presence === "up" && reaches ? supportOf(view.clusterAt(moment), reaches) : undefined;
-    // A network partition may have left this server on a side without a quorum. Give that as the reason why it lost,
-    // because the other side never saw its vote.
+    // The other side of the partition never saw this server's vote.
     const isCutOff = side !== undefined && !isQuorum(side) && !cannotWinAnyway.has(reason.criterion);
     if (isCutOff) reason = { ...reason, criterion: "side", side, ahead: undefined };
     else if (isAgreed && reason.criterion === "short") reason = { ...reason, criterion: "looking" };
@@ -90,12 +75,7 @@ export function describeLosses(
   }));
 }
 
-/**
- * Works out why a server lost the election.
- *
- * @param moment the index of the trace event in which the leader was elected, or the end of the trace if there is no
- *   such event
- */
+/** `moment` is the index of the event that elected the leader, or else the end of the trace. */
 function findLossReason(loss: Loss, moment: number, timeline: Timeline): LossReason {
   const { criterion, own, winner, comparison, latency } = loss;
   return {
@@ -131,8 +111,8 @@ function findCriterion(
 
 function findBetterField(own: Vote, winner: Vote): LossReason["better"] {
   const field = firstDifference(own, winner);
-  // If the loser's zxid is from a later epoch than the winner's, the loser got those writes from the winner after the
-  // election. So they do not show that the loser was the better candidate.
+  // Writes from a later epoch came from the winner after the election, so they did not make the loser a better
+  // candidate.
   const isFromLaterEpoch = field === "zxid" && epochOf(winner.zxid) < epochOf(own.zxid);
   return field === "equal" || isFromLaterEpoch || !isBetterVote(own, winner) ? undefined : field;
 }

@@ -5,10 +5,7 @@ interface LastWrite {
   readonly zxid: bigint;
 }
 
-/**
- * Tracks the zxid of each server's last transaction throughout a trace. A zxid with counter 0, such as 0x200000000, is
- * skipped: it marks the start of an epoch and is not a transaction.
- */
+/** A zxid with counter 0, such as 0x200000000, is skipped: it marks the start of an epoch and is not a transaction. */
 export function trackLastWrites(view: ZooKeeperView): ServerTimeline<LastWrite> {
   const now = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));
   const set = (sid: number, zxid: bigint) => {

@@ -16,48 +16,34 @@ import { HistoryTracker } from "../../rounds/zxid-tracker.ts";
 import type { EventAtLine } from "../../timeline/vote-tracker.ts";
 import type { Fate, KeptFact, ZabFact } from "../zab-phase-types.ts";
 
-/**
- * The state of the writes at the start of a leader's term. It records which writes were committed, and which were not,
- * when the leader was elected.
- */
+/** The state of the writes when a leader was elected. */
 interface Term {
   readonly decide: EventAtLine<DecideEvent>;
   readonly open: readonly Batch[];
-  /** The uncommitted writes that a leader passed on to other servers, in a proposal or during synchronization. */
+  /** The uncommitted writes that a leader passed on, in a proposal or during synchronization. */
   readonly passedOn: readonly ZxidRange[];
   readonly committed: Quorum | undefined;
 }
 
-/** A quorum of servers (`sids`) that has logged the last committed transaction (`zxid`). */
+/** The servers that have logged the last committed transaction. */
 interface Quorum {
   readonly zxid: bigint;
   readonly sids: readonly number[];
   readonly lines: readonly number[];
 }
 
-/**
- * Tracks which transactions survive each election and which are lost, and why. Works only for simulations, because real
- * logs show no transactions.
- */
+/** Tracks which transactions survive each election. Real logs show no transactions, so this needs a simulation. */
 export class TransactionTracker {
-  /**
-   * Records of what happened to transactions, such as being lost in an election. They are in trace order, and `line` is
-   * the line number in the trace.
-   */
   readonly facts: { readonly line: number; readonly fact: ZabFact }[] = [];
   readonly #history: HistoryTracker;
   readonly #cluster: Header["cluster"];
   readonly #atFirst: ReadonlyMap<number, ZxidSet>;
   readonly #tells: boolean;
-  /**
-   * Maps each newly elected leader's sid to a record of which writes were committed, and which were not, when it won.
-   */
   readonly #terms = new Map<number, Term>();
-  /** Maps each sid to the event in which that server was last synchronized with a leader. */
+  /** Each server's last synchronization. */
   readonly #brought = new Map<number, EventAtLine<PhaseEvent>>();
   readonly #written = new Map<string, Quorum>();
   readonly #proposed = new WeakMap<object, number>();
-  /** The zxid ranges that servers have received during synchronization. */
   readonly #received: ZxidRange[] = [];
   #committed: Quorum | undefined = undefined;
 
@@ -103,10 +89,7 @@ export class TransactionTracker {
     }
   }
 
-  /**
-   * Returns what finally happened to the transactions that were at risk, such as "survived" or "lost". This covers
-   * those that existed during a change of leader, and those that are still uncommitted at the end.
-   */
+  /** Covers the transactions that existed during a change of leader, and those still uncommitted at the end. */
   fates(): Fate[] {
     const batches = this.#history.batches();
     const settled = this.facts.flatMap(({ fact }): Fate[] => {
@@ -215,16 +198,13 @@ export class TransactionTracker {
     this.#settleOpen(term, event, line);
   }
 
-  /**
-   * Records whether each uncommitted write survived an election or was lost. Called when the new leader starts serving.
-   */
+  /** Called when the new leader starts serving. */
   #settleOpen({ decide, open, passedOn }: Term, event: PhaseEvent, line: number): void {
     const now = this.#history.batches(({ committed, lost }) => committed === event || lost === event);
     for (const { range, servers } of open) {
       const fate = now.find(({ range: [first, last] }) => first <= range[0] && last >= range[0]);
       if (!fate) continue;
-      // The explanation always mentions a lost write. It mentions a surviving write only if the trace shows a leader
-      // sending it to another server.
+      // A surviving write is mentioned only if the trace shows a leader passing it on.
       const shouldReport = fate.lost !== undefined || passedOn.includes(range);
       const kind = fate.lost ? "lost" : "survived";
       const doubt = fate.lost && !fate.proposed && findPossibleConfirmation(this.#cluster, this.#hadAtFirst(range));

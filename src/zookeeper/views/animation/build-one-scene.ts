@@ -1,4 +1,3 @@
-/** Builds the parts that every animation scene has: the servers, the network and the vote count. */
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Scene, Tally } from "../../../render/animation/animation-types.ts";
 import type { NetworkLookup } from "../../../render/election-table/network-faults.ts";
@@ -21,33 +20,23 @@ export interface SceneContext {
   readonly networkAt: NetworkLookup;
 }
 
-/** An animation scene before its caption has been translated into the user's language. */
+/** A scene before its caption is rendered. */
 export interface PlannedScene extends Omit<Scene, "caption"> {
-  /**
-   * The text that starts the caption of this animation scene. It is the label of the matching row in the election
-   * table.
-   */
+  /** The label of the election table's row, which starts the caption. */
   readonly label?: string;
   readonly statement?: CaptionStatement;
-  /** The time that the scene shows, in ms since the trace began. */
   readonly t: number;
 }
 
-/** The state of every server just before the trace event at index `moment`. */
 export type Snapshot = Pick<Frame, "cellStates" | "moment">;
 
-/** Returns an animation scene that shows one row of the election table, with the row's label as its caption. */
 export function buildLabelScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
   const label = formatRowLabel(frame.cause, context.rows.words);
   const isStep = frame.cause.kind === "step" || frame.cause.kind === "first" || "at" in frame.cause;
   return { label, ...buildScene(frame, row + 1, context), ...(isStep && { begins: label }) };
 }
 
-/**
- * Builds an animation scene, without a caption, from the servers' states at one moment.
- *
- * @param changed the servers whose votes are highlighted
- */
+/** `changed` are the servers whose votes are highlighted. */
 export function buildScene(
   { cellStates, moment }: Snapshot,
   rowCount: number,
@@ -67,14 +56,13 @@ export function buildScene(
     ...{ cells, rowCount, follows, network: networkAt(cells), t: findLastChangeTime(view, moment) },
     tallies: buildTallies(countVotes(cellStates, moment, view), rows.words),
   };
-  // An animation of real logs does not display each server's last zxid, because logs do not record every write.
+  // Logs do not record every write.
   if (view.trace.header.source === "log") return scene;
   return {
     ...scene,
     writes: [...cellStates].map(([sid, { kind }]) => {
       const zxid = lastWrites.of(sid, moment)?.zxid ?? 0n;
-      // The zxid that a server votes with can differ from the zxid of its last write. In that case, display no last
-      // write.
+      // A server can vote with another zxid than that of its last write. Then show no last write.
       const voteHasOtherZxid = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
       return voteHasOtherZxid ? "" : formatElectionTableZxid(zxid, rows.notation);
     }),
@@ -89,10 +77,7 @@ export function trackOwnVotes(view: ZooKeeperView) {
   );
 }
 
-/**
- * Builds an animation scene's vote counters, such as "3 of 5 votes", for the top one or two candidates. Returns none if
- * the quorum size is only a guess.
- */
+/** Counters for the top one or two candidates. There are none if the quorum size is a guess. */
 export function buildTallies(counts: readonly VoteCount[], words: ElectionTableMessages): Tally[] {
   const shared = counts.filter(({ sids }) => sids.length > 1);
   const isNamed = shared.length > 0 || counts.length === 1;
@@ -106,7 +91,6 @@ export function buildTallies(counts: readonly VoteCount[], words: ElectionTableM
 
 const visibleEvents: ReadonlySet<string> = new Set(["step", "state", "vote", "phase", "propose", "logged"]);
 
-/** Returns the time in ms of the last visible event, such as a vote or a crash, before the event at index `moment`. */
 function findLastChangeTime({ trace }: ZooKeeperView, moment: number): number {
   for (let index = moment - 1; index >= 0; index--) {
     const event = trace.events[index];

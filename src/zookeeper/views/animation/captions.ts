@@ -10,7 +10,6 @@ interface Context {
   readonly notation: ElectionTableNotation;
 }
 
-/** Renders the caption of an animation scene. The caption has a label from the election table, a sentence, or both. */
 export function renderCaption({ label, statement }: PlannedScene, context: Context): string {
   const { words } = context;
   return words.sentences([

@@ -1,5 +1,3 @@
-/** Builds the animation of a ZooKeeper election. Each row of the election table becomes one or more scenes. */
-
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Animation, Moment, Scene } from "../../../render/animation/animation-types.ts";
 import { splitIntoCaptions } from "../../../render/animation/captions.ts";
@@ -30,10 +28,7 @@ interface Options {
   readonly title: string | undefined;
 }
 
-/**
- * Builds the animation scenes for all rows of the election table. To show votes moving between servers, the trace must
- * include `send` and `receive` events.
- */
+/** To show votes in flight, the trace must include `send` and `receive` events. */
 export function planScenes(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
@@ -61,17 +56,11 @@ export function planScenes(
   });
 }
 
-/** Returns when an animation scene happens: the number of its scenario step, and the ms since that step began. */
 function momentOf({ t }: PlannedScene, { segment }: Chapter, isLast: boolean): Moment {
   const { number: steps, start, end, settled } = segment;
   return isLast && settled ? { steps } : { steps, ms: Math.max(0, (isLast ? end : t) - start) };
 }
 
-/**
- * Builds the animation of an election for the HTML page.
- *
- * @param view a ZooKeeper trace, which may lack `timeout` events
- */
 export function buildElectionAnimation(view: ZooKeeperView, { words, messages, signs, title }: Options): Animation {
   const chapters = buildChapters(view);
   const frames = chapters.flatMap((chapter) => chapter.frames);
@@ -99,7 +88,6 @@ export function buildElectionAnimation(view: ZooKeeperView, { words, messages, s
   };
 }
 
-/** Builds a scene for the end of the animation, which shows the servers' final states with this caption. */
 function buildClosingScene(caption: string, last: Scene | undefined, rowCount: number): Scene {
   const { cells = [], follows, network, writes, presence, moment } = last ?? {};
   const simulated = writes && presence && moment && { writes, presence, moment };
@@ -107,10 +95,7 @@ function buildClosingScene(caption: string, last: Scene | undefined, rowCount: n
   return { caption, cells: settled, rowCount, network, follows: follows ?? [], isOver: true, ...simulated };
 }
 
-/**
- * Returns the animation's legend: what a quorum is, and how to read a vote. It has no example vote, which could reveal
- * the winner.
- */
+/** The legend has no example vote, which could reveal the winner. */
 function renderAnimationLegend(
   view: ZooKeeperView,
   frames: readonly Frame[],
@@ -127,14 +112,9 @@ function renderAnimationLegend(
   ]);
 }
 
-/**
- * Returns the opening scene of the animation. If a simulation starts with a leader, the caption says which servers lack
- * that leader's data.
- */
 function buildInitialScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
   const scene = buildLabelScene(frame, row, context);
-  // The first caption of the animation compares the servers' initial zxids. Real logs do not show those zxids, so skip
-  // the comparison.
+  // Real logs do not show the initial zxids.
   if (context.view.trace.header.source === "log") return scene;
   const moment = { steps: 0 };
   const [leader, rival] = [...frame.cellStates].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
@@ -144,7 +124,6 @@ function buildInitialScene(frame: Frame, row: number, context: SceneContext): Pl
   return { ...rest, moment, statement: { kind: "initial", leader, ...compared, events: [1] } };
 }
 
-/** Lists the servers that are behind or ahead of the leader in their writes. */
 function compareWithLeader(leader: number, writes: Writes) {
   const own = writes.get(leader)?.zxid ?? 0n;
   const having = (fits: (zxid: bigint) => boolean) =>

@@ -1,7 +1,3 @@
-/**
- * Builds the animation scenes of an election: first votes, a rejected vote, changed votes, the quorum and the leader.
- */
-
 import type { ComparedField } from "../../../render/animation/animation-types.ts";
 import { isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
@@ -19,12 +15,7 @@ import { sceneSourceCode } from "./java-source.ts";
 import { findCountedVotes } from "./vote-counts.ts";
 import { FlightFinder } from "./votes-in-flight.ts";
 
-/**
- * Returns the animation scenes for one row of the election table.
- *
- * @param above the previous row
- * @param row the index of `frame` in the table
- */
+/** `row` is the index of `frame` in the election table, and `above` is the previous row. */
 export function buildElectionScenes(
   frame: Frame,
   above: Frame | undefined,
@@ -41,7 +32,6 @@ export function buildElectionScenes(
   return buildOpeningScenes(frame, above, row, context);
 }
 
-/** Builds the animation scenes for a row of the election table, including the first votes if an election starts. */
 function buildOpeningScenes(
   frame: Frame,
   above: Frame | undefined,
@@ -51,7 +41,6 @@ function buildOpeningScenes(
   const { view } = context;
   const { cellStates, moment, cause, counts } = frame;
   const voters = [...cellStates].flatMap(([sid, { kind }]) => (kind === "vote" ? [sid] : []));
-  // Collect the new votes that servers cast for themselves since the previous table row.
   const casts = voters.flatMap((sid) => {
     const cast = timelineOf(view).voteAt(sid, moment);
     return cast?.event.was === null && cast.event.vote.leader === sid && cast.index >= (above?.moment ?? 0)
@@ -70,8 +59,7 @@ function buildOpeningScenes(
   for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
   const support = supportOf(view.clusterAt(moment), voters);
   const looking = { kind: "looking", sids: voters, support, events: [view.lineBefore(moment)] } as const;
-  // Decide whether the animation's caption says how many servers are LOOKING. The number could be wrong for real logs,
-  // which may miss some servers. It is also omitted if the quorum depends on weights or groups.
+  // Real logs may miss some servers, and the number of voters says little with weights or groups.
   const showsLookingCount = support.unit === "votes" && view.trace.header.source === "simulation";
   const own = buildScene(frame, row + 1, context);
   const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
@@ -88,7 +76,6 @@ function buildOpeningScenes(
   ];
 }
 
-/** Builds the animation scenes for vote changes. Servers that adopt the same vote for the same reason share a scene. */
 function buildVoteChangeScenes(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
   const cellStates = new Map(above.cellStates);
   const keyOf = (change: VoteChange) =>
@@ -118,18 +105,12 @@ function buildVoteChangeScenes(frame: Frame, above: Frame, row: number, context:
   });
 }
 
-/**
- * Picks one example from several servers that adopted the same vote. It picks the server with the best previous vote,
- * so that the animation shows the narrowest win.
- */
+/** The change from the best previous vote, so that the animation shows the narrowest win. */
 function pickClosestChange(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange {
   return changes.reduce((best, change) => (isBetterVote(change.was, best.was) ? change : best));
 }
 
-/**
- * Builds an animation scene in which the highest sid loses because of its zxid or epoch. Many users expect the highest
- * sid to win.
- */
+/** Shows the highest sid losing by its zxid or epoch. Many users expect the highest sid to win. */
 function buildRejectedVoteScene(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
   const { view, rows } = context;
   const selfVotes = new Map(
@@ -196,8 +177,7 @@ function buildElectedScenes(
     ({ sid, began }) => sid === leader && began && began.index < moment,
   )?.decision;
   const wait = decision && findWait(decision, timeline);
-  // After reaching a quorum, servers wait briefly for a better vote. The animation ends this wait 1 ms before the first
-  // server decides.
+  // The wait for a better vote ends 1 ms before the first server decides.
   const lastMs = Math.max(held.t, (view.trace.events[above.moment]?.t ?? 0) - 1);
   const [column = 0] = columnsOf(frame, [leader]);
   const majority: PlannedScene = {
@@ -219,9 +199,7 @@ function buildElectedScenes(
   return [majority, waiting, { ...leading, tallies }];
 }
 
-/**
- * Compares a received vote with a server's own vote by epoch, zxid and then sid, like ZooKeeper's totalOrderPredicate.
- */
+/** Follows ZooKeeper's totalOrderPredicate. */
 function compareFields(
   { was, vote }: Pick<VoteChange, "was" | "vote">,
   { rows, messages }: SceneContext,

@@ -1,7 +1,4 @@
-/**
- * Snippets of ZooKeeper's Java code that the election animation displays, one for each stage of an election. They come
- * from FastLeaderElection.lookForLeader in release 3.8.0.
- */
+/** From FastLeaderElection.lookForLeader in release 3.8.0. */
 export const sceneSourceCode = {
   looking: "logicalclock.incrementAndGet(), updateProposal(getInitId(), …)",
   sent: "sendNotifications()",

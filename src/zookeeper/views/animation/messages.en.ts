@@ -4,7 +4,6 @@ import { formatCandidate, supportText, type VoteText } from "../votes.en.ts";
 
 type Claim<Kind> = CaptionClaim & { readonly kind: Kind };
 
-/** Builds a clause with the right verb form: "S1 votes", "S1 and S2 vote". */
 const withVerb = (sids: readonly number[], one: string, many: string) =>
   `${servers(sids)} ${pluralForm(sids, one, many)}`;
 
@@ -51,13 +50,8 @@ export const texts = {
     withEpoch
       ? "A vote (sid, zxid, epoch) gives the id, last write and epoch of the proposed leader."
       : "A vote (sid, zxid) gives the id and last write of the proposed leader.",
-  /**
-   * The sentence of the animation's legend that explains the zxid notation. `hasEpochStart` adds a note about zxids
-   * with counter 0, such as 2:0.
-   */
   zxidNotation: (hasEpochStart: boolean) =>
     `A zxid is written as epoch:counter.${hasEpochStart ? " Counter 0 marks the start of an epoch, and is not a write." : ""}`,
-  /** The title that the animation shows after the user has edited the scenario. */
   changedRun: "With your changes",
 };
 

@@ -5,15 +5,10 @@ import type { Frame } from "../election-table/build-rows.ts";
 import { type CellState, isSameCellState } from "../election-table/table-cell-content.ts";
 import type { SceneContext } from "./build-one-scene.ts";
 
-/** With more servers than this, the animation does not list the votes that each server has counted. */
 const maxServers = 9;
 
 /**
- * Lists the votes that each server has counted so far, for display in the election animation. Returns undefined outside
- * an election, or if there are too many servers to display.
- *
- * @param frame the election table's row for the current voting round; only votes from earlier rounds are counted
- * @param shownStates the server states that the animation currently shows
+ * The votes that each server counted in the rounds before `frame`. Undefined outside an election, or for many servers.
  */
 export function findCountedVotes(
   frame: Frame,

@@ -1,4 +1,3 @@
-/** Finds the votes that the animation draws moving from one server to another. Each is called a `Flight`. */
 import { type Fate, type Flight, maxLinkedServers } from "../../../render/animation/animation-types.ts";
 import { isLinked } from "../../../render/election-table/network-faults.ts";
 import type { NetworkState } from "../../../render/election-table/table-types.ts";
@@ -20,10 +19,7 @@ interface Notification {
   readonly fate: Fate;
 }
 
-/**
- * The election animation shows votes flying from server to server. This class finds those votes in the trace, for one
- * row of the election table.
- */
+/** Finds the votes that the animation draws moving between servers, for one row of the election table. */
 export class FlightFinder {
   readonly #frame: Frame;
   readonly #context: SceneContext;
@@ -35,10 +31,6 @@ export class FlightFinder {
     this.#sids = [...frame.cellStates.keys()];
   }
 
-  /**
-   * Returns the initial votes to animate between servers. A vote is marked `lost` if a partition or a cut link blocks
-   * it.
-   */
   firstVotes(casts: readonly Occurrence<VoteEvent>[], network: NetworkState | undefined): Flight[] {
     const { view } = this.#context;
     const { cellStates, moment, election } = this.#frame;
@@ -51,7 +43,7 @@ export class FlightFinder {
         ...voters
           .filter((to) => !this.#isLinked(network, from, to))
           .map((to): Notification => ({ from, to, vote, fate: "lost" })),
-        // Real logs rarely record the sending of a vote, so infer it from the recipient's `receive` event.
+        // Real logs rarely record the sending of a vote, so infer it from the `receive` event.
         ...this.#receives({ from: index, to: view.trace.header.source === "log" ? (election?.to ?? moment) : index })
           .filter((event) => event.from === from && sameVote(event.vote, vote))
           .map((event) => received(event, "sent")),
@@ -62,10 +54,7 @@ export class FlightFinder {
     });
   }
 
-  /**
-   * Returns the messages to animate for servers that change their vote. If S1 adopts the vote of S2, there are up to
-   * two messages. S2's better vote goes to S1, and S1's old vote goes to S2, which rejects it.
-   */
+  /** If S1 adopts the vote of S2, that vote goes to S1, and S1's old vote may go to S2, which rejects it. */
   changedVotes(changes: readonly VoteChange[]): Flight[] {
     const { view } = this.#context;
     const { moment, election } = this.#frame;
@@ -86,9 +75,6 @@ export class FlightFinder {
     return this.#toFlights(() => events.map((event) => received(event, "rejected")));
   }
 
-  /**
-   * Returns the votes to animate while a quorum forms: servers that agree on the winning `vote` send it to each other.
-   */
   countedVotes(vote: Vote): Flight[] {
     const { moment, election } = this.#frame;
     return this.#toFlights(() =>
@@ -98,10 +84,7 @@ export class FlightFinder {
     );
   }
 
-  /**
-   * Returns the messages to animate when the servers in `joiners` join an existing leader. These are the replies in
-   * which other servers tell them who the leader is.
-   */
+  /** The replies that tell `joiners` who the leader is. */
   replies(joiners: readonly number[]): Flight[] {
     const { moment, election } = this.#frame;
     return this.#toFlights(() =>
@@ -114,7 +97,7 @@ export class FlightFinder {
     );
   }
 
-  /** Returns the votes that were still travelling when a scenario step crashed a server or cut a link. */
+  /** The votes that were still travelling when a step crashed a server or cut a link. */
   droppedVotes(network: NetworkState | undefined): Flight[] {
     const { view } = this.#context;
     const { cause, moment } = this.#frame;
@@ -149,10 +132,7 @@ export class FlightFinder {
     return isLinked(network, this.#sids.indexOf(from), this.#sids.indexOf(to));
   }
 
-  /**
-   * Turns the votes that `find` returns into moving messages for the animation. Keeps at most one message for each
-   * sender and receiver. Returns an empty list if the cluster is too large to draw them.
-   */
+  /** Keeps one message for each sender and receiver, and none if the cluster is too large to draw them. */
   #toFlights(find: () => readonly Notification[]): Flight[] {
     if (this.#sids.length > maxLinkedServers) return [];
     const { notation, words } = this.#context.rows;
@@ -160,8 +140,7 @@ export class FlightFinder {
     for (const { vote, fate, ...ends } of find()) {
       const [from, to] = [this.#sids.indexOf(ends.from), this.#sids.indexOf(ends.to)];
       if (from < 0 || to < 0 || from === to || vote.leader === null) continue;
-      // A server that already has a leader replies with a vote whose zxid may be outdated. So the animation labels such
-      // a reply with just the leader's name.
+      // The zxid in a reply may be outdated, so show only the leader's name.
       const text = fate === "reply" ? words.server(vote.leader) : formatElectionTableVote(vote, notation);
       flights.set(`${from} ${to}`, { from, to, fate, text, short: String(vote.leader) });
     }

@@ -23,10 +23,6 @@ export interface ReplayReport {
   readonly unknown: number;
 }
 
-/**
- * Renders the result of checking logs against the election algorithm. Each mismatch gets a line with the expected and
- * the logged action.
- */
 export function renderReplayText(replayed: ReplayReport, words: LogMessages, messages: TableMessages): string {
   const { elections, notifications, votes, decisions, divergences, unknown } = replayed;
   const open = unknown > 0 ? `${words.unknown(unknown)}\n` : "";
@@ -65,11 +61,7 @@ export interface ReplayDocument extends Omit<ReplayReport, "divergences"> {
   })[];
 }
 
-/**
- * Renders a replay report as one JSON document.
- *
- * @param isTyped whether to include the `type` and `version` fields
- */
+/** `isTyped` includes the `type` and `version` fields. */
 export function renderReplayJson({ divergences, ...replayed }: ReplayReport, isTyped: boolean): string {
   const places = divergences.map(({ sid, record: { file, line, at }, expected, found }) => {
     return { sid, log: `${file}:${line}`, file, line, at, expected, found };

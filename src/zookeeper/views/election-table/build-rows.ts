@@ -1,7 +1,4 @@
-/**
- * Builds the rows of the election table. A row (`Frame`) shows all servers at one moment. The rows of one scenario step
- * form a `Chapter`.
- */
+/** A row of the election table (`Frame`) shows all servers at one moment. The rows of one step form a `Chapter`. */
 
 import type { CandidateCount } from "../../../messages/vote-count-types.ts";
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
@@ -14,103 +11,74 @@ import { dropRepeatedElections, findRepetition, type Repetition } from "./repeat
 import { type CellState, isSameCellState } from "./table-cell-content.ts";
 import { countSettledVotes, countVotes, type VoteCount } from "./vote-counts.ts";
 
-/** The time in the label of an election table's row. */
 interface RowTime {
-  /** The time between the previous table row and this one, in ms. */
+  /** The time since the previous row. */
   readonly afterMs: number;
-  /** The log timestamp of this table row's first event. Only in a trace from logs. */
+  /** The log timestamp of the row's first event. */
   readonly at?: string;
 }
 
-/**
- * The results to mention when several rows of the election table are merged into one. `joins` has the sids that joined
- * an existing leader. `wins` is the sid that was elected, if any.
- */
+/** What a row mentions when it stands for several: who joined an existing leader, and who was elected. */
 interface CollapsedResults {
   readonly joins: readonly number[];
   readonly wins?: number;
 }
 
-/**
- * What a row of the election table is about, such as a scenario step or a voting round. It determines the row's label.
- */
+/** Determines the row's label. */
 export type FrameCause =
-  /** The table row that shows the servers' states before the first scenario step. */
   | { readonly kind: "first" }
-  /** The table row for a scenario step. `leader` is the server that leads when the step begins. */
+  /** `leader` leads when the step begins. */
   | ({ readonly kind: "step"; readonly action: StepAction; readonly leader: number | undefined } & CollapsedResults)
-  /** A placeholder row for the scenario steps `from` to `to` (1-based), which a long table leaves out. */
+  /** Stands for the steps `from` to `to` (1-based), which a long table leaves out. */
   | { readonly kind: "left-out"; readonly from: number; readonly to: number }
-  /**
-   * A row of the election table in which servers become LOOKING. Two lists of sids explain special causes:
-   * - `ahead`: these servers have a newer epoch or newer data than their leader, so they cannot follow it.
-   * - `givingUp`: these servers timed out before they could serve clients.
-   */
+  /** `ahead` have a newer epoch or newer data than their leader. `givingUp` timed out before they could serve. */
   | ({ readonly kind: "looking"; readonly ahead: readonly number[]; readonly givingUp: readonly number[] } & RowTime &
       CollapsedResults)
-  /** A table row for servers that start voting late, when the election is already under way. */
+  /** Servers start voting when the election is already under way. */
   | { readonly kind: "first-votes"; readonly sids: readonly number[] }
-  /**
-   * A row of the election table for one round of exchanging votes. If servers adopted a higher electionEpoch in this
-   * round, `newElectionEpoch` is its value.
-   */
+  /** `newElectionEpoch` is set if servers adopted a higher one in this round. */
   | { readonly kind: "round"; readonly round: number; readonly newElectionEpoch: number | undefined }
   | { readonly kind: "elected"; readonly leader: number }
-  /**
-   * A row of the election table in which the servers in `sids` choose a leader.
-   * - `leader`: the sid that they choose, or undefined if they disagree.
-   * - `isJoin`: true if they join a leader that was elected earlier.
-   */
+  /** Servers choose a leader, which is undefined if they disagree. `isJoin` is true if it was elected earlier. */
   | {
       readonly kind: "joined";
       readonly sids: readonly number[];
       readonly leader: number | undefined;
       readonly isJoin: boolean;
     }
-  /** A row in which servers change their state without an election. `down` lists those that stop. */
+  /** State changes without an election. */
   | ({ readonly kind: "states"; readonly down: readonly number[] } & RowTime)
   /**
-   * The last table row, if the last election has no winner.
-   * - `isOpen`: true if the logs do not show the result, for example because they end too early.
-   * - `hasLeader`: true if an earlier leader still leads.
+   * The last election has no winner. `isOpen`: the logs do not show the result. `hasLeader`: an earlier one still
+   * leads.
    */
   | { readonly kind: "nobody"; readonly isOpen: boolean; readonly hasLeader: boolean }
-  /**
-   * A table row for a reconfiguration. `sids` lists all members after the change. `index` is the index of the trace
-   * event.
-   */
+  /** A reconfiguration. `sids` are the members after it, and `index` is its event index. */
   | {
       readonly kind: "members";
       readonly sids: readonly number[];
       readonly at: string | undefined;
       readonly index: number;
     }
-  /** A row which says that the rows above it repeat forever, every `ms` milliseconds. */
+  /** The rows above repeat forever, every `ms`. */
   | { readonly kind: "repeats"; readonly ms: number };
 
 export interface Frame {
   readonly cause: FrameCause;
-  /** The index of a trace event. This table row shows every server's state just before that event. */
+  /** The row shows the states just before the event at this index. */
   readonly moment: number;
   readonly cellStates: ReadonlyMap<number, CellState>;
-  /** The number of votes for each candidate. Empty if this table row shows no voting round. */
+  /** Empty if the row shows no voting round. */
   readonly counts: readonly VoteCount[];
   /** For servers that start under a leader: the votes that the leader already has, and then their own votes. */
   readonly lateCounts?: readonly CandidateCount[];
-  /** The votes that differ from the previous row of the election table. */
   readonly changes: readonly VoteChange[];
-  /**
-   * True if this row of the election table has two roles. It shows what started an election, and also the first round
-   * of votes.
-   */
+  /** True if the row shows both what started an election and its first votes. */
   readonly isFirstRound?: true;
   readonly election?: Election;
-  /**
-   * The round number that the trace gives to the votes in this row. The election table numbers its rounds itself, so it
-   * may display a different number.
-   */
+  /** The trace's number for this round. The table numbers its rounds itself. */
   readonly traceRound?: number;
-  /** Each server's last zxid, by sid. If set, the table shows them in an extra row below this one. */
+  /** Each server's last zxid, for an extra row below this one. */
   readonly lastWrites?: ReadonlyMap<number, bigint>;
 }
 
@@ -118,20 +86,18 @@ export interface VoteChange {
   readonly sid: number;
   readonly was: Vote;
   readonly vote: Vote;
-  /** The number of the trace line in which the server cast the new vote. */
   readonly line: number;
 }
 
-/** The election table's rows for one scenario step or, in real logs, for one election. */
+/** The rows of one scenario step or, in real logs, of one election. */
 export interface Chapter {
   readonly segment: ZooKeeperSegment;
   readonly frames: readonly Frame[];
   readonly elections: readonly Election[];
-  /** Set if this scenario step never ends, because the same events repeat forever. */
   readonly repetition?: Repetition;
 }
 
-/** If servers react to a scenario step within this many ms, their reaction is shown in the step's own table row. */
+/** A reaction to a step within this time is shown in the step's own row. */
 const maxReactionMs = 100;
 
 const giveUpReasons: readonly StateReason[] = ["leader-unreachable", "quorum-never", "sync-timeout"];
@@ -144,17 +110,13 @@ export function votesIn({ cellStates }: Frame): Vote[] {
   return [...cellStates.values()].flatMap((cellState) => (cellState.kind === "vote" ? [cellState.vote] : []));
 }
 
-/**
- * One row of the election table can show both the start of an election and the first votes. Splits such a row in two:
- * one with the servers' states, and one with their votes. Other rows are returned unchanged.
- */
+/** Splits a row with `isFirstRound` in two: the servers' states, and their votes. */
 export function splitFirstRound(frame: Frame): Frame[] {
   const { isFirstRound, ...row } = frame;
   if (!isFirstRound) return [frame];
   return [withoutVotes(row), { ...row, cause: { kind: "round", round: 1, newElectionEpoch: undefined } }];
 }
 
-/** Returns a copy of a table row that shows LOOKING in place of each vote. */
 function withoutVotes(frame: Frame): Frame {
   const cellStates = new Map(frame.cellStates);
   for (const [sid, { kind, line }] of cellStates) {
@@ -171,8 +133,7 @@ class FrameBuilder {
   constructor(timeline: Timeline) {
     this.#timeline = timeline;
     this.#view = timeline.view;
-    // The election table has one column per server. Configured servers come first, then servers that appear only in the
-    // logs.
+    // Configured servers come first, then those that appear only in the logs.
     const logged = sidsOf(this.#view.ofType("state").map(({ event }) => event));
     this.#sids = [...new Set([...sidsOf(this.#view.trace.header.cluster.servers), ...logged])];
   }
@@ -195,7 +156,6 @@ class FrameBuilder {
     });
   }
 
-  /** Builds the table for a trace without events: each server's state and last zxid. */
   #idleChapters(): Chapter[] {
     const [now] = this.#initialFrames();
     if (!now) return [];
@@ -206,13 +166,11 @@ class FrameBuilder {
     return [{ segment: { ...segment, step: undefined, settled: undefined }, frames, elections: [] }];
   }
 
-  /** Returns the table row with the servers' initial states. Empty if no server is running yet. */
   #initialFrames(): Frame[] {
     const frame = this.#snapshot({ kind: "first" }, 0);
     return [...frame.cellStates.values()].some(({ kind }) => kind !== "off" && kind !== "unknown") ? [frame] : [];
   }
 
-  /** Returns a final table row that says that nobody won, if `election` has no result. */
   #noWinnerFrames(election: Election | undefined): Frame[] {
     const { outcome, end } = this.#timeline;
     if (!election || election.decisions.length + election.leftLooking.size + election.inferredLeaders.size > 0)
@@ -225,8 +183,7 @@ class FrameBuilder {
   #framesOf(segment: ZooKeeperSegment, eventGroups: readonly EventGroup[]): Frame[] {
     const { step, from, to, start } = segment;
     const frames: Frame[] = [];
-    // If the scenario step crashes servers, those crashes are the first group of events. Skip that group, because the
-    // election table already has a row for the step.
+    // The step's row already shows the crashes that it causes.
     const rest = eventGroups.slice(step && eventGroups[0]?.kind === "down" ? 1 : 0);
     const [next] = rest;
     let stepCause: Extract<FrameCause, { kind: "step" }> | undefined = step && {
@@ -236,9 +193,8 @@ class FrameBuilder {
     const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
     if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
       const frame = this.#snapshot(stepCause, next?.from ?? to);
-      // A scenario step, such as healing a partition, can make LOOKING servers change their votes. In that case, label
-      // the step's table row as round 1. That row holds the old votes, so the reader can see what changes in the next
-      // row.
+      // A step such as `heal` can make LOOKING servers change their votes. Its row then shows the old votes, as round
+      // 1.
       frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }
@@ -270,7 +226,7 @@ class FrameBuilder {
       } else if (kind === "change") {
         const frame = snapshot({ kind: "round", round: round + 1, newElectionEpoch: eventGroup.newEpoch });
         const changes = this.#changesBetween(above ?? this.#snapshot({ kind: "first" }, eventGroup.from), frame);
-        // A server may change its vote and change it back. Add no table row for that.
+        // A server may change its vote and change it back.
         if (changes.length === 0) return;
         round++;
         frames.push({ ...this.#withCounts(frame), changes, ...(first.type === "vote" && { traceRound: first.round }) });
@@ -282,8 +238,7 @@ class FrameBuilder {
         const sids = sortUnique([...first.voters, ...(first.observers ?? [])]);
         frames.push(this.#snapshot({ kind: "members", sids, at: first.at, index: eventGroup.from }, eventGroup.to));
       } else {
-        // Servers have stopped. If an election starts right afterwards, the election's table row shows them as down, so
-        // add no separate row.
+        // If an election starts right afterwards, its row shows the servers as down.
         const reaction = rest[at + 1];
         if (reaction?.kind === "begin" && reaction.first.t - eventGroup.lastMs <= maxGapMs) return;
         frames.push(this.#snapshot({ kind: "states", down: sortUnique(eventGroup.sids), ...time }, eventGroup.to));
@@ -330,7 +285,6 @@ function electionOf({ election }: EventGroup): Pick<Frame, "election"> {
   return election ? { election } : {};
 }
 
-/** Checks whether a table row only shows servers joining an existing leader. */
 function isJoin({ decisions }: EventGroup): boolean {
   return decisions.length > 0 && decisions.every(({ sid, leader, via }) => via === "joined" && sid !== leader);
 }
@@ -344,8 +298,6 @@ function lookingCause({ states }: EventGroup, time: RowTime): FrameCause {
 function decisionCause(eventGroup: EventGroup, time: RowTime): FrameCause {
   const { states, decisions, election } = eventGroup;
   const leading = states.find(({ to }) => to === "LEADING");
-  // A server can win in two ways. Either it counts a quorum of votes ("elected"), or other servers tell it that they
-  // already follow it ("joined").
   const isElected = leading?.reason === "elected" || leading?.reason === "joined";
   if (leading && (isElected || (election && findElectedLeader(election) === leading.sid)))
     return { kind: "elected", leader: leading.sid };
@@ -359,10 +311,7 @@ function decisionCause(eventGroup: EventGroup, time: RowTime): FrameCause {
   };
 }
 
-/**
- * Groups the rows of the election table by election. Real logs need this, so that a long table can shorten each earlier
- * election to one row.
- */
+/** Lets a long table from real logs shorten each earlier election to one row. */
 function splitByElection({ segment, elections, frames }: Chapter): Chapter[] {
   return elections.map((election, at) => {
     const { to, start } = election;

@@ -3,13 +3,10 @@ import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { type Chapter, type Frame, splitFirstRound } from "./build-rows.ts";
 import { findElectedLeader } from "./find-elections.ts";
 
-/** Maximum number of rows in the election table, so that it fits on a screen with the text above and below it. */
+/** So that the table fits on a screen with the text around it. */
 export const maxScreenRows = 20;
 
-/**
- * Shortens an election table that has more than `maxRows` rows. It first reduces scenario steps to one row each, and
- * then omits steps if necessary. The last step that elects a leader keeps all its rows, even if they exceed the limit.
- */
+/** First reduces steps to one row each, then omits steps. The last step that elects a leader keeps all its rows. */
 export function collapseChapters(chapters: readonly Chapter[], maxRows: number): readonly Chapter[] {
   return collapseSteps(chapters, maxRows, {
     countRows,
@@ -19,10 +16,7 @@ export function collapseChapters(chapters: readonly Chapter[], maxRows: number):
   });
 }
 
-/**
- * Gives each election's first votes their own table row, if all those rows fit in `maxRows`. Otherwise only the last
- * election gets such a row, if there is room for one.
- */
+/** Gives each election's first votes their own row if all fit, and otherwise only the last election's, if that fits. */
 export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number): Frame[] {
   const frames = chapters.flatMap((chapter) => chapter.frames);
   const firstRounds = frames.filter(({ isFirstRound }) => isFirstRound);
@@ -40,7 +34,7 @@ function rowsIn(chapters: readonly Chapter[]): number {
 }
 
 function collapseToOneRow(chapter: Chapter): Chapter {
-  // Never collapse a reconfiguration's row. It shows which servers can vote in all later rows.
+  // Never collapse a reconfiguration: it shows who can vote in all later rows.
   const changes = chapter.frames.filter(({ cause }) => cause.kind === "members");
   const frames = chapter.frames.filter((frame) => !changes.includes(frame));
   const [first, end] = [frames[0], frames.at(-1)];
@@ -59,16 +53,11 @@ function collapseToOneRow(chapter: Chapter): Chapter {
   return { ...chapter, frames: [...before, row, ...changes].sort((a, b) => a.moment - b.moment) };
 }
 
-/**
- * Omits scenario steps until the table has at most `maxRows` rows. The first and the last step always stay.
- *
- * @param lastElectionIndex the index of the step with the last election, which also stays
- */
+/** The first step, the last step and the last election always stay. */
 function omitStepsToFit(chapters: readonly Chapter[], lastElectionIndex: number, maxRows: number): readonly Chapter[] {
   const end = chapters.length - 1;
   const kept = new Set([0, Math.max(lastElectionIndex, 0), end]);
-  // Add more scenario steps to the table while they fit. Try the second and the third step first, then work backwards
-  // from the last step.
+  // Try the second and the third step first, then work backwards from the last.
   const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
   for (const at of next) {
     const more = new Set([...kept, at]);
@@ -78,10 +67,7 @@ function omitStepsToFit(chapters: readonly Chapter[], lastElectionIndex: number,
   return keepSteps(kept, chapters);
 }
 
-/**
- * Removes from the election table the scenario steps whose index is not in `kept`. Consecutive removed steps are
- * replaced by one placeholder row. A single step between two kept steps stays.
- */
+/** Consecutive removed steps become one placeholder row. A single step between two kept steps stays. */
 function keepSteps(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[] {
   const found: Chapter[] = [];
   let before = -1;

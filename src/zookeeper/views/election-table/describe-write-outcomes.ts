@@ -16,7 +16,6 @@ interface Context {
   readonly notation: ElectionTableNotation;
 }
 
-/** Describes what happened to the writes: which were copied, deleted or kept, and which are uncommitted. */
 export function describeWrites(view: ZooKeeperView, context: Context): string[] {
   return [
     ...describeFailedStarts(view, context),
@@ -67,10 +66,7 @@ function describeWriteOutcomes(view: ZooKeeperView, context: Context): string[] 
   }
 }
 
-/**
- * Checks whether a lost write may have been confirmed to a client before the trace began. Returns the evidence, for
- * example that a quorum had the write. Returns undefined if there is no evidence.
- */
+/** The evidence that a lost write was confirmed to a client before the trace began, if any. */
 function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { trace }: ZooKeeperView) {
   const empty = trace.header.cluster.servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n);
   return why && { why, empty: sidsOf(empty), isOddStart: had.length === sids.length };
@@ -94,10 +90,7 @@ function describeWritesLeftInTree(view: ZooKeeperView, context: Context): string
   });
 }
 
-/**
- * Returns a note that explains a zxid such as 2:0 (epoch:counter) in a vote. No write has that zxid: the server got it
- * with a snapshot from its leader.
- */
+/** No write has a zxid such as 2:0: the server got it with a snapshot. */
 function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation }: Context): string[] {
   const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
   const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);
@@ -112,10 +105,7 @@ function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation 
   ];
 }
 
-/**
- * Returns a hint that says who would have won if all voters had received one more write. It applies only to a
- * simulation in which the winning zxid marks the start of an epoch, such as 2:0.
- */
+/** If the winning zxid marks the start of an epoch, says who would have won after one more write. */
 function describeWinnerAfterWrite(view: ZooKeeperView, { words }: Context): string[] {
   const won = findLastWonElection(timelineOf(view));
   const elected = won && { ...won.event, index: won.index };
@@ -128,15 +118,10 @@ function describeWinnerAfterWrite(view: ZooKeeperView, { words }: Context): stri
   return [words.afterAnyWrite(epochOf(elected.vote.zxid), wins, wins === elected.sid)];
 }
 
-/**
- * Checks whether to print "Every write that reached a majority is kept". The scenario must have a `write` step, and
- * this must be the only note about which writes survived.
- */
 function shouldMentionSurvivingWrites(fates: readonly Fate[], { steps }: ZooKeeperView): boolean {
   return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);
 }
 
-/** Describes the writes that the last leader sent to bring its followers up to date. */
 function describeCatchUps(view: ZooKeeperView, { words, notation }: Context): string[] {
   const crashes = view.ofType("state").flatMap(({ event: state }) => {
     return state.zxid === undefined ? [] : [state];
@@ -145,7 +130,7 @@ function describeCatchUps(view: ZooKeeperView, { words, notation }: Context): st
     const { sid, t, phase, detail } = event;
     const received = toValidRanges(detail.received);
     if (phase !== "synchronization" || detail.leader === sid || received.length === 0) return [];
-    // Do not report the writes as received if the follower crashed before it saved them.
+    // The follower may have crashed before it saved the writes.
     const crash = crashes.find((other) => other.sid === sid && other.t >= t);
     if (crash && received.some(([, last]) => last > (crash.zxid ?? 0n))) return [];
     return [{ sid, leader: detail.leader, isSnapshot: detail.mode === "SNAP", received }];
@@ -163,7 +148,6 @@ function describeCatchUps(view: ZooKeeperView, { words, notation }: Context): st
   });
 }
 
-/** The output has at most this many sentences about followers that catch up. More are replaced by one summary. */
 const maxCatchUpSentences = 2;
 
 function countOf(ranges: readonly ZxidRange[]): number {

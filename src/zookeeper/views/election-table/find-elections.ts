@@ -3,36 +3,27 @@ import type { DecideEvent, StateEvent, VoteEvent } from "../../../trace/format/e
 import type { Occurrence } from "../../../trace/query/numbered-event.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 
-/** One election in a trace: a period in which servers are LOOKING together. */
+/** A period in which servers are LOOKING together. */
 export interface Election {
-  /** The index of the election's first trace event. */
   readonly from: number;
-  /** The index of the trace event at which the next election or scenario step begins. */
+  /** The event index at which the next election or step begins. */
   to: number;
-  /** The time of the election's first event, in ms. */
   readonly start: number;
-  /** The servers that became LOOKING during this election, by sid. */
   readonly looking: Map<number, Occurrence<StateEvent>>;
   readonly stillLooking: ReadonlySet<number>;
   readonly votes: Occurrence<VoteEvent>[];
   readonly decisions: DecideEvent[];
-  /** The servers that left LOOKING during this election, including those whose decision is not in the logs. */
+  /** Includes servers whose decision is not in the logs. */
   readonly leftLooking: Set<number>;
-  /** The servers that became LEADING in this election, as inferred from other servers' logs. */
+  /** Inferred from other servers' logs. */
   readonly inferredLeaders: Set<number>;
-  /** For each sid, the time in ms at which that server last counted a quorum for its vote. */
+  /** When each server last counted a quorum, in ms. */
   readonly quorumAt: Map<number, number>;
-  /**
-   * The trace index just after the last `decide` event of this election. If no server has decided, it is the index of
-   * the election's first event.
-   */
+  /** The index just after the last `decide` event, or `from` if there is none. */
   decidedIndex: number;
 }
 
-/**
- * Splits one scenario step into elections. A new election begins when a server becomes LOOKING for a second time. It
- * also begins when a server becomes LOOKING after the previous election has ended.
- */
+/** A new election begins when a server becomes LOOKING for a second time, or after the previous election has ended. */
 export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): Election[] {
   const elections: Election[] = [];
   const lookingAtFirst = [...view.servers.at(segment.from)].flatMap(([sid, { state, presence }]) =>
@@ -93,7 +84,6 @@ function isOver(election: Election): boolean {
   return election.decisions.length > 0 && undecided(election).size === 0;
 }
 
-/** Returns whether all LOOKING servers joined an existing leader, so that no leader was elected. */
 export function isJoinOnly({ decisions, looking, stillLooking }: Election): boolean {
   return (
     decisions.length > 0 &&
@@ -102,7 +92,6 @@ export function isJoinOnly({ decisions, looking, stillLooking }: Election): bool
   );
 }
 
-/** Returns the leader that a quorum of votes elected, if there is one. */
 export function findElectedLeader({ decisions, inferredLeaders }: Election): number | undefined {
   const own = decisions.findLast(
     ({ sid, leader, via }) => via === "quorum" && (sid === leader || inferredLeaders.has(leader)),

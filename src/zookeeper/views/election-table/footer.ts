@@ -1,5 +1,3 @@
-/** Renders the text below the election table. */
-
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Block } from "../../../render/document.ts";
 import type { Vote } from "../../../trace/format/events.ts";
@@ -49,18 +47,10 @@ function formatVoteComparison(
   }
 }
 
-/**
- * The line above the election table names the leader, but a long table can push that line off the screen. With more
- * rows than this, the leader is named again below the table.
- */
+/** A longer table can push the headline off the screen, so the leader is named again below it. */
 const maxRowsWithoutRepeat = 13;
 
-/**
- * Renders the notes below the election table: surprising results, what happened to writes, and outages.
- *
- * @param before the earlier part of the trace, if the table shows only one scenario step. Notes about that earlier part
- *   are left out.
- */
+/** `before` is the earlier part of the trace, if only one step is shown. Notes about that part are left out. */
 export function renderFooter(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
@@ -88,7 +78,7 @@ export function renderFooter(
   return texts.flatMap((text): Block[] => (known.has(text) ? [] : [{ kind: "line", text }]));
 }
 
-/** Explains the result for a presentation slide: how votes are compared, or why the best vote lost. */
+/** For a slide: how votes are compared, or why the best vote lost. */
 export function describeSlideResult(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
@@ -100,7 +90,6 @@ export function describeSlideResult(
   return [exceptions.at(-1) ?? words.rule, ...describeOverlaps(view, chapters, words)];
 }
 
-/** Returns one sentence for each set of servers that were LEADING at the same time. */
 export function describeOverlaps(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
@@ -110,15 +99,10 @@ export function describeOverlaps(
   return statements.map((statement) => describeStatement(statement, words));
 }
 
-/**
- * Returns the message "This scenario has no election" for a scenario in which nothing happens. Such a scenario starts
- * with a leader and has no steps. Otherwise returns undefined.
- */
 export function describeIdleCluster(view: ZooKeeperView, words: ElectionTableMessages): string | undefined {
   return findIdleCluster(view).map((statement) => describeStatement(statement, words))[0];
 }
 
-/** Renders one note below the election table. `isOneStep` is true if the table shows only one scenario step. */
 function describeStatement(statement: FooterStatement, words: ElectionTableMessages, isOneStep = false): string {
   switch (statement.kind) {
     case "idle":

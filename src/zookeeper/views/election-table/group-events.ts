@@ -1,6 +1,6 @@
 /**
- * Groups trace events into rows of the election table. A row covers consecutive events of one kind, such as vote
- * changes. Events are never reordered, so each row shows the cluster as it really was at one moment.
+ * A row of the election table covers consecutive events of one kind. Events are never reordered, so each row shows the
+ * cluster as it really was at one moment.
  */
 import { sameVote } from "../../../trace/cluster/compare-votes.ts";
 import type { DecideEvent, StateEvent, TraceEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
@@ -10,34 +10,22 @@ import type { Timeline } from "../../timeline/timeline.ts";
 import type { Election } from "./find-elections.ts";
 
 export interface EventGroup {
-  /**
-   * What the servers do in this table row:
-   * - "begin": they become LOOKING and cast their first votes.
-   * - "change": they change their votes.
-   * - "decide": they become leader, follower or observer.
-   * - "down": they stop.
-   * - "members": they are reconfigured.
-   */
+  /** "begin": servers become LOOKING and cast their first votes. "change": they change their votes. */
   readonly kind: "begin" | "change" | "decide" | "down" | "members";
-  /** The trace index of the first event that this table row covers. */
   readonly from: number;
-  /** The end of the range of trace events that this table row covers, as an exclusive index. */
+  /** An exclusive event index. */
   to: number;
   readonly first: TraceEvent;
-  /** The time of the last event that this table row covers, in ms. */
   lastMs: number;
   readonly election: Election | undefined;
   readonly sids: Set<number>;
   readonly states: StateEvent[];
   readonly decisions: DecideEvent[];
-  /** The new electionEpoch, if servers moved to a newer election in this table row or just before it. */
+  /** Set if servers moved to a newer electionEpoch in this row or just before it. */
   newEpoch?: number;
 }
 
-/**
- * An event starts a new row of the election table if it comes more than this many ms after the previous row's last
- * event.
- */
+/** A longer gap between two events starts a new row. */
 export const maxGapMs = 1000;
 
 export function groupEvents(
@@ -57,9 +45,8 @@ class EventGrouper {
   readonly #end: number;
   readonly #elections: readonly Election[];
   readonly #timeline: Timeline;
-  /** The current vote of each LOOKING server. */
   readonly #votes = new Map<number, Vote>();
-  /** Maps each elected leader's sid to the servers whose votes formed its quorum. */
+  /** Per elected leader, the servers whose votes formed its quorum. */
   readonly #quorumVoters = new Map<number | null, Set<number>>();
   #voters: ReadonlySet<number>;
   #electionAt = -1;
@@ -107,8 +94,7 @@ class EventGrouper {
     if (sameVote(was, vote)) return;
     const last = this.groups.at(-1);
     const isNextRound = last?.first.type === "vote" && round > last.first.round;
-    // A table row shows only the last vote of each server. If the server's previous vote helped to elect a leader,
-    // start a new row so that this previous vote stays visible.
+    // A row shows only each server's last vote. A vote that helped to elect a leader must stay visible.
     const hidesDecisive = this.#quorumVoters.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
     const group = this.#groupFor("change", event, index, isNextRound || hidesDecisive);
     group.sids.add(sid);
@@ -122,8 +108,8 @@ class EventGrouper {
     this.#votes.delete(sid);
     if (to === "LOOKING") this.#newEpoch = undefined;
     const kind = to === "LOOKING" ? "begin" : to === "DOWN" ? "down" : "decide";
-    // Two kinds of state change get no table row. One is a change caused by a reconfiguration. The other is a jump from
-    // DOWN straight to FOLLOWING, which only means that the server first appears in the logs here.
+    // A reconfiguration's state changes get no row. Nor does DOWN to FOLLOWING: the server just first appears in the
+    // logs.
     const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
     if (last && kind === "decide" && isSideEffect) return;
     const group = this.#groupFor(kind, event, index, to === "LEADING" && this.#hasNewLeader());
@@ -135,10 +121,7 @@ class EventGrouper {
     return this.groups.at(-1)?.states.some(({ to }) => to === "LEADING") === true;
   }
 
-  /**
-   * Returns the table row for an event. The event joins the last row if that row is recent and of the same kind.
-   * Otherwise it starts a new row.
-   */
+  /** The event joins the last group if that is recent and of the same kind. */
   #groupFor(kind: EventGroup["kind"], event: TraceEvent, index: number, mustBeNew = false): EventGroup {
     while ((this.#elections[this.#electionAt + 1]?.from ?? this.#end) <= index) this.#electionAt++;
     const election = this.#elections[this.#electionAt];

@@ -1,5 +1,3 @@
-/** Renders the headline and the legend above the election table. */
-
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
@@ -19,7 +17,7 @@ interface Context {
   readonly notation: ElectionTableNotation;
 }
 
-/** Describes who leads at the end, such as "S2 becomes the leader". The text has no full stop. */
+/** The text has no full stop. */
 export function describeOutcome(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
@@ -30,13 +28,12 @@ export function describeOutcome(
   return outcome.kind === "several-leaders" ? words.severalLeaders(outcome.sids) : words.noLeaderOutcome[outcome.kind];
 }
 
-/** Returns the start of the headline for a trace without a title. It says what caused the election, such as a crash. */
+/** The start of the headline for a trace without a title. */
 export function describeSubject(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
   words: ElectionTableMessages,
 ): string | undefined {
-  // Collect the real elections. Skip cases in which LOOKING servers merely joined an existing leader.
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
   const { outcome } = timelineOf(view);
@@ -54,7 +51,6 @@ function describeTrigger(trigger: Trigger, words: ElectionTableMessages): string
   return kind === "deserted" ? words.leaderDeserted(leader) : words.leaderLeaves(leader, kind);
 }
 
-/** Describes a scenario step for the headline, and points out if the step crashes the leader. */
 function describeStep(view: ZooKeeperView, { segment }: Chapter, words: ElectionTableMessages): string | undefined {
   if (!segment.step) return undefined;
   const { action } = segment.step;
@@ -73,7 +69,6 @@ function sidsIn(action: StepAction, name: string): number[] {
   return Array.isArray(value) ? value.filter((sid) => typeof sid === "number") : [];
 }
 
-/** Renders the legend above the election table: how many votes are needed, and how to read a vote, with an example. */
 export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { words, notation }: Context): string {
   const { cluster } = view.trace.header;
   const participants = cluster.servers.filter(({ role }) => role === "participant");
@@ -90,18 +85,13 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
     needed,
     ...memberSentences(view, words),
     ...describeExampleVote(example, { words, notation }),
-    // The legend normally explains the epoch:counter format with the zxid of its example vote. Zxid 0 cannot show that
-    // format, so use the highest zxid in the table instead.
+    // The example's zxid 0 cannot show the epoch:counter format, so use the highest zxid.
     ...(example?.zxid === 0n && notation.split && highest > 0n
       ? [words.split(highest >> 32n, highest & 0xffff_ffffn)]
       : []),
   ]);
 }
 
-/**
- * Explains two unusual cell values of the election table: a leader that is not serving yet, and an unknown state. Each
- * is explained only if the table contains it.
- */
 export function describeSpecialCells(
   view: ZooKeeperView,
   frames: readonly Frame[],
@@ -121,10 +111,6 @@ function highestZxid(frames: readonly Frame[]): bigint {
   return zxids.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
 }
 
-/**
- * Returns the legend's sentences about membership: who votes after a reconfiguration, and which running servers are not
- * members.
- */
 function memberSentences(view: ZooKeeperView, words: ElectionTableMessages): string[] {
   const end = view.trace.events.length;
   const [first, last] = [view.clusterAt(0), view.clusterAt(end)];
@@ -138,15 +124,13 @@ function memberSentences(view: ZooKeeperView, words: ElectionTableMessages): str
   ];
 }
 
-/** Returns legend sentences that explain `vote` to the user. Example: "(2, 8) is a vote for S2, whose zxid is 8." */
 export function describeExampleVote(vote: Vote | undefined, { words, notation }: Context): string[] {
   if (!vote || vote.leader === null) return [];
   const { leader, zxid, peerEpoch } = vote;
   const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
   const isSplit = notation.split && zxid !== 0n;
   const written = formatElectionTableZxid(zxid, notation);
-  // The table may show zxid 0x10000000c as just "12", which users would not recognize in their logs. In such a case,
-  // the legend adds the hexadecimal form.
+  // Users would not recognize "12" as the 0x10000000c in their logs.
   const isEasyToRecognize = isSplit || epoch === 0n || counter < 10n;
   return [
     words.vote(
@@ -159,7 +143,7 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
   ];
 }
 
-/** Picks the example vote for the table's legend: the last election's winning vote, or else the best vote. */
+/** The last election's winning vote, or else the best vote. */
 function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const end = frames.findLastIndex(({ cause }) => cause.kind === "elected");
   const votesIn = (some: readonly Frame[]) => {
@@ -172,8 +156,7 @@ function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
   if (won) return won;
   const votes = votesIn(frames);
-  // The table's legend needs one vote as an example. Prefer a vote that several servers share, because the table may
-  // print a server's vote for itself as just the word "itself".
+  // Prefer a shared vote, because the table may print a server's vote for itself as just "itself".
   const sharedVotes = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (sharedVotes.length > 0 ? sharedVotes : votes).reduce<Vote | undefined>(
     (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),

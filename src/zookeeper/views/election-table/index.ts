@@ -19,19 +19,12 @@ export interface ElectionTableOptions {
   readonly words: ElectionTableMessages;
   readonly signs: Symbols;
   readonly title: string | undefined;
-  /** If true, the table shows every scenario step with all its rounds, instead of being shortened to fit a screen. */
   readonly full?: boolean;
-  /** If set, the table shows only this scenario step. The first step is 1. */
   readonly step?: number | undefined;
-  /** True if the table is drawn as a picture for a presentation slide, which has room for fewer rows. */
+  /** A slide has room for fewer rows. */
   readonly isSlide?: boolean;
 }
 
-/**
- * Renders the default output for a simulation or logs: a headline, the election table, and the notes below it.
- *
- * @param whole the whole trace; `send` and `receive` events are not needed
- */
 export function renderElectionTable(whole: ZooKeeperView, options: ElectionTableOptions): Block[] {
   const { words, signs, title, full = false, step, isSlide = false } = options;
   const { view, before } = step === undefined ? { view: whole } : excerptStep(whole, step);
@@ -45,13 +38,12 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
   const frames = splitFirstRounds(chapters, maxRows);
   const notation = isSlide ? chooseSlideNotation(whole, view) : chooseElectionTableNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
-  // The scenario's title describes all of its steps. If the output shows only one of several steps, build a headline
-  // for that step instead.
+  // The title describes all steps, so one of several steps gets its own headline.
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
   const outcome = describeOutcome(view, all, words);
   const [needed, special] = [renderLegend(view, frames, context), describeSpecialCells(view, frames, words)];
-  // On a presentation slide, the table's legend also explains the result, because a slide has no notes below the table.
+  // A slide has no notes below the table, so its legend explains the result.
   const paragraphs = isSlide
     ? [words.sentences([needed, special]).trim(), ...describeSlideResult(view, all, words)]
     : [needed, words.rule, special];
@@ -70,18 +62,12 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
   ];
 }
 
-/**
- * Chooses the vote format for a presentation slide or a diagram: `(2, 8)`, or a longer form with epochs. The choice
- * considers the votes of all scenario steps, even if only one step is shown.
- *
- * @param shown the trace up to the last scenario step that is shown
- */
+/** Considers the votes of all steps. `shown` is the trace up to the last step that is shown. */
 export function chooseSlideNotation(whole: ZooKeeperView, shown: ZooKeeperView): ElectionTableNotation {
   const frames = buildChapters(whole).flatMap((chapter) => chapter.frames);
   return chooseElectionTableNotation(shown, frames.map(votesIn));
 }
 
-/** Returns the table rows of one scenario step, preceded by a row that shows the servers' states before it. */
 export function selectStep(step: number, chapters: readonly Chapter[]): readonly Chapter[] {
   const at = chapters.findIndex(({ segment }) => segment.number === step);
   const chapter = chapters[at];
@@ -97,10 +83,7 @@ export function createHeaderJoiner(words: ElectionTableMessages) {
   return (heads: readonly string[]) => words.columns(heads.map((head) => Number(head.replace(/\D+/g, ""))));
 }
 
-/**
- * Removes the rows for `write` steps, so that the election table fits on a presentation slide. The new zxids still
- * appear in later votes.
- */
+/** Saves room on a slide. The new zxids still appear in later votes. */
 function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   const isWrite = ({ segment, elections }: Chapter) =>
     segment.step?.action["write"] !== undefined && elections.length === 0;
@@ -108,13 +91,9 @@ function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   return rest.length < 2 ? [...chapters] : rest;
 }
 
-/**
- * Adds rows to the election table that show each server's last zxid. This makes the effect of a write visible. A
- * scenario step that shows votes needs no such row, because votes contain zxids.
- */
+/** Makes the effect of a write visible. A step that shows votes needs no such row, because votes contain zxids. */
 function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
-  // Real logs do not record each write, so a server's last known zxid may be outdated. For logs, add no zxid rows to
-  // the election table.
+  // Real logs do not record each write.
   if (view.trace.header.source === "log") return [...chapters];
   const writes = trackLastWrites(view);
   const at = (index: number) =>

@@ -5,11 +5,6 @@ import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts
 import { type ElectionTableNotation, formatElectionTableVote } from "../common/notation.ts";
 import { chooseSlideNotation, type ElectionTableOptions, renderElectionTable } from "./index.ts";
 
-/**
- * Renders an election as a Mermaid sequence diagram with one arrow per notification.
- *
- * @param view a view that includes the `send` and `receive` events
- */
 export function renderVoteDiagram(view: ZooKeeperView, options: ElectionTableOptions): string {
   const { words, step, full = false } = options;
   const notation = chooseSlideNotation(view, step === undefined ? view : excerptStep(view, step).view);
@@ -19,10 +14,6 @@ export function renderVoteDiagram(view: ZooKeeperView, options: ElectionTableOpt
   return blocksToMermaid(renderElectionTable(view, options), messages, { words, full });
 }
 
-/**
- * Converts an election notification to an arrow of the Mermaid diagram. The arrow is labelled with the vote. If the
- * sender is no longer LOOKING, the label also has the sender's state.
- */
 function toDiagramMessage(
   event: SendEvent | ReceiveEvent,
   line: number,
@@ -31,7 +22,6 @@ function toDiagramMessage(
   const { sid, vote, state } = event;
   const [from, to] = event.type === "send" ? [sid, event.to] : [event.from, sid];
   const hasDecided = state !== "LOOKING";
-  // An observer's notification has an empty vote, which is not shown.
   const shown = vote.leader === null ? [] : [formatElectionTableVote(vote, notation)];
   const text = [...shown, ...(hasDecided || shown.length === 0 ? [state] : [])].join(" ");
   const kind = event.type === "send" && event.lost ? "lost" : hasDecided ? "reply" : undefined;

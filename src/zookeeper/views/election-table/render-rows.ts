@@ -21,7 +21,6 @@ export interface RowContext {
   readonly days?: boolean;
 }
 
-/** Builds the election table, with one column per server. */
 export function buildElectionTable(frames: readonly Frame[], baseContext: RowContext): ElectionTable {
   const { words } = baseContext;
   const days = new Set(frames.flatMap(({ cause }) => ("at" in cause ? (dayOf(cause.at) ?? []) : [])));
@@ -38,15 +37,12 @@ export function buildElectionTable(frames: readonly Frame[], baseContext: RowCon
   };
 }
 
-/**
- * Returns the trace line for a row of the election table. The row shows the servers as they were just after that line.
- */
 function lineOf({ cellStates }: Frame): number {
   const [first] = cellStates.values();
   return first?.line ?? 1;
 }
 
-/** Builds the legends for a narrow table's abbreviated cells, such as `"S2" means a vote for S2`. */
+/** For the abbreviated cells of a narrow table. */
 function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick<ElectionTable, "legends"> {
   const cells = frames.flatMap(({ cellStates }) => [...cellStates.values()]);
   const candidate = cells.findLast((cell) => cell.kind === "vote")?.vote.leader;
@@ -90,16 +86,12 @@ function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): El
   };
 }
 
-/**
- * Checks whether to indent a row's label in the election table. Consequences of a scenario step, such as voting rounds,
- * are indented. The step itself and rows with a log timestamp are not.
- */
+/** Consequences of a step are indented. The step itself and rows with a log timestamp are not. */
 function isIndented(cause: FrameCause): boolean {
   if (cause.kind === "looking" || cause.kind === "states") return cause.at === undefined;
   return !["first", "step", "left-out", "members"].includes(cause.kind);
 }
 
-/** Returns the label at the left of a row of the election table. If `days` is true, timestamps include the date. */
 export function formatRowLabel(cause: FrameCause, words: ElectionTableMessages, days = false): string {
   switch (cause.kind) {
     case "first":
@@ -154,7 +146,6 @@ function timeLabel(
   return words.looking(afterMs, days ? dayAndTime(at) : timeOfDay(at));
 }
 
-/** Returns the time of day of a log timestamp, without fractions of a second. */
 export function timeOfDay(timestamp: string | undefined): string | undefined {
   if (timestamp === undefined) return undefined;
   return /\d{1,2}:\d\d(:\d\d)?/.exec(timestamp)?.[0] ?? sanitize(timestamp);
@@ -168,7 +159,6 @@ function dayAndTime(timestamp: string | undefined): string | undefined {
   return [dayOf(timestamp) ?? [], timeOfDay(timestamp) ?? []].flat().join(" ") || undefined;
 }
 
-/** Returns whether a scenario step, such as `{ restart: [1, 2] }`, lists exactly these servers. */
 function listsExactly(action: StepAction, sids: readonly number[]): boolean {
   return Object.values(action).some(
     (value) => Array.isArray(value) && value.length === sids.length && sids.every((sid) => value.includes(sid)),
@@ -232,10 +222,6 @@ function buildCellText(sid: number, holding: CellState, context: CellContext): E
   }
 }
 
-/**
- * Counts the different leaders in one row of the election table. A server counts as a leader if it is LEADING, or if
- * another server follows it.
- */
 export function countLeaders(cellStates: ReadonlyMap<number, CellState>): number {
   const leaders = new Set<number>();
   for (const [sid, cellState] of cellStates) {
@@ -245,10 +231,6 @@ export function countLeaders(cellStates: ReadonlyMap<number, CellState>): number
   return leaders.size;
 }
 
-/**
- * Two kinds of row in the election table have only a label and no cells: a network partition, and a placeholder for
- * omitted steps. Builds such a row, or returns undefined if the row needs cells.
- */
 function buildLabelOnlyRow({ cause, counts }: Frame, { words }: RowContext): ElectionTableRow | undefined {
   if (cause.kind === "left-out") return { label: formatRowLabel(cause, words), cells: [] };
   if (cause.kind !== "step" || !Array.isArray(cause.action["partition"]) || counts.length > 0) return undefined;
@@ -264,10 +246,7 @@ function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }:
   };
 }
 
-/**
- * A narrow election table shortens a vote such as `(2, 8, e1)` to `S2`. Builds the extra rows that then show the epoch
- * and the zxid of each vote.
- */
+/** A narrow table shortens `(2, 8, e1)` to `S2`. These extra rows then show each vote's epoch and zxid. */
 function buildVoteDetailRows(
   { cause, cellStates, counts }: Frame,
   { words, notation }: RowContext,

@@ -1,5 +1,3 @@
-/** Finds the elections that repeat forever in a scenario step. */
-
 import type { StateReason } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/query/group-by.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
@@ -8,23 +6,19 @@ import type { Election } from "./find-elections.ts";
 /** Servers that choose a leader and then give up on it, again and again. */
 export interface AbandonedChoice {
   readonly sids: readonly number[];
-  /** The leader that the servers keep choosing. Undefined if the trace does not show it. */
+  /** Undefined if the trace does not show it. */
   readonly leader: number | undefined;
   readonly reason: StateReason;
-  /** True if the chosen leader cannot reach a quorum of servers. */
+  /** True if the leader cannot reach a quorum. */
   readonly isCutOff: boolean;
 }
 
 export interface Repetition {
-  /** The length of one cycle, in ms, when the same failing elections repeat forever. */
   readonly ms: number;
   readonly choices: readonly AbandonedChoice[];
 }
 
-/**
- * Describes a livelock in a scenario step: servers keep choosing a leader and giving up on it. Returns undefined if the
- * step has no livelock.
- */
+/** Finds a livelock: servers keep choosing a leader and giving up on it. */
 export function findRepetition(segment: ZooKeeperSegment, view: ZooKeeperView): Repetition | undefined {
   const settled = segment.settled?.event;
   if (settled?.repeats === undefined) return undefined;

@@ -1,7 +1,3 @@
-/**
- * Decides which facts to state above and below the election table, such as who leads. The results are plain data.
- * `header.ts` and `footer.ts` turn them into sentences.
- */
 import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { groupBy } from "../../../trace/query/group-by.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
@@ -13,63 +9,46 @@ import type { Repetition } from "./repeated-elections.ts";
 import { findPassedOverServer, type PassedOver } from "./why-expected-server-lost.ts";
 
 interface Proof {
-  /** The trace lines that prove this sentence of the output. Line 1 is the trace's header. */
+  /** The trace lines that prove the statement. Line 1 is the header. */
   readonly events: readonly number[];
 }
 
-/** What the election table's headline says: which server leads at the end, or that none does. */
 export type OutcomeStatement = Proof &
   (
     | {
         readonly kind: "leader";
         readonly leader: number;
         /**
-         * Selects the sentence above the election table that names the leader:
-         * - "stays": the server has led since before the table's first row.
-         * - "is": the logs do not show the server's election.
-         * - "becomes": the server is the only new leader.
-         * - "becomes-again": the server stopped leading, and was then elected again.
-         * - "becomes-and-stays": the server was elected, and still leads after later scenario steps.
-         * - "last": the server is the last of several new leaders.
-         * - "without-majority": the server is LEADING, but has too few followers.
+         * - "stays": has led since before the first row.
+         * - "is": the logs do not show the election.
+         * - "becomes": the only new leader.
+         * - "becomes-again": stopped leading, and was elected again.
+         * - "becomes-and-stays": still leads after later steps.
+         * - "last": the last of several new leaders.
+         * - "without-majority": LEADING with too few followers.
          */
         readonly how: "stays" | "is" | "becomes" | "becomes-again" | "becomes-and-stays" | "last" | "without-majority";
       }
-    /** Several servers are LEADING at the end. */
     | { readonly kind: "several-leaders"; readonly sids: readonly number[] }
-    /**
-     * No working leader is known:
-     * - "none": no server leads.
-     * - "deserted": a server is LEADING without a quorum.
-     * - "open": the logs end during an election.
-     * - "unknown": the logs do not show who leads.
-     */
+    /** "deserted": a server is LEADING without a quorum. "open": the logs end during an election. */
     | { readonly kind: "none" | "deserted" | "open" | "unknown" }
   );
 
 export type FooterStatement = Proof &
   (
     | { readonly kind: "idle"; readonly leader: number }
-    /**
-     * These servers were LEADING at the same time, for `ms` milliseconds in total. `isOver` is false if they still are.
-     */
+    /** Servers were LEADING together for `ms` in total. `isOver` is false if they still are. */
     | { readonly kind: "overlap"; readonly sids: readonly number[]; readonly ms: number; readonly isOver: boolean }
-    /** A note that the servers in `sids` voted too late: `leader` was already serving, so they joined it. */
+    /** `leader` was already serving when `sids` voted, so they joined it. */
     | {
         readonly kind: "late-votes";
         readonly sids: readonly number[];
         readonly leader: number;
-        /**
-         * True if `leader` has stopped leading by the end of the trace. The note about late votes then uses the past
-         * tense.
-         */
+        /** True if `leader` has stopped leading by the end. */
         readonly isPast: boolean;
       }
     | ({ readonly kind: "passed-over" } & PassedOver)
-    /**
-     * A note that the servers in `sids` raised their electionEpoch to `epoch`. `alreadyInElection` is the sid of the
-     * server that had this electionEpoch first, if known.
-     */
+    /** `sids` raised their electionEpoch to `epoch`, which the server `alreadyInElection` had first. */
     | {
         readonly kind: "newer-election";
         readonly sids: readonly number[];
@@ -78,7 +57,6 @@ export type FooterStatement = Proof &
       }
     | ({ readonly kind: "repeats" } & Repetition)
     | { readonly kind: "outages"; readonly outages: readonly Outage[] }
-    /** A note that the ensemble stopped serving clients, and had not recovered when the trace ended. */
     | { readonly kind: "no-service" }
   );
 
@@ -96,7 +74,7 @@ export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Cha
   const term = terms.findLast(({ sid }) => sid === leader);
   const statement = { kind: "leader", leader, events: sortUnique([term?.began?.line ?? 1, lastLine]) } as const;
   if (outcome.quorum === "missing") {
-    // True if the leader has gone silent in the logs. It may have crashed, so the headline must not call it LEADING.
+    // A silent leader may have crashed, so the headline must not call it LEADING.
     const isSilent = timeline.serverAt(leader, end).kind === "silent";
     return isSilent ? { kind: "deserted", events: statement.events } : { ...statement, how: "without-majority" };
   }
@@ -113,7 +91,6 @@ export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Cha
   return { ...statement, how: terms.length === 1 && isFollowedBySteps ? "becomes-and-stays" : "becomes" };
 }
 
-/** Collects the notes below the election table about unusual events, such as two leaders at once or late votes. */
 export function findElectionStatements(view: ZooKeeperView, chapters: readonly Chapter[]): FooterStatement[] {
   const timeline = timelineOf(view);
   return [
@@ -125,13 +102,7 @@ export function findElectionStatements(view: ZooKeeperView, chapters: readonly C
   ];
 }
 
-/**
- * Returns a note about outages, which are periods in which clients could not write. The list is empty if there were
- * none.
- *
- * @param before the earlier part of the trace, if the output shows only one scenario step. Outages that ended in this
- *   earlier part are left out.
- */
+/** `before` is the earlier part of the trace, whose outages are left out. */
 export function findServiceStatements(view: ZooKeeperView, before?: ZooKeeperView): FooterStatement[] {
   const { service, terms, end } = timelineOf(view);
   const changes = terms.flatMap(({ serving, ended }) => [serving?.line ?? [], ended?.line ?? []].flat());
@@ -141,12 +112,7 @@ export function findServiceStatements(view: ZooKeeperView, before?: ZooKeeperVie
   return outages.length === 0 ? [] : [{ kind: "outages", outages, events }];
 }
 
-/**
- * Returns notes about periods in which several servers were LEADING at once. Periods with the same servers share one
- * note.
- *
- * @param from the index of the first trace event that the output shows; periods that ended earlier are left out
- */
+/** Periods that ended before the event at index `from` are left out. */
 export function findOverlaps({ overlaps }: Timeline, from: number): FooterStatement[] {
   const shown = overlaps.filter(({ ended }) => !ended || ended.index >= from);
   return groupBy(shown, ({ sids }) => String(sids)).map((same) => ({
@@ -158,30 +124,21 @@ export function findOverlaps({ overlaps }: Timeline, from: number): FooterStatem
   }));
 }
 
-/**
- * Returns up to two notes about servers that did not win. One is about servers that voted after a leader was already
- * serving. The other is about a surprising loser, such as a server with newer data than the winner.
- */
 function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[]): FooterStatement[] {
   const found = findPassedOverServer(timeline);
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
   const late = findLateVotes(timeline, chapters);
   if (!late) return passedOver;
-  // The table's footer has two possible notes here: "these servers voted too late" and "Why not S5?". Show only one if
-  // both explain why the same server lost to the same leader.
+  // Show only one of the two notes if both explain why the same server lost to the same leader.
   if (!found || !late.sids.includes(found.sid) || found.leader !== late.leader) return [late, ...passedOver];
   return found.why.kind === "late" && found.by === "sid" && late.sids.length > 1 ? [late] : passedOver;
 }
 
-/**
- * Finds servers that started voting when a leader was already serving, and therefore joined that leader. If this
- * happened under several leaders, only the servers that joined the last of those leaders are returned.
- */
+/** Servers that began voting when a leader was already serving. Only those of the last such leader are returned. */
 function findLateVotes(
   timeline: Timeline,
   chapters: readonly Chapter[],
 ): Extract<FooterStatement, { kind: "late-votes" }> | undefined {
-  // The election table's rows in which servers choose a leader. That leader may be new or already serving.
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ cause }) => cause.kind === "joined");
   const elections = [...new Set(frames.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
   const joins = elections.flatMap(({ votes, decisions, decidedIndex }) =>
@@ -204,10 +161,7 @@ function findLateVotes(
   };
 }
 
-/**
- * Returns a note for each election in which servers adopted a higher electionEpoch. Users often assume that the highest
- * electionEpoch wins, but it does not.
- */
+/** Users often assume that the highest electionEpoch wins, but it does not. */
 function findNewerElections(chapters: readonly Chapter[]): FooterStatement[] {
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((election) => !isJoinOnly(election));
   return elections.flatMap(({ votes, looking, stillLooking }): FooterStatement[] => {
@@ -227,7 +181,6 @@ function findNewerElections(chapters: readonly Chapter[]): FooterStatement[] {
   });
 }
 
-/** Returns the note "This scenario has no election" for a simulation that has a leader and no steps. */
 export function findIdleCluster({ trace: { header, events } }: ZooKeeperView): FooterStatement[] {
   const { leader } = header.cluster;
   return header.source !== "log" && events.length === 0 && leader != null
@@ -235,7 +188,6 @@ export function findIdleCluster({ trace: { header, events } }: ZooKeeperView): F
     : [];
 }
 
-/** Returns a note for each scenario step that never ends because the same events keep repeating. */
 function findRepetitions(chapters: readonly Chapter[]): FooterStatement[] {
   return chapters.flatMap(({ repetition, segment: { settled } }): FooterStatement[] =>
     repetition && settled ? [{ kind: "repeats", ...repetition, events: [settled.line] }] : [],

@@ -1,6 +1,3 @@
-/**
- * Builds the arrows for a picture of the election table. They show who adopted whose vote, and who elected the leader.
- */
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { AdoptedVote, ElectedBy } from "../../../render/election-table/table-types.ts";
 import type { Vote } from "../../../trace/format/events.ts";
@@ -25,10 +22,6 @@ export function buildArrows(frame: Frame, before: Frame | undefined, { words, no
   return { ...(taken.length > 0 && { taken }), ...(elected && { elected }) };
 }
 
-/**
- * Builds the arrows that show votes spreading in a picture of the election table. If S1 changes its vote to S2, an
- * arrow points from S2 to S1.
- */
 function buildVoteChangeArrows(
   changes: readonly VoteChange[],
   columns: ReadonlyMap<number, number>,
@@ -55,7 +48,7 @@ function fieldOf(vote: Vote, rule: Rule): bigint {
   return BigInt((rule === "sid" ? vote.leader : vote.peerEpoch) ?? -1);
 }
 
-/** Formats why one vote beats another, such as "zxid 8 > 7". The field names are not translated. */
+/** Such as "zxid 8 > 7". The field names are not translated. */
 function formatComparison(rule: Rule, better: Vote, worse: Vote, notation: ElectionTableNotation): string {
   if (rule === "zxid")
     return `zxid ${formatElectionTableZxid(better.zxid, notation)} > ${formatElectionTableZxid(worse.zxid, notation)}`;
@@ -87,8 +80,5 @@ function electedBy(
   };
 }
 
-/**
- * A new leader waits briefly for better votes before it decides. Pictures of the election table show this wait only if
- * it lasts at least this many ms.
- */
+/** Pictures do not show a shorter wait for better votes. */
 const minShownWaitMs = 20;

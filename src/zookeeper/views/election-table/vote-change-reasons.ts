@@ -5,12 +5,7 @@ import { groupBy } from "../../../trace/query/group-by.ts";
 import { isEpochStart } from "../../../zxid.ts";
 import type { Chapter, VoteChange } from "./build-rows.ts";
 
-/**
- * What the zxids in a group of votes stand for:
- * - "writes": real writes.
- * - "nothing": all are 0.
- * - "epoch": the start of an epoch, such as 2:0.
- */
+/** "nothing": all zxids are 0. "epoch": one is the start of an epoch, such as 2:0. */
 export type ZxidKind = "writes" | "nothing" | "epoch";
 
 function classifyZxids(zxids: readonly bigint[]): ZxidKind {
@@ -18,37 +13,22 @@ function classifyZxids(zxids: readonly bigint[]): ZxidKind {
   return zxids.some(isEpochStart) ? "epoch" : "writes";
 }
 
-/** One note below the election table, about servers that changed their votes for the same reason. */
 export interface VoteChangeReason {
   readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
   readonly sids: readonly number[];
-  /**
-   * The sid of the candidate that the servers switched their votes to. Undefined if they chose different candidates, or
-   * if the output has too many vote changes to list individually.
-   */
+  /** The new candidate. Undefined if there are several, or too many changes to list. */
   readonly to: number | undefined;
-  /**
-   * The new vote and the old vote, in that order, for printing a comparison such as "8 > 7". Undefined if no single
-   * comparison fits all of the servers in `sids`.
-   */
+  /** The new and the old vote. Undefined if no single comparison fits all of `sids`. */
   readonly votes: readonly [Vote, Vote] | undefined;
   readonly zxidKind: ZxidKind;
-  /**
-   * True if votes changed in several elections, and always for the same reason. The output then says, for example,
-   * "Votes always changed to a server with a higher zxid".
-   */
+  /** True if votes changed in several elections, and always for the same reason. */
   readonly always?: true;
-  /** The trace line numbers of the events in which the servers changed their votes. */
   readonly events: readonly number[];
 }
 
-/**
- * The maximum number of notes below the election table that explain individual vote changes. If more would be needed,
- * the output has one summary for each reason, such as a higher zxid.
- */
+/** If more notes would be needed, there is one summary for each rule. */
 const maxNotes = 4;
 
-/** Builds the notes below the election table that explain why servers changed their votes. */
 export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeReason[] {
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ changes }) => changes.length > 0);
   const changes = frames.flatMap((frame) => frame.changes);
@@ -77,18 +57,11 @@ function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChang
   return groups;
 }
 
-/**
- * Returns the field that made a server change its vote, such as "zxid", or "restart" if a new election reset the vote.
- */
 export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rule"] {
   const field = firstDifference(vote, was);
   return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
 }
 
-/**
- * Returns a key for grouping similar vote changes. If zxid 8 beat zxid 7, the key is "8 7". Epochs give the same form
- * of key, and all other reasons give "".
- */
 function comparedValuesKey(change: VoteChange): string {
   const { was, vote } = change;
   const rule = decidingRuleOf(change);

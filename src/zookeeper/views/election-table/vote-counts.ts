@@ -6,18 +6,13 @@ import { groupBy } from "../../../trace/query/group-by.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { CellState } from "./table-cell-content.ts";
 
-/** The LOOKING servers that hold the same vote. */
 export interface VoteCount extends Support {
   readonly vote: Vote;
   readonly sids: readonly number[];
-  /**
-   * True if one of the servers with this vote can reach enough of the others to form a quorum. Always false if the
-   * quorum size is only a guess.
-   */
+  /** True if one of these servers can reach enough of the others to form a quorum. False if its size is a guess. */
   readonly isEnough: boolean;
 }
 
-/** Counts the votes for each candidate in one row of the election table, and returns the highest count first. */
 export function countVotes(cells: ReadonlyMap<number, CellState>, moment: number, view: ZooKeeperView): VoteCount[] {
   const cluster = view.clusterAt(moment);
   const voters = [...cells].flatMap(([sid, cell]) => (cell.kind === "vote" ? [{ sid, vote: cell.vote }] : []));
@@ -43,7 +38,7 @@ export function countVotes(cells: ReadonlyMap<number, CellState>, moment: number
   return counts.sort((a, b) => b.have - a.have || b.sids.length - a.sids.length);
 }
 
-/** Counts an elected leader and its followers. The count has no check mark, because it decides no election. */
+/** The count has no check mark, because it decides no election. */
 export function countSettledVotes(
   leader: number,
   cells: ReadonlyMap<number, CellState>,

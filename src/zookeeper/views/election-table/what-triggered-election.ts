@@ -2,19 +2,13 @@ import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
 import type { Election } from "./find-elections.ts";
 
-/** What caused an election in real logs. A simulation does not need this, because its scenario steps give the cause. */
+/** What caused an election in real logs. In a simulation, the steps give the cause. */
 export type Trigger =
-  /** The election began because all its servers had just started or restarted. */
   | { readonly kind: "start" | "restart"; readonly sids: readonly number[] }
-  /** The election began because the leader stopped running, fell silent, or gave up leading. */
   | { readonly kind: "exits" | "down" | "silent" | "gives-up"; readonly leader: number }
-  /**
-   * The election began because the leader lost its quorum. `silent` lists the servers that seemed frozen or cut off at
-   * that time.
-   */
+  /** The leader lost its quorum. `silent` seemed frozen or cut off at that time. */
   | { readonly kind: "deserted"; readonly leader: number; readonly silent: readonly number[] };
 
-/** Returns the cause of an election, or undefined if the logs do not show it. */
 export function findTrigger({ from, to, looking }: Election, view: ZooKeeperView): Trigger | undefined {
   if (view.trace.header.source !== "log" || looking.size === 0) return undefined;
   const began = [...looking.values()].map(({ event }) => event);

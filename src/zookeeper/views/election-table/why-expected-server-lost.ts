@@ -1,5 +1,3 @@
-/** Finds a server that the user might expect to win the election, and the reason why it lost. */
-
 import type { BetterBy, PassedOverReason } from "../../../messages/election-table.en.ts";
 import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { linkLatency } from "../../../trace/cluster/network-link-settings.ts";
@@ -13,31 +11,22 @@ import type { Timeline } from "../../timeline/timeline.ts";
 export interface PassedOver {
   readonly sid: number;
   readonly leader: number;
-  /**
-   * The field in which the loser's vote was better than the winner's, such as "zxid". Undefined if it was not better.
-   */
+  /** The field in which the loser's vote was better, if it was. */
   readonly by: BetterBy | undefined;
   readonly why: PassedOverReason;
-  /**
-   * The trace line numbers of two events, in ascending order. One event is the losing server's vote for itself. The
-   * other is the winner's decision to lead.
-   */
+  /** The trace lines of the loser's vote for itself and of the winner's decision. */
   readonly events: readonly number[];
 }
 
 type VoteOccurrence = Occurrence<VoteEvent>;
 
-/** Returns the `decide` event in which the trace's final leader won its election, if there is one. */
 export function findLastWonElection({ outcome, terms }: Timeline): Occurrence<DecideEvent> | undefined {
   if (outcome.kind !== "leader") return undefined;
   const decision = terms.findLast(({ sid }) => sid === outcome.leader)?.decision;
   return decision?.event.via === "quorum" ? decision : undefined;
 }
 
-/**
- * Finds a surprising loser of the last election: a server with a better vote than the winner, or a former leader that
- * has come back.
- */
+/** Finds a surprising loser: a server with a better vote than the winner, or a former leader that has come back. */
 export function findPassedOverServer(timeline: Timeline): PassedOver | undefined {
   const won = findLastWonElection(timeline);
   if (!won) return undefined;
@@ -61,12 +50,7 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
   return { sid: event.sid, leader, by, why: best.why, events: sortUnique([line, won.line]) };
 }
 
-/**
- * Finds the vote that a losing server cast for itself, to compare it with the winner's vote. If the server missed the
- * election, its first vote after the election is used.
- *
- * @param won the event in which the winner decided to lead
- */
+/** If the server missed the election, its first vote after the election is used. */
 function findOwnVote(
   votes: readonly VoteOccurrence[],
   won: Occurrence<DecideEvent>,
@@ -81,12 +65,7 @@ function findOwnVote(
   return phases.some(({ event }) => event.sid === sid) ? undefined : next;
 }
 
-/**
- * Returns why a former leader, or a server with a better vote, lost an election. Returns undefined for any other
- * server, or if the reason is unknown.
- *
- * @param winnerVote the winner's vote for itself
- */
+/** Undefined if the server's loss is no surprise, or if the reason is unknown. */
 function findReason(
   { sid, weight }: TraceServer,
   own: VoteOccurrence,
@@ -98,8 +77,7 @@ function findReason(
   const { leader, vote } = won.event;
   const { kind } = timeline.serverAt(sid, won.index);
   const wasDown = kind === "down" || kind === "stopped";
-  // A former leader that was down during the election always gets an explanation, because users expect it to lead again
-  // after a restart.
+  // Users expect a former leader to lead again after a restart.
   if (wasDown && terms.some((term) => term.sid === sid && (term.began?.index ?? -1) < won.index))
     return { kind: "led" };
   if (!isBetterVote(own.event.vote, vote)) return undefined;
@@ -116,7 +94,6 @@ function findReason(
   const isEarly =
     winnerVote && own.event.t < winnerVote.event.t && timeline.serverAt(leader, own.index).kind === "follows";
   if (isEarly) return { kind: "early" };
-  // The only explanation left is that the winner did not count this server's vote. Report that only for a simulation.
   // Real logs may hide the true cause, such as different server lists.
   return view.trace.header.source === "log" ? undefined : { kind: "uncounted" };
 }

@@ -8,11 +8,6 @@ import { chooseVoteNotation, formatRoundZxid, toRoundVoteText } from "../common/
 import type { ExplainMessages } from "./messages.en.ts";
 import { factsOfKind, findUncomparedField, formatComparedNumbers, formatComparison } from "./rendering-options.ts";
 
-/**
- * Describes in a few sentences which server leads and why, or why none does.
- *
- * @param parts the explanation's sections; needed only to list tied votes if there is no leader
- */
 export function describeAnswer(answer: Answer, words: ExplainMessages, parts: readonly Part[] = []): string {
   switch (answer.kind) {
     case "elected": {
@@ -33,10 +28,7 @@ export function describeAnswer(answer: Answer, words: ExplainMessages, parts: re
   }
 }
 
-/**
- * Returns the servers that voted for the winner, even those whose votes were not needed for its quorum. With server
- * groups (hierarchical quorums), returns only the servers whose votes the winner counted.
- */
+/** Includes voters that the winner did not count, except with hierarchical quorums. */
 export function findWinnerSupporters({ support, supporters, field }: Extract<Answer, { kind: "elected" }>): {
   voters: number[];
   voted: Support;
@@ -71,7 +63,6 @@ function describeNoLeader(
     : words.nobodyShort(texts, best.support);
 }
 
-/** Describes why one server did not win. */
 export function describeLoss(
   loss: Loss,
   explanation: Pick<Explanation, "answer" | "servers"> & Partial<Pick<Explanation, "parts" | "source">>,
@@ -82,24 +73,18 @@ export function describeLoss(
   const { answer, servers } = explanation;
   const notation = chooseVoteNotation([own, winner]);
   const isRule = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
-  // In a large ensemble, all servers that lost because of a lower sid share one output line.
+  // In a large ensemble, all servers that lost by sid share one line.
   const sharesLine = servers.length > condenseThreshold && criterion === "sid";
   const numbers =
     comparison && (sharesLine ? `< ${comparison.sid[1]}` : formatComparedNumbers(comparison, { notation }));
   const sign = (isRule ? numbers : formatComparison(comparison, { notation, messages })) ?? "";
-  // Swap the two votes, because `findUncomparedField` expects the losing vote second.
+  // `findUncomparedField` expects the losing vote second.
   const ahead = comparison && isRule ? findUncomparedField(swapVotes(comparison)) : undefined;
   const best = answer.kind === "none" ? answer.best?.support : undefined;
   const since = criterion === "down" ? findStatusSince(loss.sid, explanation) : undefined;
   return words.loss({ loss, sign, ahead, votes: best, since, better: comparison !== undefined && isAhead(comparison) });
 }
 
-/**
- * Returns what became of a server that was down during the election:
- * - "restarted" if it is running again.
- * - "unstarted" if it has never run.
- * - undefined otherwise.
- */
 function findStatusSince(
   sid: number,
   { parts = [], source }: Partial<Pick<Explanation, "parts" | "source">>,

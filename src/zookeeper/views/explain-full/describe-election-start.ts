@@ -8,7 +8,6 @@ import type { CrashedFact, Fact, LookingFact, Part } from "../../explain/explana
 import { spanOf } from "../rounds/describe-leader-decisions.ts";
 import { type ExplainContext, factsOfKind, formatVote } from "./rendering-options.ts";
 
-/** Describes how a scenario step or election begins, such as who crashed, who became LOOKING, and the quorum size. */
 export function describePartStart(
   part: Part,
   facts: readonly Fact[],
@@ -33,13 +32,12 @@ export function describePartStart(
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
     const upCountText = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
-    // `upCountText` says how many servers are up. It can be empty, for example if the quorum size is unknown.
+    // The text is empty if the quorum size is unknown, for example.
     texts.push(...(upCountText === "" ? [] : [upCountText]), ...epochTexts(part, before, context));
   }
   return texts;
 }
 
-/** Checks whether a server is still paused after these scenario steps. */
 function isPaused(sid: number, parts: readonly Part[]): boolean {
   const names = (value: unknown) => extractNumbers(value).includes(sid);
   const last = parts.findLast(({ step }) => {
@@ -55,11 +53,9 @@ function lookingTexts(
   before: readonly Part[],
   { words, messages, signs, explanation }: ExplainContext,
 ): string[] {
-  // The first mention of "election epoch" in the output also gives its other names. For example, ZooKeeper's logs call
-  // it `n.round`.
+  // The first mention of "election epoch" also gives its other names, such as `n.round`.
   let synonyms = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
-  // Servers that become LOOKING at the same time share one sentence. Times in real logs never match exactly, so ignore
-  // the time for logs.
+  // Times in real logs never match exactly.
   const time = (t: number) => (part.at === undefined ? t : "");
   const groupKey = ({ t, from, reason, lost, electionEpoch, detail }: LookingFact) =>
     `${time(t)} ${reason} ${reason === "left" ? from : ""} ${lost} ${electionEpoch} ${detail}`;
@@ -67,7 +63,6 @@ function lookingTexts(
     const [{ from, reason, lost, electionEpoch, detail = "" }] = group;
     const epoch = messages.election(electionEpoch, synonyms);
     synonyms = "";
-    // Omit the reason for LOOKING if the scenario step's heading already says that these servers start or restart.
     const isReasonInHeading = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
     if (isReasonInHeading) return words.goesLooking(sidsOf(group), epoch);
     const after = spanOf(group.map(({ t }) => t - part.start));
@@ -76,7 +71,6 @@ function lookingTexts(
   });
 }
 
-/** Describes servers that cannot follow their leader, because they have already accepted a higher epoch. */
 function describeRejectedFollowers(
   part: Part,
   looking: readonly LookingFact[],
@@ -99,7 +93,6 @@ function describeRejectedFollowers(
   });
 }
 
-/** Describes the scenario step in one sentence, unless a heading or another sentence already does. */
 function stepTexts({ step, facts }: Part, { explanation, messages, words }: ExplainContext): string[] {
   if (!step || explanation.parts.length > 1) return [];
   const { start, failed } = step.action;
@@ -107,23 +100,18 @@ function stepTexts({ step, facts }: Part, { explanation, messages, words }: Expl
   return shown ? [] : [words.sentence(sanitize(messages.step(1, 1, step.action)))];
 }
 
-/** Returns the time in ms at which the first server chose a leader in this scenario step or election, if any did. */
 export function firstDecisionTime({ facts }: Part): number | undefined {
   const times = facts.flatMap((fact) => (fact.kind === "decided" || fact.kind === "joined" ? [fact.t] : []));
   return times.length === 0 ? undefined : minOf(times);
 }
 
-/**
- * Returns the crashes that happened after an election had chosen its leader. The crashed servers were still up for the
- * voting. Always empty for a simulation.
- */
+/** These servers were still up for the voting. Always empty for a simulation. */
 export function findCrashesAfterDecision(part: Part): CrashedFact[] {
   const decided = firstDecisionTime(part);
   if (part.at === undefined || decided === undefined) return [];
   return factsOfKind(part.facts, "crashed").filter(({ t }) => t > decided);
 }
 
-/** Describes which servers crashed and which could not start. */
 function describeCrashes(part: Part, facts: readonly Fact[], { words }: ExplainContext): string[] {
   const later = findCrashesAfterDecision(part);
   const crashed = factsOfKind(facts, "crashed").filter((fact) => !later.includes(fact));
@@ -148,10 +136,6 @@ function describeStillLooking(facts: readonly Fact[], context: ExplainContext): 
   });
 }
 
-/**
- * Returns a sentence such as "The votes now contain epoch 2, which was the previous leader's epoch". It is returned
- * only if every server starts this election with the previous leader's epoch.
- */
 function epochTexts(part: Part, before: readonly Part[], { words }: ExplainContext): string[] {
   const epochOf = (facts: readonly Fact[]) => {
     const epochs = new Set(

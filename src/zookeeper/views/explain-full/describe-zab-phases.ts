@@ -8,10 +8,7 @@ import type { ExplanationEntry } from "./paragraph-type.ts";
 import { type ExplainContext, factsOfKind } from "./rendering-options.ts";
 import type { SyncDescription } from "./zab.en.ts";
 
-/**
- * Describes Zab's discovery and synchronization phases. Routine steps, such as a learner that is already up to date,
- * are left out.
- */
+/** Routine steps, such as a learner that is already up to date, are left out. */
 export function describePhases(
   part: Part,
   facts: readonly Fact[],
@@ -56,7 +53,6 @@ function describeRefusal(
   return { text: formatRefusal(sid, from, texts), kinds: ["refused"] };
 }
 
-/** Describes how learners catch up with their leader. Learners that catch up in the same way share a paragraph. */
 function describeSynchronization(facts: readonly SynchronizedFact[], context: ExplainContext): ExplanationEntry[] {
   const same = ({ leader, mode, why, from, zxid, discarded, inTree, received, written }: SynchronizedFact) =>
     [leader, mode, why, from, zxid, discarded, inTree, received, written].join(" ");
@@ -73,7 +69,6 @@ function describeLearnerSync(
   const { words, notation } = context;
   const [{ leader, mode, why, from, zxid, discarded, inTree = [], received, written }] = group;
   const sids = sidsOf(group);
-  // The writes that the learner had but its leader did not.
   const learnerOnlyWrites = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
   const description: SyncDescription = {
     ...{ sids, leader },
@@ -90,8 +85,7 @@ function describeLearnerSync(
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
   if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
-  // Add a sentence if the learner has not yet written its new data to disk. Skip this for real logs, which do not show
-  // it reliably. In a trace from logs, `why` is always undefined.
+  // Real logs, in which `why` is undefined, do not reliably show the write to disk.
   if (!written && why !== undefined) texts.push(words.zab.notWritten(sids));
   return words.paragraph(texts);
 }
@@ -106,10 +100,6 @@ function modeText(
   return mode === "TRUNC" ? zab.truncated(description) : zab.snapshot(description, why);
 }
 
-/**
- * Describes a new leader that has to wait before it can serve clients. It waits until a quorum has acknowledged its
- * NEWLEADER packet, which ends synchronization.
- */
 function describeAcknowledgements(
   part: Part,
   facts: readonly Fact[],

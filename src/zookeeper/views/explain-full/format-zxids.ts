@@ -3,12 +3,11 @@ import { epochOf } from "../../../zxid.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 import type { ZxidListText } from "./zab.en.ts";
 
-/** Formats a zxid as `1:8` (epoch:counter). A zxid in epoch 0 is a plain number, unless `split` is true. */
+/** A zxid in epoch 0 is a plain number, unless `split` is true. */
 export function formatZxidInContext(zxid: bigint, { split }: { readonly split: boolean }): string {
   return formatRoundZxid(zxid, { split: split || epochOf(zxid) > 0 });
 }
 
-/** Summarizes zxid ranges as a count, a first zxid and a last zxid. Returns undefined if there are no ranges. */
 export function describeZxidRanges(
   ranges: readonly ZxidRange[],
   notation: { readonly split: boolean },

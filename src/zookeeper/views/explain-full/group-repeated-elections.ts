@@ -1,6 +1,6 @@
 import type { Fact, Part } from "../../explain/explanation.ts";
 
-/** Groups consecutive identical elections in real logs. A server may join and leave the same leader for hours. */
+/** In real logs, a server may join and leave the same leader for hours. */
 export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...Part[]])[] {
   const runs: { readonly key: string; readonly parts: [Part, ...Part[]] }[] = [];
   for (const part of parts) {
@@ -12,10 +12,7 @@ export function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...
   return runs.map((run) => run.parts);
 }
 
-/**
- * Returns a key that is equal for logged elections that differ only in their timing and election numbers. Returns ""
- * for a simulation.
- */
+/** Equal for logged elections that differ only in their times and election numbers. It is "" for a simulation. */
 function keyOf({ step, at, facts, down }: Part): string {
   if (step || at === undefined) return "";
   return JSON.stringify([down, facts.map(withoutTimes).sort()]);
@@ -24,8 +21,7 @@ function keyOf({ step, at, facts, down }: Part): string {
 const ignoredFields: readonly string[] = ["t", "events", "ms", "waits", "waited", "electionEpoch", "round"];
 
 function withoutTimes(fact: Fact): string {
-  // Leave out `fact.joined`, which depends only on the order in which replies arrive. With it, two otherwise identical
-  // elections would look different.
+  // Leave out `fact.joined`, which depends only on the order in which replies arrive.
   if (fact.kind === "reported") return `${fact.sid} hears ${fact.from}: ${fact.state} ${fact.leader}`;
   return JSON.stringify(fact, (key, value) => {
     if (ignoredFields.includes(key)) return undefined;

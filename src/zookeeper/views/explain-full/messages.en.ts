@@ -19,41 +19,29 @@ import type { Criterion, Field, Loss, ReportedFact } from "../../explain/explana
 import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText } from "../votes.en.ts";
 import { zab } from "./zab.en.ts";
 
-/**
- * A vote and the comparison that made it win or lose, formatted for a sentence. `sign` holds the comparison, such as
- * "zxid 8 > 7", or "" if it is unknown.
- */
+/** `sign` is the deciding comparison, such as "zxid 8 > 7", or "" if it is unknown. */
 export interface ComparedVote {
   readonly vote: VoteText;
   readonly by: Rule | undefined;
   readonly sign: string;
-  /**
-   * The winning vote: Y in the sentence "The vote for X loses to Y". If omitted, the sentence does not name it.
-   */
+  /** The vote that it loses to, if the sentence names it. */
   readonly to?: VoteText | undefined;
 }
 
-/** Why servers became LOOKING. */
 export interface LookingCause {
   readonly reason: StateReason;
-  /** The state that the servers left. */
   readonly from: ServerState;
   /** The leader that the servers lost, or null if it is unknown. */
   readonly lost: number | null;
-  /** The log's own text about the cause, or "". */
   readonly detail: string;
 }
 
-/** The vote counts that are needed to describe the winner of an election. */
 export interface WinnerNumbers {
   readonly leader: number;
-  /** How many votes the leader had counted when it decided, and how many it needed. */
+  /** What the leader had counted when it decided. */
   readonly support: Support;
   readonly supporters: readonly number[];
-  /**
-   * All servers that ended up voting for the leader. This includes votes that reached the leader too late to be
-   * counted.
-   */
+  /** Includes the votes that came too late to be counted. */
   readonly voters: readonly number[];
   readonly voted: Support;
   readonly field: Field;
@@ -63,23 +51,15 @@ export interface WinnerNumbers {
   readonly isSplit: boolean;
 }
 
-/** The values for the sentence that explains why a server lost the election. */
 export interface LossNumbers {
   readonly loss: Loss;
-  /** The loser's and the winner's value, in that order, as text. Example: "7 < 8" for a server that lost on zxid. */
+  /** The loser's and the winner's value, such as "7 < 8". */
   readonly sign: string;
-  /**
-   * A losing server can have a higher zxid or sid than the winner. This says which: for example, "sid" if the server
-   * had a higher sid but lost on zxid.
-   */
+  /** A field in which the loser was higher, but that was not compared. */
   readonly ahead: "zxid" | "sid" | undefined;
   readonly votes: Support | undefined;
-  /**
-   * Adds detail about a server that was down during the election. "restarted" means that it is running again now, and
-   * "unstarted" that it has never run.
-   */
+  /** What became of a server that was down during the election. */
   readonly since: "restarted" | "unstarted" | undefined;
-  /** True if the server lost although its vote was better than the winner's. */
   readonly better: boolean;
 }
 
@@ -89,20 +69,13 @@ function votes(support: Support): string {
   return `${supportText(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
 }
 
-/** Names tied candidates with their support, such as "S2 (zxid 0) and S4 (zxid 0) each have 2 of 4 votes". */
 function candidatesHave(tied: readonly VoteText[], support: Support): string {
   return `${list(tied.map((vote) => formatCandidate(vote)))} ${pluralForm(tied, "has", "each have")} ${votes(support)}`;
 }
 
-/** The hint shown when a server chose a leader, but zk-elect finds no quorum for that leader. */
 const whyNoQuorumIsSeen = "The trace may be incomplete, or the servers may use a different member list than zk-elect.";
 
-/**
- * Describes how close each server group is to a majority, for hierarchical quorums. Returns a sentence with a leading
- * space, or "" if there are no groups.
- *
- * @param holder the servers whose weight is counted, such as "the running servers"
- */
+/** Returns a sentence with a leading space, or "". `holder` is text such as "the running servers". */
 function groupsText(groups: readonly GroupSupport[] | undefined, holder: string): string {
   if (!groups?.length) return "";
   const texts = groups.map(
@@ -145,10 +118,6 @@ function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): strin
   }
 }
 
-/**
- * Describes the winner's voters, such as "S1, S2 and S4 vote for it (3 of 5)" or "it has all five votes, and a quorum
- * is 3".
- */
 function votedText({ leader, voters, voted, support: { need } }: WinnerNumbers): string {
   const isAlone = voters.length === 1 && voters[0] === leader;
   const who = isAlone ? "it votes for itself" : `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for it`;
@@ -245,7 +214,6 @@ function lateText({ sid, began = 0, decided, latency }: Loss): string {
     : `S${sid} went LOOKING only at ${began} ms. The leader decided at ${decided} ms, before the vote arrived`;
 }
 
-/** Describes servers that chose a leader although their logs do not show a quorum for it. */
 function describeDecisionWithoutQuorum(
   sids: readonly number[],
   vote: VoteText,
@@ -264,14 +232,13 @@ function describeDecisionWithoutQuorum(
     : `${treats}, although a quorum is ${quorumText(support)}. ${source} ${whyNoQuorumIsSeen}`;
 }
 
-/** Says when servers became LOOKING, as a phrase to append to a clause. Returns "" if they did so at once. */
+/** A phrase to append to a clause, or "". */
 function describeDelay(afterMs: Span, isStep: boolean): string {
   const part = isStep ? "this step" : "this part of the trace";
   if (afterMs[1] <= 0) return "";
   return afterMs[0] === 0 ? ` in the first ${afterMs[1]} ms of ${part}` : `, ${span(afterMs)} ms after ${part} begins`;
 }
 
-/** The messages of the full explanation, in English. */
 export const texts = {
   headings: {
     happened: frame.happened,
@@ -304,7 +271,6 @@ export const texts = {
   },
   leadsAgain: (leader: number, reporters: readonly number[]) =>
     `S${leader} leads: it restarted, and ${servers(reporters)} still ${pluralForm(reporters, "follows", "follow")} it.`,
-  /** States that the initial leader still leads. `ofLog` is true if the trace comes from real logs. */
   inOffice: (leader: number, ofLog: boolean) =>
     ofLog
       ? `S${leader} was already LEADING at the start of the trace, and the trace shows no new leader.`
@@ -319,13 +285,8 @@ export const texts = {
     support.unit === "votes"
       ? `There is no leader: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
       : `There is no leader: the running servers (${servers(up)}) have ${formatTooFewGroups(support)}.${groupsText(groups, "the running servers")}`,
-  /** States that no vote has reached a quorum. `tied` lists the candidates that share first place. */
   nobodyShort: (tied: readonly VoteText[], support: Support) =>
     `There is no leader: ${candidatesHave(tied, support)}, but a quorum is ${quorumText(support)}.`,
-  /**
-   * Says that there is no leader, and how many votes the best candidates have. Used if the logs do not show the size of
-   * the ensemble.
-   */
   nobodyKnown: (votesFor: readonly VoteText[], support: Support) =>
     `There is no leader: ${candidatesHave(votesFor, support)}. The logs do not show how many votes are needed.`,
   nobodyYet: (vote: VoteText, support: Support) =>
@@ -341,24 +302,18 @@ export const texts = {
       ? `Leader S${leader} fails.`
       : `Leader S${leader} fails, and so ${pluralForm(others, "does", "do")} ${servers(others)}.`;
   },
-  /** States that servers fail the epoch check in QuorumPeer.loadDataBase, so they cannot start. */
+  /** The servers fail the epoch check in QuorumPeer.loadDataBase. */
   unable: (sids: readonly number[]) =>
     `${servers(sids)} ${pluralForm(sids, "does", "do")} not start: ${pluralForm(sids, "its", "their")} currentEpoch is older than the epoch of ${pluralForm(sids, "its", "their")} last zxid. A server in this state exits immediately.`,
   crashedLater: (sids: readonly number[], afterMs: Span) =>
     `${servers(sids)} ${pluralForm(sids, "fails", "fail")} after a leader has been chosen (${span(afterMs)} ms later).`,
-  /** Real logs can show the same election many times in a row. This sentence replaces the repetitions. */
   repeated: (times: number, until: string) =>
     times === 1
       ? `The same election repeats once, at ${until}.`
       : `The same election repeats ${times} times, until ${until}.`,
-  /** Says that servers become LOOKING, without giving a reason. `epoch` is text such as "election epoch 2". */
   goesLooking: (sids: readonly number[], epoch: string) =>
     `${servers(sids)} ${pluralForm(sids, "goes", "go")} LOOKING and ${pluralForm(sids, "enters", "enter")} ${epoch}.`,
-  /**
-   * Says why servers become LOOKING.
-   *
-   * @param afterMs the time since the start of the scenario step (if `isStep`), or of this part of the trace
-   */
+  /** `afterMs` counts from the start of the step (if `isStep`), or of this part of the trace. */
   looking: (sids: readonly number[], cause: LookingCause, epoch: string, afterMs: Span, isStep: boolean) => {
     const { reason, from, lost, detail } = cause;
     const when = describeDelay(afterMs, isStep);
@@ -371,7 +326,7 @@ export const texts = {
   },
   stillLooking: (sids: readonly number[], vote: VoteText | undefined, epoch: number) =>
     `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, and ${pluralForm(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}`}.`,
-  /** States the quorum size and how many servers are up. `up` does not include the `paused` servers. */
+  /** `up` does not include the `paused` servers. */
   needed: (support: Support, up: number, paused: number) => {
     const { need, of: total, unit, guessed } = support;
     if (guessed) return explainUnknownQuorum(total, guessed);
@@ -388,7 +343,6 @@ export const texts = {
 
   ownVoteEach: (sids: readonly number[]) =>
     `${servers(sids)} each ${pluralForm(sids, "votes", "vote")} for ${pluralForm(sids, "itself", "themselves")}.`,
-  /** Lists the first known vote of each server. In real logs, that vote may already be for another server. */
   ownVotes: (cast: readonly { readonly sid: number; readonly vote: VoteText }[]) => {
     if (cast.some(({ sid, vote }) => vote.sid !== sid))
       return cast.map(({ sid, vote }) => `S${sid} votes for ${formatCandidate(vote, [sid])}.`).join(" ");
@@ -494,10 +448,8 @@ export const texts = {
       return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} for ${formatCandidate(vote, sids)}. That is a quorum (${supportText(support)}).`;
     return `${servers(sids)} ${pluralForm(sids, "sees", "see")} that ${servers(supporters)} ${pluralForm(supporters, "votes", "vote")} for ${formatCandidate(vote, supporters)}. That is a quorum (${supportText(support)}).`;
   },
-  /** States which servers voted for a candidate, and the total number of those votes. */
   voted: (voters: readonly number[], vote: VoteText, voted: Support) =>
     `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for ${formatCandidate(vote, voters)}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
-  /** Explains that a server stops counting votes once it has a quorum, and lists the votes that each server counted. */
   stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
     if (counts.length === 0) return "";
     const each = counts.map(
@@ -508,11 +460,9 @@ export const texts = {
   },
   countedEach: (sids: readonly number[], vote: VoteText, least: Support) =>
     `${servers(sids)} each count at least ${votes(least)} for ${formatCandidate(vote, sids)}. That is a quorum.`,
-  /** Explains why a LOOKING server may send an older vote to an observer than to the voting servers. */
   toldObserver:
     "An observer may receive a different vote than the voters do. A LOOKING server sends the voters its latest vote. But it sends an observer the vote that it last saved (currentVote), which may be older.",
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
-  /** States that servers wait `ms` for a better vote, and none arrives. */
   waitsOut: (sids: readonly number[], ms: Span, isNamed: boolean) =>
     `${isNamed ? `${servers(sids)} ${pluralForm(sids, "waits", "wait")}` : pluralForm(sids, "It waits", "Each waits")} ${span(ms)} ms in case a better vote is still on its way. None arrives.`,
   joins: (sids: readonly number[], leader: number, reporters: readonly number[], isQuorum: boolean) => {
@@ -526,7 +476,6 @@ export const texts = {
       : `${because} The reports come from a quorum, so there is no new election.`;
   },
   wouldHaveWon: (sid: number, vote: VoteText, elected: VoteText) => {
-    // If both votes show the same zxid and epoch, the reader cannot see why one of them is better.
     const isTie = vote.zxid === elected.zxid && vote.epoch !== undefined && vote.epoch === elected.epoch;
     return `S${sid}'s vote for ${formatCandidate(vote, [sid])} is better than the winning vote for ${formatCandidate(elected)}${isTie ? ", because the higher server id wins a tie" : ""}. But S${sid}'s vote was not counted in time.`;
   },
@@ -553,10 +502,7 @@ export const texts = {
       `There are ${servers} servers, so individual notifications are not shown. Use --json to see them all.`,
   },
 
-  /**
-   * The steps that a vote takes through ZooKeeper's code, from sender to receiver. Each step is a pair: the name of a
-   * Java class or method, and what it does. The two are read as one sentence.
-   */
+  /** A vote's way through ZooKeeper's code. Each pair is a Java name and what it does, read as one sentence. */
   way: [
     [
       "FastLeaderElection.sendNotifications",
@@ -586,5 +532,4 @@ export const texts = {
   ] as readonly (readonly [string, string])[],
 };
 
-/** The messages of the full explanation that each language must provide. */
 export type ExplainMessages = typeof texts;

@@ -59,7 +59,6 @@ function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): strin
   }
 }
 
-/** Describes the winner's voters, such as 「5 台都投给它，3 票即过半」. */
 function votedText({ voters, voted, support: { need } }: WinnerNumbers): string {
   if (voted.guessed) return `${servers(voters)} 投给它`;
   if (voted.unit === "groups") return `${servers(voters)} 投给它，${votes(voted)}`;
@@ -70,7 +69,6 @@ function votedText({ voters, voted, support: { need } }: WinnerNumbers): string 
 }
 
 const pausedText = (paused: number) => (paused === 0 ? "" : `，另有 ${paused} 台暂停`);
-/** Chinese sentences that explain why a vote lost although it had the higher zxid or sid. */
 const undecisive = {
   zxid: "zxid 虽更大，但 epoch 已分出高下，不再比较 zxid",
   sid: "sid 虽更大，但前面已分出高下，不再比较 sid",
@@ -148,7 +146,6 @@ function lateText({ began = 0, decided, latency }: Loss): string {
     : `它在 ${began} ms 才开始寻找 Leader，选票送到之前，Leader 已在 ${decided} ms 选定`;
 }
 
-/** Describes servers that chose a leader although their logs do not show a quorum for it. */
 function describeDecisionWithoutQuorum(
   sids: readonly number[],
   vote: VoteText,
@@ -163,7 +160,6 @@ function describeDecisionWithoutQuorum(
     : `${takes}，但过半需要 ${support.need} ${unitOf(support)}。${whyNoQuorumIsSeen}`;
 }
 
-/** The messages of the full explanation, in simplified Chinese. */
 export const texts: ExplainMessages = {
   headings: {
     happened: frame.happened,

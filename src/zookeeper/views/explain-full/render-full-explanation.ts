@@ -16,7 +16,6 @@ import { renderPart } from "./render-one-election.ts";
 import type { ExplanationSelection } from "./rendering-options.ts";
 import { describeTransactionFates } from "./writes.ts";
 
-/** Renders the full explanation: who leads and why, what happened step by step, and why the other servers lost. */
 export function renderFullExplanation(
   explanation: Explanation,
   selection: ExplanationSelection,
@@ -39,7 +38,6 @@ export function renderFullExplanation(
   ];
 }
 
-/** Removes repeated `--source` notes, so that each list of Java methods is printed only once. */
 function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
   const seen = new Set<string>();
   return blocks.map((block) => {
@@ -51,7 +49,6 @@ function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
   });
 }
 
-/** Renders the explanation's opening lines: which server leads and why, or that the trace ends without a leader. */
 export function renderHeadline(
   { answer, unknown, parts }: Pick<Explanation, "answer" | "unknown"> & Partial<Pick<Explanation, "parts">>,
   words: ExplainMessages,
@@ -95,7 +92,6 @@ function fateBlocks(explanation: Explanation, words: ExplainMessages): Block[] {
   return text === "" ? [] : [{ kind: "line", text }];
 }
 
-/** Returns a warning line if the result is not what the scenario expects. */
 function expectedBlocks({ expect, answer }: Explanation, messages: TableMessages): Block[] {
   if (!expect || expect.met) return [];
   const found = answer.kind === "none" ? null : answer.leader;
@@ -112,14 +108,12 @@ function renderLosers(
   messages: TableMessages,
   words: ExplainMessages,
 ): Block[] {
-  // If the trace does not show how the election ended, no server is known to have lost. Omit the section about why
-  // servers lost.
+  // If the trace does not show how the election ended, no server is known to have lost.
   if (
     explanation.answer.kind === "none" &&
     (isCut(explanation) || explanation.answer.unseen || explanation.answer.open)
   )
     return [];
-  // Real logs may contain no election, and then there are no losing servers to list.
   const hasElection = explanation.parts.length > 0 && explanation.answer.kind !== "in-office";
   if (explanation.source === "log" && !hasElection) return [];
   const others = explanation.others.filter(({ sid }) => includesSelectedServer([sid], selection));
@@ -127,7 +121,6 @@ function renderLosers(
   const { answer, parts, servers } = explanation;
   const kind = parts.length > 1 ? "heading" : "subheading";
   const texts = others.map((loss) => ({ sid: loss.sid, text: describeLoss(loss, explanation, messages, words) }));
-  // In a large ensemble, servers that lost for the same reason share one line.
   const groups = groupBy(texts, ({ sid, text }) => (servers.length > condenseThreshold ? text : String(sid)));
   const entries = groups.map((group): Block => {
     return { kind: "entry", label: formatServerRanges(sidsOf(group), "-").join(", "), text: group[0].text };
@@ -142,7 +135,6 @@ function unknownBlocks(unknown: readonly Unknown[], words: ExplainMessages): Blo
   return [{ kind: "subheading", text: words.headings.unknown }, ...entries];
 }
 
-/** Describes a gap in the trace, such as a missing end. */
 export function describeUnknown(what: Unknown, { unknown }: ExplainMessages): string {
   switch (what.kind) {
     case "cut":

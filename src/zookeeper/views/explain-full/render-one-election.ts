@@ -20,7 +20,6 @@ import { type ExplainContext, factsOfKind, formatVote, voteKeyOf } from "./rende
 import { describeSnapshotVotes, describeTransactions } from "./writes.ts";
 import { formatJavaReferences } from "./zookeeper-source-references.ts";
 
-/** Renders the explanation of one scenario step or election: its cause, its voting rounds and their result. */
 export function renderPart(part: Part, before: readonly Part[], shared: Omit<ExplainContext, "notation">): Block[] {
   const { selection, words, messages } = shared;
   const all = part.facts;
@@ -51,10 +50,7 @@ export function renderPart(part: Part, before: readonly Part[], shared: Omit<Exp
   ];
 }
 
-/**
- * Decides which voting rounds share a heading in the `explain --full` output. Normally each round has its own heading.
- * If servers merely join an existing leader, all rounds after their first votes share one.
- */
+/** If servers merely join an existing leader, all rounds after their first votes share a heading. */
 function groupRounds(rounds: readonly number[], part: Part): number[][] {
   if (!hasOnlyJoins(part)) return rounds.map((round) => [round]);
   const own = rounds.filter((round) =>
@@ -79,18 +75,12 @@ function entries(items: readonly ExplanationEntry[], part: Part, { selection, ex
     });
 }
 
-/**
- * Returns the legend of the previous election, such as "A vote is written as (server id, zxid)." The caller prints a
- * new legend only if it differs from this one.
- */
+/** The legend of the previous election, which need not be repeated. */
 function legendOf(before: readonly Part[], messages: ExplainContext["messages"]): string | undefined {
   const last = before.findLast(({ facts }) => votesOf(facts).length > 0);
   return last && describeNotation(chooseVoteNotation(votesOf(last.facts)), messages);
 }
 
-/**
- * Returns all votes that an election's facts mention, so that the caller can choose a notation with or without epochs.
- */
 function votesOf(facts: readonly Fact[]) {
   return facts.flatMap((fact) => {
     if (fact.kind === "older-election" || !("vote" in fact)) return [];
@@ -100,10 +90,6 @@ function votesOf(facts: readonly Fact[]) {
   });
 }
 
-/**
- * Renders the last part of an election's explanation. It covers which leader each server chose, how followers were
- * synchronized, and what happened to writes.
- */
 function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Part[], context: ExplainContext): Block[] {
   const { words } = context;
   const decided = factsOfKind(facts, "decided");
@@ -133,9 +119,6 @@ function describeWaits(facts: readonly Fact[], { words }: ExplainContext): Expla
   });
 }
 
-/**
- * Describes the end of each election in one paragraph: the votes counted, the wait, the new roles and the new epoch.
- */
 function decisionTexts(decided: readonly DecidedFact[], part: Part, context: ExplainContext): ExplanationEntry[] {
   const { words } = context;
   const elections = groupBy(decided, ({ electionEpoch }) => String(electionEpoch));
@@ -150,8 +133,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   const { words, messages, explanation } = context;
   const waited = groupBy(
     decided.filter((fact) => fact.waited !== undefined),
-    // Group the servers by how long they waited for a better vote. Each group gets one sentence about its wait. Times
-    // in real logs rarely match exactly, so for logs all servers form one group.
+    // Times in real logs rarely match exactly.
     (fact) => (part.at === undefined ? String(fact.waited) : ""),
   );
   const withActiveLeader = decided.filter(({ leaderState }) => leaderState === "LEADING");
@@ -175,10 +157,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   ];
 }
 
-/**
- * Checks whether a leader started its new epoch as a result of the election in `decided`. One scenario step can contain
- * several elections, so the epoch may belong to another one.
- */
+/** One step can contain several elections, so the epoch may belong to another one. */
 function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonly DecidedFact[], part: Part): boolean {
   const last = events.at(-1) ?? 0;
   const before = factsOfKind(part.facts, "decided").filter(
@@ -187,13 +166,9 @@ function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonl
   return before.length === 0 || before.at(-1)?.electionEpoch === decided[0]?.electionEpoch;
 }
 
-/** The output lists at most this many different quorums for one vote. With more, it prints a summary. */
+/** With more different quorums for one vote, a summary is printed. */
 const maxListedSupporterSets = 4;
 
-/**
- * Describes the votes that each server had counted when it chose a leader. Servers that counted votes from the same
- * senders share one sentence.
- */
 function countedTexts(decided: readonly DecidedFact[], context: ExplainContext): string[] {
   const { words, explanation } = context;
   const observers = explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid);
@@ -203,7 +178,7 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
     const vote = formatVote(facts[0].vote, context);
     const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
     const voted = supportOf({ servers: explanation.servers }, voters);
-    // The winner can have more votes than any one server counted, because each server stops counting at a quorum.
+    // Each server stops counting at a quorum.
     const hasUncountedVotes = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
     if (hasUncountedVotes && groups.length <= maxListedSupporterSets && voters.length === facts.length) {
       const counts = groups.map((group) => ({ sids: sidsOf(group), supporters: group[0].supporters }));
@@ -239,9 +214,6 @@ function describeJoins(joined: readonly JoinedFact[], context: ExplainContext): 
   });
 }
 
-/**
- * Describes the servers that crashed after the leader was chosen, and how much later. Used only for real logs.
- */
 function crashesAfter(part: Part, facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
   const crashes = findCrashesAfterDecision(part).filter((fact) => facts.includes(fact));
   if (crashes.length === 0) return [];

@@ -18,20 +18,10 @@ import {
 } from "./rendering-options.ts";
 import { formatJavaReferences } from "./zookeeper-source-references.ts";
 
-/**
- * Checks whether this part of the trace has servers that joined an existing leader, and no server that elected a new
- * one.
- */
 export function hasOnlyJoins({ facts }: Part): boolean {
   return factsOfKind(facts, "joined").length > 0 && factsOfKind(facts, "decided").length === 0;
 }
 
-/**
- * Renders one heading of the `explain --full` output, followed by what each server did in these voting rounds.
- *
- * @param rounds the numbers of the rounds that share the heading; usually just one
- * @param facts the events of these rounds
- */
 export function renderRounds(
   rounds: readonly number[],
   facts: readonly Fact[],
@@ -51,10 +41,6 @@ export function renderRounds(
   return [heading(maxOf(rounds), facts, part, context), ...blocks];
 }
 
-/**
- * Builds the heading for a voting round in the `explain --full` output. The heading gives the round's number while
- * servers are still casting votes. Other headings are "The votes are counted" and "The other servers answer".
- */
 function heading(round: number, facts: readonly Fact[], part: Part, { messages, words }: ExplainContext): Block {
   const isOwn = facts.every((fact) => fact.kind === "initial-vote" && isForItself(fact));
   if (hasOnlyJoins(part) && !isOwn) {
@@ -72,14 +58,12 @@ function heading(round: number, facts: readonly Fact[], part: Part, { messages, 
   return { kind: "subheading", text: messages.counting };
 }
 
-/** Checks whether a server's first known vote is for itself. An observer's empty vote also counts. */
 function isForItself({ sid, vote }: InitialVoteFact): boolean {
   return vote.leader === null || vote.leader === sid;
 }
 
 const castKinds: readonly Fact["kind"][] = ["initial-vote", "vote-changed", "election-joined"];
 
-/** The kinds of event in which a server receives another server's vote. */
 const voteKinds: readonly Fact["kind"][] = ["vote-changed", "vote-lost", "election-joined", "agreed", "older-election"];
 
 interface Entry {
@@ -87,7 +71,6 @@ interface Entry {
   readonly kinds: readonly Fact["kind"][];
 }
 
-/** Describes all initial votes together, such as "S1 and S2 vote for themselves: (sid, zxid) = (1, 8) and (2, 8)." */
 function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
   const cast = factsOfKind(facts, "initial-vote");
   const votes = cast.filter(({ vote }) => vote.leader !== null);
@@ -101,14 +84,12 @@ function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
   ];
 }
 
-/** Describes how each server reacted to the votes of a round. Servers that did the same thing share a sentence. */
 function describeServerActions(facts: readonly Fact[], context: ExplainContext): Entry[] {
   const reactions = facts.filter(({ kind }) => kind !== "initial-vote");
   const bySid = groupBy(reactions, (fact) => ("sid" in fact ? String(fact.sid) : ""));
   const sentences = bySid.map((own) => {
     const sid = sidsOf(own.flatMap((fact) => ("sid" in fact ? [fact] : [])))[0] ?? 0;
-    // Servers that did the same thing should share one sentence. To find them, render each server's sentence with the
-    // dummy sid -1, and use the text as a grouping key.
+    // Servers that did the same thing share a sentence. To find them, render it with the dummy sid -1.
     return { sid, own, key: describeActions([-1], own, context) };
   });
   return groupBy(
@@ -120,20 +101,13 @@ function describeServerActions(facts: readonly Fact[], context: ExplainContext):
   });
 }
 
-/**
- * Checks whether a sentence about one server can be reused for a group of servers. That works only if the sentence
- * names the server exactly once.
- *
- * @param key the sentence, rendered with the dummy sid -1 in place of the server's sid
- */
+/** A sentence can be shared only if it names the server (dummy sid -1) exactly once. */
 function canBeShared(key: string): boolean {
   return key.split("-1").length === 2;
 }
 
-/** Describes what these servers did in a round, in order. Returns "" if there is nothing to report. */
 function describeActions(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
-  // A server that adopts a higher electionEpoch moves on to a new election. Split its list of actions at those points,
-  // so that each election is described separately.
+  // Describe each election separately.
   const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
   const bounds = [0, ...moves, facts.length];
   const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
@@ -155,8 +129,6 @@ function describeActionsInOneElection(
       words.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
     ),
   ];
-  // The remaining details are printed only with `--server` or `--round`. They say who voted the same way as this
-  // server, and when it had a quorum.
   if (selection.server === undefined && selection.round === undefined) return texts;
   const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => voteKeyOf(vote, context)).map((group) =>
     words.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
@@ -181,7 +153,6 @@ function joinedElections(sids: readonly number[], facts: readonly Fact[], contex
   });
 }
 
-/** Describes whether servers changed or kept their votes, and which received votes they rejected. */
 function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
   const { words } = context;
   const changed = factsOfKind(facts, "vote-changed");
@@ -193,7 +164,7 @@ function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], co
     formatLostVote(fact, held, context),
   );
   if (changed.length > 0) {
-    // Skip a "change" to the same vote. A server may cast the same vote again when it joins a newer election.
+    // A server may cast the same vote again when it joins a newer election.
     const realChanges = changed.filter(
       ({ vote, was }, at) => !sameVote(vote, at === 0 ? was : (changed[at - 1]?.vote ?? null)),
     );
@@ -208,10 +179,6 @@ function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], co
   return first.against ? [words.keeps(sids, formatVote(first.against, context), lost)] : [words.alsoLost(lost)];
 }
 
-/**
- * Formats a vote that a server received and rejected. If the server changed its own vote in this round, the result also
- * names the vote that the server used for the comparison.
- */
 function formatLostVote(
   { vote, against, comparison }: VoteLostFact,
   held: Vote | undefined,
@@ -222,18 +189,12 @@ function formatLostVote(
   return { ...judged, to: formatVote(against, context) };
 }
 
-/**
- * Finds an advantage that did not help a server when it gave up its vote for itself. For example, S4 switches to S1,
- * which has a higher zxid. The result is "sid", because S4's higher sid did not count.
- *
- * Returns undefined if the server had no such advantage.
- */
+/** For example, "sid" if S4 gives up its vote for itself because S1 has a higher zxid. */
 function findIgnoredAdvantage(changed: readonly VoteChangedFact[]): "zxid" | "sid" | undefined {
   const [first] = changed;
   return first?.comparison && first.was?.leader === first.sid ? findUncomparedField(first.comparison) : undefined;
 }
 
-/** Removes duplicates: the same vote, rejected for the same reason. */
 function distinct(lost: readonly VoteLostFact[]): VoteLostFact[] {
   const key = ({ vote, comparison }: VoteLostFact) =>
     `${vote.leader} ${vote.zxid} ${vote.peerEpoch} ${comparison?.rule}`;
@@ -259,8 +220,7 @@ function describeLeaderReports(
 ): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
-  // For a large ensemble, the explanation stores only some of the replies that tell a server who leads. A list of their
-  // senders would be incomplete, so print none.
+  // For a large ensemble, only some replies are stored, so a list of their senders would be incomplete.
   const isCondensed = explanation.unknown.some(({ kind }) => kind === "condensed");
   if (isCondensed && reported.some(({ joined }) => joined)) return [];
   const states = groupBy(reported, ({ state, leader }) => `${state} ${leader}`).map((group) => {

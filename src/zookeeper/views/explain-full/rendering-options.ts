@@ -8,10 +8,6 @@ import type { VoteText } from "../votes.en.ts";
 import type { ComparedVote, ExplainMessages } from "./messages.en.ts";
 
 export interface ExplanationSelection extends FactFilter {
-  /**
-   * True if the user passed `--source`. The explanation then names the ZooKeeper Java methods behind the events that it
-   * describes.
-   */
   readonly source: boolean;
 }
 
@@ -28,12 +24,11 @@ export function formatVote(vote: Vote | null, { notation }: Pick<ExplainContext,
   return toRoundVoteText(vote, notation);
 }
 
-/** Returns a grouping key that is equal for votes that look the same in the output. */
 export function voteKeyOf(vote: Vote, { notation, messages }: Pick<ExplainContext, "notation" | "messages">): string {
   return formatRoundVote(vote, notation, messages.noVote);
 }
 
-/** Formats the comparison that decided between two votes, such as "zxid 8 > 7". */
+/** Such as "zxid 8 > 7". */
 export function formatComparison(
   comparison: Comparison | undefined,
   context: Pick<ExplainContext, "notation" | "messages">,
@@ -44,7 +39,6 @@ export function formatComparison(
   return `${context.messages.rule[rule]} ${formatComparedNumbers(comparison, context)}`;
 }
 
-/** Formats the two numbers that decided between two votes, such as "8 > 7". */
 export function formatComparedNumbers(comparison: Comparison, { notation }: Pick<ExplainContext, "notation">): string {
   const { rule } = comparison;
   if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return "";
@@ -58,16 +52,12 @@ export function toComparedVote(vote: Vote, comparison: Comparison | undefined, c
   return { vote: formatVote(vote, context), by: comparison?.rule, sign: formatComparison(comparison, context) };
 }
 
-/**
- * Finds a field that was higher in the losing vote, but was never compared. For example, a vote with a higher sid can
- * lose on its zxid. The result is then "sid".
- */
+/** A field that was higher in the losing vote, but was never compared. */
 export function findUncomparedField({ rule, zxid, sid }: Comparison): "zxid" | "sid" | undefined {
   if (rule === "peerEpoch" && zxid[1] > zxid[0]) return "zxid";
   return (rule === "peerEpoch" || rule === "zxid") && sid[1] > sid[0] ? "sid" : undefined;
 }
 
-/** Filters an explanation's events by `kind`, such as "vote-changed", and narrows their type. */
 export function factsOfKind<Kind extends Fact["kind"]>(
   facts: readonly Fact[],
   kind: Kind,

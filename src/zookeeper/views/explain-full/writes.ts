@@ -9,10 +9,6 @@ import type { ExplanationEntry } from "./paragraph-type.ts";
 import { type ExplainContext, factsOfKind } from "./rendering-options.ts";
 import type { ZxidListText } from "./zab.en.ts";
 
-/**
- * Describes what happened to writes during one scenario step or election. Each entry says that some writes are still
- * uncommitted, have survived, or are lost.
- */
 export function describeTransactions(
   facts: readonly Fact[],
   before: readonly Part[],
@@ -48,10 +44,6 @@ function electors({ sid, sids, voters, both }: Extract<Fact, { kind: "kept" | "l
   return { leader: sid, sids, voters, both };
 }
 
-/**
- * Explains why some servers vote with a zxid such as 2:0 (epoch:counter), which no write has. These servers got that
- * zxid with a snapshot from their leader.
- */
 export function describeSnapshotVotes(facts: readonly Fact[], { words, notation }: ExplainContext): ExplanationEntry[] {
   return groupBy(factsOfKind(facts, "snapshot-vote"), ({ leader, zxid }) => `${leader} ${zxid}`).map(
     (group): ExplanationEntry => {
@@ -62,7 +54,6 @@ export function describeSnapshotVotes(facts: readonly Fact[], { words, notation 
   );
 }
 
-/** Summarizes which transactions survived and which were lost, for the top of the explanation. */
 export function describeTransactionFates(
   { answer, parts, servers, transactions }: Explanation,
   { zab, paragraph }: ExplainMessages,
@@ -79,8 +70,7 @@ export function describeTransactionFates(
   if (answer.kind !== "elected") return paragraph(texts);
   const facts = parts.flatMap((part) => factsOfKind(part.facts, "snapshot-vote"));
   const { vote, field } = answer;
-  // The code below explains that the winner got its zxid from a snapshot. Skip that if the best candidates all had the
-  // same zxid, because the zxid then decided nothing.
+  // If the best candidates all had the same zxid, a snapshot's zxid decided nothing.
   if (field.highestZxid.length === field.highestEpoch.length) return paragraph(texts);
   const ofSnapshot = facts.filter(({ sid, zxid }) => zxid === vote.zxid && field.highestZxid.includes(sid));
   if (ofSnapshot.length > 0)

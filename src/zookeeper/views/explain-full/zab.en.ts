@@ -1,13 +1,11 @@
 import { plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 
-/** Returns text such as "That is a quorum (3 of 5 voting servers)", without a full stop. */
 function quorum({ have, need, of: total, unit }: Support): string {
   const share = `${have} of ${plural(total, unit === "groups" ? "group" : "voting server")}`;
   return have >= need ? `That is a quorum (${share})` : `That is ${share}, but a quorum is ${need}`;
 }
 
-/** A set of transactions, formatted for a sentence. */
 export interface ZxidListText {
   readonly count: number;
   /** The first and the last zxid, or just one zxid for a single transaction. */
@@ -18,7 +16,6 @@ function zxidsText({ count, zxids }: ZxidListText): string {
   return count <= 2 ? zxids.join(" and ") : `${zxids[0]} to ${zxids.at(-1)}`;
 }
 
-/** Names transactions, such as "the transaction with zxid 1:9" or "the 500 transactions with zxids 1:9 to 1:508". */
 function transactions(txns: ZxidListText): string {
   const many = txns.count > 2 ? `${txns.count} ` : "";
   return `the ${many}${pluralForm(txns.count, "transaction with zxid", "transactions with zxids")} ${zxidsText(txns)}`;
@@ -33,26 +30,19 @@ const theTransactions = ({ count }: ZxidListText) => pluralForm(count, "the tran
 const lostWithDisks = (txns: ZxidListText, wiped: readonly number[]) =>
   `${Transactions(txns)} ${was(txns)} committed, but ${is(txns)} lost. ${servers(wiped)} had ${it(txns)}, but ${pluralForm(wiped, "its disk was replaced by an empty one", "their disks were replaced by empty ones")}.`;
 
-/** How a group of learners is synchronized, with the zxids formatted for a sentence. */
 export interface SyncDescription {
   readonly sids: readonly number[];
   readonly leader: number;
-  /** The learners' last zxid before synchronization. Undefined if the logs do not show it. */
+  /** The last zxid before synchronization. Undefined if the logs do not show it. */
   readonly from: string | undefined;
   readonly to: string | undefined;
   readonly discarded: ZxidListText | undefined;
-  /**
-   * Transactions that a server has in memory but not in its transaction log. This can happen after a leader tells it to
-   * truncate that log (TRUNC).
-   */
+  /** Transactions in memory but not in the log, as after a TRUNC. */
   readonly inTree: ZxidListText | undefined;
   readonly received: ZxidListText | undefined;
 }
 
-/**
- * Two lists of servers that explain why transactions survived an election or were lost. `sids` had stored the
- * transactions, `voters` elected the new leader, and `both` is their intersection.
- */
+/** `sids` had stored the transactions, `voters` elected the leader, and `both` is their intersection. */
 export interface HoldersAndVoters {
   readonly leader: number;
   readonly sids: readonly number[];
@@ -60,18 +50,13 @@ export interface HoldersAndVoters {
   readonly both: readonly number[];
 }
 
-/**
- * Returns a sentence that says which of a leader's voters had certain transactions. `what` names those transactions.
- */
 function votersHad(what: string, { leader, voters, both }: HoldersAndVoters): string {
   return both.length === voters.length
     ? `All servers that elected S${leader} (${servers(voters)}) had ${what}.`
     : `S${leader} was elected by ${servers(voters)}. Of these, ${servers(both)} had ${what}.`;
 }
 
-/** The full explanation's messages about the phases after an election, in English. */
 export const zab = {
-  /** Explains why the new epoch skips a number: a server had already accepted a higher epoch than the winner's. */
   epochSkipped: (epoch: number, highest: readonly number[], highestEpoch: number) =>
     `The new epoch is ${epoch}, because ${servers(highest)} had already accepted epoch ${highestEpoch}. A new epoch must be higher than that.`,
   epochRaised: (epoch: number, responders: readonly number[], highestEpoch: number) =>
@@ -95,15 +80,11 @@ export const zab = {
   epochSign: (epoch: number) => `epoch ${epoch}`,
   zxidSign: (zxid: string) => `zxid ${zxid}`,
 
-  /**
-   * Says which missing transactions the leader sends to some servers (ZooKeeper's DIFF synchronization). Returns "" if
-   * the leader sends none.
-   */
+  /** Returns "" if the DIFF is empty. */
   lacked: ({ sids, leader, received }: SyncDescription) =>
     received
       ? `${servers(sids)} ${pluralForm(sids, "lacks", "lack")} ${transactions(received)}. Leader S${leader} sends only what is missing (DIFF mode).`
       : "",
-  /** Describes a TRUNC, and the transactions that are sent after it, if any. */
   truncated: ({ sids, leader, discarded, inTree, received, to }: SyncDescription) => {
     const end = to === undefined ? "" : ` back to zxid ${to}`;
     const cuts = `${pluralForm(sids, "truncates its log", "truncate their logs")}${end} (TRUNC)`;
@@ -115,11 +96,7 @@ export const zab = {
       ? `${servers(sids)} ${pluralForm(sids, "has", "have")} ${transactions(discarded)}, which leader S${leader} never had. So ${servers(sids)} ${cuts}${gets}.${keeps}`
       : `${servers(sids)} ${cuts}${gets}, to match leader S${leader}.${keeps}`;
   },
-  /**
-   * Describes a follower or observer that receives the leader's whole snapshot (SNAP).
-   *
-   * @param why the reason why a partial update (DIFF or TRUNC) was not possible
-   */
+  /** `why` says why DIFF or TRUNC was not possible. */
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why: string | undefined) => {
     const last = `The last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`;
     const reasons: Record<string, string> = {
@@ -159,10 +136,7 @@ export const zab = {
   },
   survived: (txns: ZxidListText, electors: HoldersAndVoters) =>
     `${Transactions(txns)} ${was(txns)} logged on ${servers(electors.sids)}, but not committed. ${votersHad(theTransactions(txns), electors)} Within one epoch, a voter never votes for older data, so the winner has ${it(txns)} too. S${electors.leader} commits ${theTransactions(txns)} when it starts to serve clients.`,
-  /**
-   * Explains why the new leader lacks some transactions. If `doubt` is true, the text warns that they may have been
-   * committed before the recorded events began.
-   */
+  /** `doubt` is true if the transactions may have been committed before the trace began. */
   lost: (txns: ZxidListText, { leader, sids, voters, both }: HoldersAndVoters, doubt: boolean) =>
     both.length === 0
       ? `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}. S${leader} was elected by ${servers(voters)}, which did not have ${it(txns)}. ${pluralForm(txns.count, "The transaction", "The transactions")} ${doubt ? "may still have been committed before the trace begins." : `${was(txns)} not committed, so no committed transaction is lost.`}`
@@ -186,10 +160,6 @@ export const zab = {
       dropped: readonly number[],
       left: readonly number[],
       inTree: readonly number[],
-      /**
-       * If true, the message warns that the lost writes may have been committed. If false, it says that they never
-       * were.
-       */
       doubt: boolean,
     ) => {
       const logged = `${Transactions(txns)} ${was(txns)} logged only on ${servers(sids)}`;
@@ -219,8 +189,4 @@ export const zab = {
   },
 };
 
-/**
- * The messages that explain how a new leader chooses its epoch and synchronizes its followers. Each translation must
- * have this type.
- */
 export type ExplainPhasesMessages = typeof zab;

@@ -14,18 +14,11 @@ function transactions({ count, zxids }: ZxidListText): string {
 
 const it = ({ count }: ZxidListText) => (count === 1 ? "它" : "它们");
 
-/**
- * Names transactions in Chinese, and appends a space if the result ends in a digit. The space separates that digit from
- * the Chinese text that follows.
- */
+/** Appends a space if the text ends in a digit, to separate it from the Chinese that follows. */
 function spaced(what: ZxidListText): string {
   return what.count <= 2 ? `${transactions(what)} ` : transactions(what);
 }
 
-/**
- * Simplified Chinese messages for `zk-elect explain --full`. They describe what a new leader does after its election,
- * such as synchronizing its followers.
- */
 export const zab: ExplainPhasesMessages = {
   epochSkipped: (epoch, highest, most) =>
     `新的 epoch 是 ${epoch}：${servers(highest)} 已经接受过 epoch ${most}，新的 epoch 必须比它大。`,

@@ -3,11 +3,7 @@ import { groupBy } from "../../../trace/query/group-by.ts";
 import type { Fact } from "../../explain/explanation.ts";
 import { javaReferencesOf } from "../../explain/zookeeper-source-references.ts";
 
-/**
- * Lists the ZooKeeper methods behind a sentence of the explanation, such as "FastLeaderElection: lookForLeader".
- *
- * @param kinds the kinds of event in `facts` that the sentence describes
- */
+/** Such as "FastLeaderElection: lookForLeader". `kinds` selects the facts that the sentence describes. */
 export function formatJavaReferences(
   kinds: readonly Fact["kind"][],
   facts: readonly Fact[],

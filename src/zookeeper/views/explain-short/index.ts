@@ -22,7 +22,6 @@ import type { SentenceContext } from "./rendering-options.ts";
 export interface ShortExplanationOptions {
   readonly words: ShortExplanationMessages;
   readonly electionTable: ElectionTableMessages;
-  /** If set, only this scenario step is explained. The first step is 1. */
   readonly step: number | undefined;
   /** Sentences about what the trace does not show. */
   readonly unknown: readonly string[];
@@ -31,7 +30,6 @@ export interface ShortExplanationOptions {
 /** How many items of a long "What happened" list are shown: the first ones, important ones, and the last ones. */
 const keptItems = { first: 8, major: 12, last: 20 };
 
-/** Renders the short explanation: the answer, what happened, and why the other servers did not win. */
 export function renderShortExplanation(
   view: ZooKeeperView,
   conclusion: Conclusion,
@@ -39,8 +37,7 @@ export function renderShortExplanation(
 ): Block[] {
   const { words, electionTable, step } = options;
   const timeline = timelineOf(view);
-  // The short explanation writes votes in the same format as the election table. The table shows epochs only if they
-  // are needed to compare its votes. So collect the table's votes first.
+  // Votes are written as in the election table, whose notation depends on its rows.
   const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));
   const context = { words, electionTable, view, notation: chooseElectionTableNotation(view, rows) };
   const answer = describeAnswer(conclusion.answer, timeline);
@@ -53,7 +50,7 @@ export function renderShortExplanation(
     return [...heading, ...seen.map(toEntry), { kind: "line", text: words.diagnose }];
   }
   const { expect } = conclusion;
-  // If the trace does not show how the election ends, do not describe any server as having lost.
+  // If the trace does not show how the election ends, no server is known to have lost.
   const isOpen = why !== undefined || (conclusion.answer.kind === "none" && conclusion.answer.open);
   const losses = step === undefined && !isOpen ? describeLosses(conclusion, timeline) : [];
   return [
@@ -108,7 +105,6 @@ function shortenList(items: readonly StepItem[], { words, view }: SentenceContex
   return [...items.slice(0, first), note, ...kept, ...items.slice(-last)];
 }
 
-/** Returns sentences such as "The state of S2 is unknown before 10:15:03", for servers whose log begins late. */
 function renderUnknownStretches({ unknownStretches, view }: Timeline, words: ShortExplanationMessages): string[] {
   const first = view.trace.events[0];
   const late = unknownStretches.flatMap(({ sid, reason, to }) => {

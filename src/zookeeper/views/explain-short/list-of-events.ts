@@ -1,5 +1,3 @@
-/** Renders the "What happened" list of the short explanation. */
-
 import type { StepAction } from "../../../trace/format/events.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { StepStatement } from "../../explain/short/item-types.ts";
@@ -11,22 +9,16 @@ import { formatFieldComparison, type SentenceContext } from "./rendering-options
 export interface StepItem {
   readonly label: string;
   readonly text: string;
-  /** True for an important item, such as a scenario step or a new leader. A shortened list prefers such items. */
   readonly isMajor: boolean;
 }
 
 type Statement<Kind> = Extract<StepStatement, { kind: Kind }>;
 
-/** If more servers than this start voting, their first votes are not listed one by one. */
 const maxListedVotes = 5;
 
-/** If the first election takes at least this many ms, the explanation says how long clients had no service. */
 const slowStartMs = 1000;
 
-/**
- * The largest relative time, such as "+20 ms", that the "What happened" list prints for real logs, in ms. Beyond this,
- * the list prints a time of day and counts from there.
- */
+/** After this long, the list for real logs prints a time of day instead of "+20 ms", and counts from there. */
 const maxRelativeMs = 5000;
 
 const majorKinds: ReadonlySet<string> = new Set(["step", "elected", "two-leaders", "takes-over", "serves"]);
@@ -48,7 +40,6 @@ export function renderStepItems(statements: readonly StepStatement[], context: S
   return items.map(({ sentences, ...item }) => ({ ...item, text: context.words.sentences(sentences) }));
 }
 
-/** Checks whether a sentence continues the previous item of the "What happened" list, instead of starting a new one. */
 function continues(statement: StepStatement, before: StepStatement): boolean {
   if (statement.step !== before.step) return false;
   switch (statement.kind) {
@@ -68,10 +59,7 @@ function continues(statement: StepStatement, before: StepStatement): boolean {
   }
 }
 
-/**
- * Checks whether these servers became LOOKING because the scenario step in `before` started them. The output then omits
- * a sentence such as "S1 starts and becomes LOOKING", which would add nothing.
- */
+/** If so, "S1 starts and becomes LOOKING" would add nothing. */
 function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepStatement | undefined): boolean {
   if (before?.kind !== "step" || before.action["failed"] || from !== "DOWN" || t !== before.t) return false;
   const started = parseSidList(before.action["start"] ?? before.action["restart"]);
@@ -79,10 +67,7 @@ function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepSt
 }
 
 /**
- * Creates a function that labels the items in the "What happened" list. A label is a step number, a time of day, or an
- * offset such as "+20 ms".
- *
- * The function remembers the last time of day that it returned, so call it on the items in order.
+ * A label is a step number, a time of day, or an offset from the last one. So call the result on the items in order.
  */
 function createLabeller({ words, view: { steps } }: SentenceContext): (statement: StepStatement) => string {
   let logStart: number | undefined;
@@ -100,7 +85,7 @@ function createLabeller({ words, view: { steps } }: SentenceContext): (statement
 
 class StepRenderer {
   readonly #context: SentenceContext;
-  /** The election rules that have been explained so far. Each is explained only once. */
+  /** Each rule is explained only once. */
   readonly #explained = new Set<string>();
 
   constructor(context: SentenceContext) {

@@ -22,21 +22,18 @@ import { formatCandidate, formatLabelledPairs, quorumText, supportText, type Vot
 
 type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
 
-/** Builds a clause with the right verb form: "S1 votes", "S1 and S2 vote". */
 const withVerb = (sids: readonly number[], one: string, many: string) =>
   `${shortServers(sids)} ${pluralForm(sids, one, many)}`;
 
-/** Formats a vote count: "3 of 5 votes", "a majority in 2 of 3 server groups", or "3 votes" if the total is unknown. */
+/** "3 of 5 votes", "a majority in 2 of 3 server groups", or "3 votes" if the total is unknown. */
 const votesOf = (support: Support) =>
   `${supportText(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
 
-/** Formats a winner's support, such as " (3 of 5)". Returns "" if the total is unknown, or is a single group. */
 function supportInBrackets(support: Support): string {
   const isOnlyGroup = support.unit === "groups" && support.of === 1 && support.have === 1;
   return support.guessed || isOnlyGroup ? "" : ` (${supportText(support)})`;
 }
 
-/** Returns a sentence that says why servers become LOOKING. */
 function describeLooking({ sids, from, reason, leader }: Claim<"looking">): string {
   const whom = leader === undefined ? pluralForm(sids, "its leader", "their leader") : `S${leader}`;
   const become = `${pluralForm(sids, "becomes", "become")} LOOKING`;
@@ -68,7 +65,7 @@ function describeLooking({ sids, from, reason, leader }: Claim<"looking">): stri
   }
 }
 
-/** Explains why servers did not win. `numbers` is the deciding comparison, such as "7 < 8". */
+/** `numbers` is the deciding comparison, such as "7 < 8". */
 function describeLoss(
   { criterion, sids, ahead, better, latency, isEarly, side }: LossStatement,
   numbers: string | undefined,
@@ -132,11 +129,10 @@ function describeLoss(
   }
 }
 
-/** The English messages that `zk-elect explain` prints without `--full`: a summary of who won the election and why. */
 export const texts = {
   ...frame,
 
-  // The following messages begin the short explanation. They say which server leads and why.
+  // The opening lines.
   leads: ({ leader, voters, support, hasQuorum, isContested }: Claim<"leads">) => {
     const who = shortServers(voters);
     const count = supportInBrackets(support);
@@ -148,7 +144,6 @@ export const texts = {
       ? `S${leader} leads: its own vote is a quorum${count}.`
       : `S${leader} leads. At the moment of its election, the trace shows only its own vote for it${count}.`;
   },
-  /** Says why the leader won. `isSplit` is true if `zxidText` has the form epoch:counter. */
   wonBy: ({ vote, by, tied, isAllTied }: Claim<"won-by">, zxidText: string, isSplit: boolean) => {
     const zxid = isSplit ? `epoch:counter = ${zxidText}` : zxidText;
     if (by === "peerEpoch") return `Among these servers, S${vote.leader} had the highest epoch (${vote.peerEpoch}).`;
@@ -202,15 +197,13 @@ export const texts = {
     state === "DOWN" ? `${withVerb(sids, "stops", "stop")}.` : `${withVerb(sids, "is", "are")} ${state}.`,
   diagnose: "Run zk-elect diagnose to see what else the logs contain.",
 
-  // Messages for the section "What happened".
+  // "What happened".
   stepLabel: (step: number) => `step ${step}`,
   duration,
-  /** Says how many events are not shown. `canSelect` is true if the trace has steps that `--step` can select. */
   leftOut: (items: number, canSelect: boolean) =>
     `The remaining ${plural(items, "item is", "items are")} not shown. ${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
   shortened: "The earlier scenario steps are shortened. Use --step N to see their votes.",
   step: (text: string) => `${capitalize(text)}.`,
-  /** Describes a step in which clients write. `write` is the value of the step's `write` field. */
   writes: (write: unknown, leader: number | undefined) => {
     const { count, reach } = parseWriteStep(write);
     const [writes, them] = [plural(count, "write"), pluralForm(count, "it", "them")];
@@ -223,10 +216,7 @@ export const texts = {
   looking: describeLooking,
   silent: (sids: readonly number[]) => `${withVerb(sids, "is", "are")} frozen or cut off.`,
   /**
-   * States that each server first votes for itself.
-   *
-   * @param sids the voting servers, or undefined if the previous sentence has just named them
-   * @param votes the formatted votes, or empty if there are too many to list
+   * `sids` is undefined if the previous sentence has just named them. `votes` is empty if there are too many to list.
    */
   firstVotes: (sids: readonly number[] | undefined, count: number, votes: readonly VoteText[]) => {
     const named = sids && withVerb(sids, "votes for itself", "vote for themselves");
@@ -238,7 +228,6 @@ export const texts = {
     if (unit === "groups") return `A quorum needs a majority in ${formatNeededGroups(support)}.`;
     return total === 1 ? "There is only one voter, so one vote is a quorum." : `A quorum is ${need} of ${total} votes.`;
   },
-  /** Explains why servers changed their votes. `numbers` is the deciding comparison, such as "8 > 7". */
   voteChanged: (
     { sids, was, rule, newerElection }: Claim<"vote-changed">,
     vote: VoteText,
@@ -291,15 +280,10 @@ export const texts = {
     const until = ms === servingMs ? `S${leader} began to serve them` : "enough servers were back";
     return `${capitalize(service.noService([outage]))}, until ${until}.`;
   },
-  /** Describes an outage without an election: the paused leader resumed before its followers timed out. */
   resumedInTime: (outage: Outage, { syncLimit, tickTime }: SyncTimeout) =>
     `${capitalize(service.noService([outage]))}. No new leader was elected: followers start an election only after ${formatThousands(syncLimit * tickTime)} ms of silence (syncLimit ${syncLimit} × tickTime ${tickTime}).`,
   twoLeaders: ({ sids, ms, isOver }: Claim<"two-leaders">) =>
     `${shortServers(sids)} are now ${sids.length === 2 ? "both" : "all"} LEADING.${isOver ? ` This lasts ${duration(ms)}.` : ""}`,
-  /**
-   * Explains why two LEADING servers cannot both commit. For real logs, adds that this is true only if the
-   * configuration is correct.
-   */
   whyTwoLeaders: (isLog: boolean): string =>
     isLog
       ? "If all servers have the same member list and unique ids, only one leader can have a quorum of followers and commit writes. Run zk-elect diagnose to check."
@@ -322,11 +306,9 @@ export const texts = {
   takesOver: (leader: number) => `S${leader} takes over as the leader, without an election.`,
   repeats: (ms: number) => `Without intervention, these events repeat forever, every ${duration(ms)}.`,
 
-  // Messages that explain why the other servers did not win.
+  // Why the others did not win.
   loss: describeLoss,
 
-  // Says that the logs do not show the state of these servers. `at` is the time from which their state is known, if
-  // any.
   unknownUntil: (sids: readonly number[], at: string | undefined) =>
     `The state of ${shortServers(sids)} is unknown${at === undefined ? "" : ` before ${at}`}.`,
 };

@@ -106,7 +106,6 @@ const describeLoss: ShortExplanationMessages["loss"] = (
   }
 };
 
-/** The messages of the short explanation, in simplified Chinese. */
 export const texts: ShortExplanationMessages = {
   ...frame,
 

@@ -11,10 +11,7 @@ export interface SentenceContext {
   readonly view: ZooKeeperView;
 }
 
-/**
- * Formats a comparison of one field, such as the zxid, between two groups of votes. Example: `7 < 8`. Returns undefined
- * if the votes within a group differ in that field.
- */
+/** Such as `7 < 8`. Undefined if the votes on one side differ in that field. */
 export function formatFieldComparison(
   field: "peerEpoch" | "zxid" | "sid",
   left: readonly Vote[],

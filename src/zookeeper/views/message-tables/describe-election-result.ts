@@ -17,7 +17,6 @@ import { countTransactions } from "../zab-phases/format-zxids.ts";
 import { batchNotation } from "../zab-phases/rendering-options.ts";
 import { describeSynchronization } from "../zab-phases/writes.ts";
 
-/** Renders the sentences after an election's vote tables: which servers decided what and when, and the final result. */
 export function renderSectionOutcome(section: Section, header: Header, context: SectionContext): Block[] {
   const elected = section.decisions.filter((decision) => decision.via === "quorum");
   const joined = section.decisions.filter((decision) => decision.via === "joined");
@@ -49,7 +48,6 @@ function waitTexts({ waits }: Section, messages: TableMessages): string[] {
   return [messages.triedAgain(sidsOf(waits), least, most)];
 }
 
-/** Describes each server's new role after an election, and any server whose chosen leader never took over. */
 function electedTexts(
   elected: readonly DecideEvent[],
   section: Section,
@@ -86,15 +84,13 @@ function joinedTexts(joined: readonly DecideEvent[], formatSentence: TableMessag
   });
 }
 
-/** Describes the writes that a scenario step committed, and those that it proposed but did not commit. */
 function writtenTexts({ step, batches, written, commits }: Section, context: SectionContext): string[] {
   const { cluster, messages, zab } = context;
   const open = batches.filter(({ proposed, committed }) => proposed && !committed && written.includes(proposed));
   const texts = [
     ...commits.map((commit) => {
       const zxid = formatRoundZxid(commit.zxid, batchNotation(batches));
-      // List every server that has this write in its transaction log. The `commit` event alone is not enough, because
-      // slower servers log the write after the commit.
+      // Slower servers log the write after the `commit` event.
       const loggedBy = batches.findLast(({ committed }) => committed === commit)?.servers ?? commit.servers;
       return messages.commit(commit.count, commit.sid, zxid, votersAmong(cluster, loggedBy));
     }),
@@ -111,7 +107,6 @@ function writtenTexts({ step, batches, written, commits }: Section, context: Sec
   return texts;
 }
 
-/** Describes who won, with how many votes, and how long the election took. */
 function leadsText(decision: DecideEvent, section: Section, { cluster, messages }: SectionContext): string {
   const { leader, supporters, electionEpoch, t } = decision;
   const election = electionEpochsOf(section).length > 1 ? electionEpoch : undefined;
@@ -126,10 +121,7 @@ function leadsText(decision: DecideEvent, section: Section, { cluster, messages 
   return epoch === undefined ? leads : messages.sentences([leads, messages.established(epoch)]);
 }
 
-/**
- * Returns the sids of all servers that voted for the elected leader. The leader stops counting at a quorum, so this
- * list can be longer than the leader's own count.
- */
+/** The leader stops counting at a quorum, so this list can be longer than its own. */
 function votersFor({ leader, electionEpoch, supporters }: DecideEvent, { decisions }: Section): number[] {
   const same = decisions.filter(
     (other) => other.via === "quorum" && other.leader === leader && other.electionEpoch === electionEpoch,
@@ -141,7 +133,6 @@ function lookingSince(section: Section): number {
   return section.looking[0]?.t ?? section.start;
 }
 
-/** Describes why servers are still LOOKING, and how many supporters each of their votes has. */
 function undecidedTexts(section: Section, header: Header, context: SectionContext): string[] {
   const { messages } = context;
   const aheadOfLeader = section.proposals.filter(({ sid }) => findOutdatedLeader(sid, section) !== undefined);
@@ -160,7 +151,7 @@ function undecidedTexts(section: Section, header: Header, context: SectionContex
   );
 }
 
-/** Returns the leader that server `sid` cannot follow, because `sid` has already accepted a higher epoch. */
+/** The leader that `sid` cannot follow, because it has already accepted a higher epoch. */
 function findOutdatedLeader(sid: number, { looking, states, standings }: Section): number | undefined {
   if (!looking.some((event) => event.sid === sid && event.reason === "leader-behind")) return undefined;
   const accepted = standings.get(sid)?.acceptedEpoch ?? 0;

@@ -31,21 +31,14 @@ import { batchNotation, createZabContext } from "../zab-phases/rendering-options
 import { describeWriteOutcomes } from "../zab-phases/writes.ts";
 import { renderSectionOutcome } from "./describe-election-result.ts";
 
-/** The options that select what the round-by-round vote tables show. */
 export interface RoundSelection {
-  /** If set, only this scenario step is shown, without the summary of the whole run. The first step is 1. */
+  /** From 1. One step is shown without the summary of the whole run. */
   readonly step?: number | undefined;
-  /** The first and last round to show, inclusive. */
   readonly rounds?: { readonly from: number; readonly to: number } | undefined;
-  /** If set, only the rows of these servers are shown. */
   readonly servers?: readonly number[] | undefined;
-  /** Whether to show the phases after an election: discovery, synchronization and broadcast. */
   readonly phases?: boolean | undefined;
 }
 
-/**
- * Renders the `--messages` output: the title, the vote tables of each scenario step or election, and the final result.
- */
 export function renderMessageTables(
   roundLog: RoundLog,
   selection: RoundSelection,
@@ -126,24 +119,17 @@ function initiallyRunning({ cluster }: Header): number[] {
   return [...initialServerStates(cluster)].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
 }
 
-/** Returns the servers that ran during a scenario step or election, including those that crashed in it. */
 function startedIn({ states, looking, crashed }: Section): number[] {
   const up = [...states].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
   return [...up, ...sidsOf(looking), ...sidsOf(crashed)];
 }
 
-/** Checks whether any server changed its vote in this election. The tables mark such votes with an asterisk. */
+/** The tables mark a changed vote with an asterisk. */
 function hasMarks({ rounds }: Section): boolean {
   return rounds.some(({ rows }) => rows.some(hasChangedVote));
 }
 
-/**
- * Builds the status line above an election's vote tables. Example: "Election epoch 2 · LOOKING: S1, S2 and S4 (leader
- * lost) · down: S3 and S5 · quorum: 3 of 5".
- *
- * @param unstarted the servers that have not run yet
- * @param areSynonymsShown true if the other names for "election epoch", such as logicalclock, were already printed
- */
+/** Such as "Election epoch 2 · LOOKING: S1, S2 and S4 (leader lost) · down: S3 and S5 · quorum: 3 of 5". */
 function lookingText(
   section: Section,
   unstarted: readonly number[],
@@ -158,12 +144,10 @@ function lookingText(
     synonyms = "";
     return text;
   };
-  // Label each group of servers with its election epoch only if the epochs differ. A shared epoch is printed once, at
-  // the start of the line.
+  // A shared epoch is printed once, at the start of the line.
   const epochLabel = (epoch: number) => (epochs.length > 1 ? [named(epoch)] : []);
   const parts = epochs.length > 1 ? [] : epochs.map(named);
-  // Servers that become LOOKING at the same time are listed together. Times in real logs rarely match exactly, so
-  // ignore the time for logs.
+  // Times in real logs rarely match exactly.
   const time = (t: number) => (section.at === undefined ? t : "");
   const detailOf = ({ reason, detail = "" }: StateEvent) => (reason === "left" ? sanitize(detail) : "");
   const groups = groupBy(
@@ -198,15 +182,11 @@ function isSelected(round: number, { rounds }: RoundSelection): boolean {
   return !rounds || (round >= rounds.from && round <= rounds.to);
 }
 
-/** Checks whether every server that chose a leader here joined an existing one. False if no server chose a leader. */
 function joinsOnly({ decisions }: Section): boolean {
   return decisions.length > 0 && decisions.every(({ via }) => via === "joined");
 }
 
-/**
- * Shortens the output for servers that join an existing leader. Their first votes stay a separate round, and all later
- * rounds are merged into one.
- */
+/** For servers that join an existing leader, all rounds after their first votes become one. */
 function mergeReplyRounds([first, ...rest]: readonly Round[]): Round[] {
   if (!first) return [];
   const [next, ...later] = first.rows.some(hasReceivedVotes) ? [first, ...rest] : rest;
@@ -219,12 +199,7 @@ function hasReceivedVotes({ heard, heardCount }: Row): boolean {
   return heard.length > 0 || heardCount > 0;
 }
 
-/**
- * Creates a function that detects outdated votes. A vote is outdated if its sender chose a leader before the vote
- * arrived.
- *
- * @param before each server's state before this scenario step or election
- */
+/** A vote is stale if its sender chose a leader before it arrived. `before` has the states before this section. */
 function createStaleVoteCheck(
   { looking, decisions }: Section,
   before: ReadonlyMap<number, ServerState>,
@@ -248,7 +223,6 @@ function roundBlocks(round: Round, section: Section, selection: RoundSelection, 
   const answers = joinsOnly(section) && !first;
   const isLast = round.round === section.rounds.at(-1)?.round;
   const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;
-  // True if this is the first round and every server votes for itself.
   const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
   const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
   const note = answers

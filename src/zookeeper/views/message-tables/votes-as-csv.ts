@@ -25,10 +25,7 @@ const columns = [
 
 type Record = Partial<globalThis.Record<string, string | number | boolean | null | undefined>>;
 
-/**
- * Converts a trace's voting rounds to CSV (RFC 4180), with one line per event. With `--phases`, the discovery,
- * synchronization and broadcast events are included.
- */
+/** RFC 4180, with one line per event. */
 export function roundLogToCsv(roundLog: RoundLog, selection: RoundSelection): string {
   const { rounds, servers, phases } = selection;
   const shownColumns = phases ? [...columns, ...zabColumns] : columns;
@@ -50,11 +47,6 @@ export function roundLogToCsv(roundLog: RoundLog, selection: RoundSelection): st
   return `${lines.join("\r\n")}\r\n`;
 }
 
-/**
- * Returns the CSV records for what one server did in one round.
- *
- * @param writtenTallies the vote counts (`tally` events) that are already in the CSV, so that none is repeated
- */
 function rowRecords(round: number, { sid, cast, heard, tally }: Row, writtenTallies: Set<TallyEvent>): Record[] {
   const records: Record[] = heard.map(({ event }) => {
     const { t, electionEpoch, from, state, outcome, by } = event;

@@ -7,13 +7,7 @@ import type { Header, ServerState, TraceCluster } from "../../../trace/format/ev
 import { groupBy } from "../../../trace/query/group-by.ts";
 import type { Section } from "../../rounds/voting-round-types.ts";
 
-/**
- * Groups servers by their state after an election, with leaders first. If there are several leaders, followers are also
- * grouped by leader.
- *
- * @param decisions each server with the leader that it chose
- * @param observers the servers that become OBSERVING instead of FOLLOWING
- */
+/** Leaders come first. If there are several, followers are also grouped by leader. */
 export function describeDecidedRoles(
   decisions: readonly { readonly sid: number; readonly leader: number }[],
   observers: ReadonlySet<number>,
@@ -42,13 +36,12 @@ export function spanOf(numbers: readonly number[]): Span {
   return [minOf(numbers), maxOf(numbers)];
 }
 
-/** Returns the sorted electionEpochs of the LOOKING servers in one scenario step or election. */
 export function electionEpochsOf({ looking, stillLooking }: Section): number[] {
   const still = stillLooking.filter(({ sid }) => !looking.some((event) => event.sid === sid));
   return sortUnique([...looking, ...still].map(({ electionEpoch }) => electionEpoch));
 }
 
-/** Removes the observers from `sids`. Observers log writes too, but do not count towards a quorum. */
+/** Observers log writes too, but do not count towards a quorum. */
 export function votersAmong({ servers }: TraceCluster, sids: readonly number[]): number[] {
   const observers = new Set(servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
   return sids.filter((sid) => !observers.has(sid));

@@ -8,7 +8,7 @@ import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../common/
 export interface ReceivedVoteText {
   readonly text: string;
   readonly tone: Tone;
-  /** The character offset at which `text` may be split into two lines, if its table cell is too narrow. */
+  /** The offset at which a narrow cell may split `text`. */
   readonly breakAt?: number;
 }
 
@@ -19,11 +19,6 @@ export interface ReceivedVoteContext {
   readonly isOld: (event: ReceiveEvent) => boolean;
 }
 
-/**
- * Describes a received vote: who sent it, and why it won or lost.
- *
- * @param tally the receiver's vote count at the end of the round
- */
 export function describeReceivedVote(
   heard: ReceivedVote,
   tally: TallyEvent | undefined,
@@ -44,26 +39,19 @@ export function describeReceivedVote(
   return { text: `${sent} ${isOld(event) ? messages.old(text) : text}`, tone, breakAt: sent.length };
 }
 
-/**
- * Returns true if a received vote agrees with the receiver's vote, but was not counted. A server stops counting votes
- * once it has a quorum.
- */
+/** A server stops counting votes once it has a quorum. */
 export function isUncounted({ by, from }: ReceiveEvent, tally: TallyEvent | undefined): boolean {
   return by === "equal" && tally?.quorum === true && !tally.supporters.includes(from);
 }
 
-/**
- * Formats a notification from a server that already has a leader, such as "S1 FOLLOWING S3". The sender's epoch is
- * appended, unless it is the epoch that the table's legend already gives.
- */
+/** Such as "S1 FOLLOWING S3". The sender's epoch is appended unless the legend already gives it. */
 function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: TableMessages): ReceivedVoteText {
   const { leader, peerEpoch } = event.vote;
   const otherEpoch = peerEpoch === notation.epoch ? undefined : peerEpoch;
   const reported = (epoch?: number) => `S${event.from} ${messages.reports(event.state, leader, epoch)}`;
   const text = reported(otherEpoch);
   const tone = event.outcome === "joined" ? "won" : event.outcome === "ignored" ? "lost" : "agreed";
-  // In a text such as "S1 FOLLOWING S3, epoch 2", allow a line break before "epoch". The + 1 keeps the comma on the
-  // first line.
+  // The + 1 keeps the comma before "epoch" on the first line.
   return otherEpoch === undefined ? { text, tone } : { text, tone, breakAt: reported().length + 1 };
 }
 
@@ -100,7 +88,7 @@ function describeOutcome(
   }
 }
 
-/** Formats why a vote won or lost, such as "wins, zxid 8 > 7". */
+/** Such as "wins, zxid 8 > 7". */
 function describeComparison(
   rule: "peerEpoch" | "zxid" | "sid",
   won: boolean,

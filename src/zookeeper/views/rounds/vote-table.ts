@@ -13,14 +13,12 @@ export interface SectionContext {
   readonly cluster: TraceCluster;
   readonly notation: RoundNotation;
   readonly messages: TableMessages;
-  /** The messages for discovery, synchronization and broadcast. */
   readonly zab: PhaseMessages;
   readonly signs: Symbols;
 }
 
 export type RoundContext = SectionContext & ReceivedVoteContext;
 
-/** Builds the table for the first round, in which each server votes for itself and has received nothing yet. */
 export function buildInitialVotesTable(round: Round, context: SectionContext): Table {
   const { columns } = context.messages;
   return {
@@ -34,7 +32,6 @@ export function buildInitialVotesTable(round: Round, context: SectionContext): T
   };
 }
 
-/** Builds the table for a round after the first: each server's old vote, received votes, new vote and vote count. */
 export function buildVotesTable(round: Round, context: RoundContext): Table {
   const { columns } = context.messages;
   return {
@@ -51,7 +48,7 @@ export function buildVotesTable(round: Round, context: RoundContext): Table {
   };
 }
 
-/** Builds the table of a round for a large ensemble. Servers with identical cells share a row. */
+/** For a large ensemble: servers with identical cells share a row. */
 export function buildCondensedTable(round: Round, context: SectionContext): Table {
   const { columns } = context.messages;
   const groups = new Map<string, { rows: Row[]; cells: Cell[] }>();
@@ -94,7 +91,6 @@ function voteOrNothing(vote: Vote | null, { notation, messages }: SectionContext
   return vote ? formatRoundVote(vote, notation, messages.noVote) : "";
 }
 
-/** Checks whether the server switched to another candidate in this round. */
 export function hasChangedVote(row: Row): boolean {
   return row.cast !== undefined && row.held !== null && row.cast.vote.leader !== row.held.leader;
 }
@@ -104,7 +100,6 @@ function holdsCell(row: Row, context: SectionContext): Cell {
   return hasChangedVote(row) ? [{ text: `*${text}`, tone: "changed" }] : line(text && ` ${text}`);
 }
 
-/** Checks whether a server has counted no votes, but has received replies that name an existing leader. */
 function hasOnlyLeaderReplies({ tally, heard }: Row): boolean {
   return tally?.supporters.length === 0 && heard.some(({ event }) => event.state !== "LOOKING");
 }
@@ -113,7 +108,7 @@ function tallyCell(tally: TallyEvent | undefined, context: SectionContext): Cell
   return amountCell(tally, tally ? serverCell(tally.supporters) : "", context);
 }
 
-/** Builds a table cell with a vote count, such as `3 of 5 ✔ quorum: S1,S2,S4`. */
+/** Such as `3 of 5 ✔ quorum: S1,S2,S4`. */
 function amountCell(tally: TallyEvent | undefined, who: string, { cluster, messages, signs }: SectionContext): Cell {
   if (!tally) return line("");
   const amount = messages.amount(supportOf(cluster, tally.supporters));

@@ -16,7 +16,6 @@ import { describeChange } from "./describe-changes.ts";
 import type { ActionText, FirstDifferenceText } from "./messages.en.ts";
 import type { WhyNotMessages } from "./why-not.ts";
 
-/** Renders `--what-if`: the original and the changed run side by side, and the point where they first differ. */
 export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
   const { before, after, text, parting } = whatIf;
   const { outcome, columns } = words.whatIf;
@@ -43,7 +42,6 @@ export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
   ];
 }
 
-/** If both `--what-if` runs have the same leader, describes what does differ, such as the votes or the duration. */
 function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNotMessages): string[] {
   if (finalLeaderOf(before.explanation) !== finalLeaderOf(after.explanation)) return [];
   const { differences } = words.whatIf;
@@ -76,7 +74,6 @@ interface StateChange {
   readonly was: ServerState;
 }
 
-/** Finds the servers that end in a different state after a `--what-if` change, grouped by old and new state. */
 function stateChanges({ result: before }: ExplainedRun, { result: after }: ExplainedRun): StateChange[] {
   const were = new Map(before.servers.map(({ sid, state }) => [sid, state]));
   const changed = after.servers.flatMap(({ sid, state: is }) => {
@@ -90,9 +87,9 @@ function stateChanges({ result: before }: ExplainedRun, { result: after }: Expla
 }
 
 const none = "-";
-/** Maximum number of changes that the first sentence spells out. With more, it says "With these changes". */
+/** With more, the first sentence says "With these changes". */
 const maxDescribedChanges = 3;
-/** Maximum length of the `--what-if` text in a column heading, so that the table fits in 80 columns. */
+/** So that the table fits in 80 columns. */
 const maxHeadingLength = 30;
 
 function rowOf(name: string, original: string, changed: string): Cell[] {
@@ -103,7 +100,6 @@ function rowOf(name: string, original: string, changed: string): Cell[] {
   ];
 }
 
-/** Returns one run's column of the `--what-if` table, as a map from row label to cell text. */
 function columnOf({ explanation, result }: ExplainedRun, words: WhyNotMessages): Map<string, string> {
   const { rows } = words.whatIf;
   const { answer } = explanation;
@@ -118,10 +114,6 @@ function columnOf({ explanation, result }: ExplainedRun, words: WhyNotMessages):
   ]);
 }
 
-/**
- * Returns a short reason why the leader won, such as the label for "zxid". `fields` has the display labels for
- * peerEpoch, zxid and sid.
- */
 function byText(
   { answer }: Explanation,
   { whatIf }: WhyNotMessages,
@@ -141,7 +133,6 @@ function byText(
   }
 }
 
-/** Formats how many votes the leader or best candidate got, and from whom. */
 function votesText(answer: Explanation["answer"], { tables }: WhyNotMessages): string {
   if (answer.kind === "elected") {
     const { voters, voted } = findWinnerSupporters(answer);
@@ -152,7 +143,7 @@ function votesText(answer: Explanation["answer"], { tables }: WhyNotMessages): s
   return tables.counted(tables.amount(found.support), serverCell(found.supporters));
 }
 
-/** Formats the election's duration in ms, from the first server becoming LOOKING to the leader's decision. */
+/** From the first server becoming LOOKING to the leader's decision. */
 function msText({ answer, parts }: Explanation): string {
   if (answer.kind !== "elected") return none;
   const part = parts.find(({ facts }) =>
@@ -162,7 +153,6 @@ function msText({ answer, parts }: Explanation): string {
   return part ? String(answer.t - Math.min(...began, answer.t)) : none;
 }
 
-/** Returns the table rows that show the servers' final states. */
 function stateRows({ servers }: ExplainedRun["result"], { tables, whatIf }: WhyNotMessages): [string, string][] {
   if (servers.length <= condenseThreshold) return servers.map(({ sid, state }) => [whatIf.rows.server(sid), state]);
   const states = groupByState(new Map(servers.map(({ sid, state }) => [sid, state])));
@@ -197,11 +187,6 @@ function placeOf(
   return { step, afterMs: part && !part.step ? part.start : undefined, round: round ?? undefined };
 }
 
-/**
- * Describes what a server does at the point where two `--what-if` runs first differ.
- *
- * @param other what the server does in the other run
- */
 function actionText(
   action: ServerAction,
   other: ServerAction,

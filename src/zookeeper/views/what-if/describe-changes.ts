@@ -3,11 +3,7 @@ import type { ChangeFact } from "../../what-if/result-types.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 import type { ChangeText, WhatIfMessages } from "./messages.en.ts";
 
-/**
- * Formats the old and new value of a `--what-if` change.
- *
- * @param sid the server that the sentence is about; its name is not repeated
- */
+/** `sid` is the server that the sentence is about, whose name is not repeated. */
 export function describeChange(change: ChangeFact, sid: number | undefined, words: WhatIfMessages): ChangeText {
   const other = change.field === "start" || change.sid === sid ? undefined : change.sid;
   return { field: change.field, other, value: formatChangedValue(change, words), was: wasText(change, words) };
@@ -27,7 +23,6 @@ export function formatChangedValue(change: ChangeFact, words: WhatIfMessages): s
   }
 }
 
-/** Formats the value that a `--what-if` change replaces. Returns null if there was none. */
 function wasText(change: ChangeFact, words: WhatIfMessages): string | null {
   switch (change.field) {
     case "start":

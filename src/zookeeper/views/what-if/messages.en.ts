@@ -3,40 +3,25 @@ import type { ServerState } from "../../../trace/format/events.ts";
 import type { NoChange, StartOrder } from "../../what-if/result-types.ts";
 import { formatCandidate, formatLabelledPairs, type VoteText } from "../votes.en.ts";
 
-/** One change to a scenario, with its values formatted for display. */
 export interface ChangeText {
-  /**
-   * Which setting of a server `--what-if` or `--why-not` changes. The value "stays" keeps a server running that fails
-   * in the original scenario.
-   */
+  /** "stays" keeps a server running that fails in the original scenario. */
   readonly field: "zxid" | "epoch" | "electionEpoch" | "weight" | "group" | "role" | "up" | "stays" | "down" | "start";
-  /**
-   * The sid of the server that a change applies to. If undefined, the message says "it" instead of a name such as "S3".
-   */
+  /** The changed server's sid. If undefined, the message says "it". */
   readonly other: number | undefined;
   readonly value: string;
-  /** The original value; null if there was none. */
   readonly was: string | null;
 }
 
-/** What a server did at the moment when a `--what-if` run first differs from the original run. */
 export type ActionText =
   | { readonly kind: "votes"; readonly vote: VoteText }
   | { readonly kind: "changes"; readonly vote: VoteText; readonly sign: string }
-  /** The server joined a newer election and cast this vote in it. */
   | { readonly kind: "election"; readonly epoch: number; readonly vote: VoteText }
   | { readonly kind: "decides" | "joins" | "keeps"; readonly leader: number }
-  /**
-   * The server did not act at this moment: it was `down`, cast no vote (`silent`), or chose no leader (`undecided`).
-   */
+  /** "silent": the server cast no vote. "undecided": it chose no leader. */
   | { readonly kind: "down" | "silent" | "undecided" };
 
-/** The moment at which a `--what-if` run first differs from the original run, such as "in round 2 of step 3". */
 export interface FirstDifferenceText {
-  /**
-   * The number of the scenario step (from 1) in which a `--what-if` run first differs from the original run. Undefined
-   * if the difference is not part of a step, or if the run consists of just one step.
-   */
+  /** From 1. Undefined outside a step, or if the run has just one step. */
   readonly step: number | undefined;
   readonly afterMs: number | undefined;
   readonly round: number | undefined;
@@ -46,7 +31,6 @@ const leads = (leader: number | null) => (leader === null ? "there is no leader"
 
 const names = { zxid: "zxid", epoch: "epoch", electionEpoch: "electionEpoch", weight: "weight", group: "group" };
 
-/** Describes one change as a clause, such as "it has zxid 8 instead of 7" or "it is up". */
 function changeText({ field, other, value, was }: ChangeText): string {
   const who = other === undefined ? "it" : `S${other}`;
   switch (field) {
@@ -64,13 +48,7 @@ function changeText({ field, other, value, was }: ChangeText): string {
   }
 }
 
-/**
- * Describes a change that is too small to make a server win, such as "with zxid 7" if it needs zxid 8. `--why-not` uses
- * this to show that its suggestion is minimal.
- *
- * @param sid the server that should win
- * @param instead the value that is too small, or null to describe the scenario without the change
- */
+/** A change that is too small to win. `instead` is its value, or null for the scenario without the change. */
 function reducedChangeText(sid: number, { field, other, was }: ChangeText, instead: string | null): string {
   const who = `S${other ?? sid}`;
   switch (field) {
@@ -89,7 +67,6 @@ function reducedChangeText(sid: number, { field, other, was }: ChangeText, inste
   }
 }
 
-/** Describes a server's first vote, such as "for itself: (sid, zxid) = (4, 7)". */
 function firstVoteText(sid: number, vote: VoteText): string {
   return vote.sid === sid ? `for itself: ${formatLabelledPairs([vote])}` : `for ${formatCandidate(vote)}`;
 }
@@ -137,7 +114,6 @@ function noChangeText(sid: number, reason: NoChange): string {
   }[reason];
 }
 
-/** The messages of `--what-if` and `--why-not`, in English. */
 export const texts = {
   began: (sid: number, vote: VoteText) =>
     `S${sid} started with zxid ${vote.zxid}${vote.epoch === undefined ? "" : ` and epoch ${vote.epoch}`}.`,
@@ -151,7 +127,6 @@ export const texts = {
     `S${sid} was down when S${leader} was elected. When S${sid} came back, S${leader} was already the leader. A leader keeps its role until it fails or loses its majority.`,
 
   smallest: "Smallest change",
-  /** Formats a start order: "S1 and S2 together, then S3". */
   startOrder: (order: StartOrder) =>
     order.map((sids) => `${servers(sids)}${sids.length > 1 ? " together" : ""}`).join(", then "),
   changes: (sid: number, changes: readonly ChangeText[]) => `S${sid} wins if ${list(changes.map(changeText))}.`,
@@ -164,17 +139,14 @@ export const texts = {
   tried: (sid: number, changes: readonly ChangeText[], loss: string) =>
     `S${sid} does not win even if ${list(changes.map(changeText))}. ${capitalize(loss)}.`,
 
-  /**
-   * Says how a `--what-if` change affects who leads. `before` is the leader of the original run, and `after` is the
-   * leader of the changed run. `changes` is empty if there are too many to list.
-   */
+  /** `changes` is empty if there are too many to list. */
   outcome: (changes: readonly ChangeText[], before: number | null, after: number | null) => {
     const condition = changes.length === 0 ? "With these changes" : `If ${list(changes.map(changeText))}`;
     if (before === after)
       return `${condition}, ${after === null ? "there is still no leader" : `S${after} still leads`}.`;
     return `${condition}, ${leads(after)}. Without ${pluralForm(changes, "this change", "these changes")}, ${leads(before)}.`;
   },
-  /** Used if a `--what-if` change does not affect who leads. These messages list what it does affect. */
+  /** For a change that does not affect who leads. */
   differences: {
     all: (texts: readonly string[]) =>
       `What changes: ${texts.map((text, at) => (at === 0 ? text : capitalize(text))).join(". ")}.`,
@@ -192,10 +164,7 @@ export const texts = {
   columns: {
     asItIs: "original",
     changed: (changes: string) => `with ${changes}`,
-    /**
-     * A fallback column heading for the `--what-if` table. The normal heading spells out the user's changes, which can
-     * be too long to fit.
-     */
+    /** Used if the user's changes are too long for a heading. */
     long: "changed",
   },
   rows: {
@@ -214,5 +183,4 @@ export const texts = {
   same: "The runs do not differ: with the change, every server votes and decides as before.",
 };
 
-/** The what-if messages that each language must provide. */
 export type WhatIfMessages = typeof texts;

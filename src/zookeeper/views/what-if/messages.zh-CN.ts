@@ -6,10 +6,7 @@ import type { ActionText, ChangeText, FirstDifferenceText, WhatIfMessages } from
 
 const leads = (leader: number | null) => (leader === null ? "没有 Leader" : `S${leader} 是 Leader`);
 
-/**
- * What each scenario field is called in a Chinese sentence. English words such as "zxid" are padded with spaces, to
- * separate them from the Chinese characters around them.
- */
+/** English words are padded with spaces, to separate them from the Chinese around them. */
 const names = {
   zxid: " zxid ",
   epoch: " epoch ",
@@ -19,7 +16,6 @@ const names = {
 };
 const roles: Record<string, string> = { participant: "参与者", observer: "观察者" };
 
-/** Describes a change to a scenario in Chinese. An example in translation: "its zxid is 8 (was 7)". */
 function changeText({ field, other, value, was }: ChangeText): string {
   const who = other === undefined ? "它" : `S${other} `;
   const before = was === null || was === value ? "" : `（原为 ${was}）`;
@@ -39,7 +35,7 @@ function changeText({ field, other, value, was }: ChangeText): string {
   }
 }
 
-/** Lists changes after a Chinese word such as 「如果」, with a leading space if one is needed. */
+/** With a leading space if one is needed after a word such as 「如果」. */
 function changesText(changes: readonly ChangeText[]): string {
   return changes.map((change) => padAfterChinese(changeText(change))).join("，并且");
 }
@@ -106,7 +102,6 @@ function noChangeText(sid: number, reason: NoChange): string {
   }[reason];
 }
 
-/** The messages of `--what-if` and `--why-not`, in simplified Chinese. */
 export const texts: WhatIfMessages = {
   began: (sid, vote) =>
     `开始时 S${sid} 的 zxid 是 ${vote.zxid}${vote.epoch === undefined ? "" : `，epoch 是 ${vote.epoch}`}。`,

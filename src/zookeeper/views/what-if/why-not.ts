@@ -15,11 +15,7 @@ export interface WhyNotMessages {
   readonly whatIf: WhatIfMessages;
 }
 
-/**
- * Renders why a server did not win, and the smallest change that would have made it win.
- *
- * @param command builds the command line that reruns the scenario with the given `--what-if` changes
- */
+/** `command` builds the command line that reruns the scenario with these changes. */
 export function renderWhyNot(whyNot: WhyNot, command: (changes: string) => string, words: WhyNotMessages): Block[] {
   const { sid, before, loss, smallest } = whyNot;
   if (!loss || !smallest) {
@@ -45,7 +41,7 @@ export function renderWhyNot(whyNot: WhyNot, command: (changes: string) => strin
   ];
 }
 
-/** Returns the initial vote that a server would have cast. Returns undefined if the logs do not show its zxid. */
+/** Undefined if the logs do not show the server's zxid. */
 function configuredVote({ servers }: Explanation, sid: number): Vote | undefined {
   const server = servers.find((other) => other.sid === sid);
   if (server?.inferred?.includes("zxid")) return undefined;

@@ -12,7 +12,7 @@ import { formatZxidRange, mergeRanges } from "./format-zxids.ts";
 import { buildMemberTable, textCell } from "./per-server-table.ts";
 import type { ZabContext } from "./rendering-options.ts";
 
-/** Renders a table of when each server started serving, for real logs. Returns nothing for a simulation. */
+/** Only for real logs. */
 export function renderServingTable({ leader, members }: LeaderAttempt, context: ZabContext): Block[] {
   const { zab, notation, servers, simulated } = context;
   const serving = members.filter(({ broadcast }) => broadcast);
@@ -35,7 +35,6 @@ export function renderServingTable({ leader, members }: LeaderAttempt, context: 
   ];
 }
 
-/** Renders a table of one scenario step's writes: who has logged them, and whether they are committed. */
 export function renderWritesTable(section: Section, context: ZabContext): Block[] {
   const written = mergeSimilarBatches(
     section.batches.filter((batch) => isWrittenIn(section, batch)),
@@ -74,7 +73,7 @@ function nameOf(sid: number | undefined): string {
   return sid === undefined ? "" : `S${sid}`;
 }
 
-/** Builds the "logged by" cell, such as `S1,S2,S4 → 3 of 5 ✔ committed`. */
+/** Such as `S1,S2,S4 → 3 of 5 ✔ committed`. */
 function loggedCell(batch: Batch, { cluster, messages, zab, signs }: ZabContext): Cell {
   const who = serverCell(votersAmong(cluster, batch.servers));
   const support = supportOf(cluster, batch.servers);
@@ -93,7 +92,6 @@ function loggedCell(batch: Batch, { cluster, messages, zab, signs }: ZabContext)
   }
 }
 
-/** Checks whether a batch of writes was proposed, logged or committed during the given scenario step. */
 function isWrittenIn({ written, commits }: Section, { range: [first, last], proposed, committed }: Batch): boolean {
   if (committed?.type === "commit" && commits.includes(committed)) return true;
   return written.some((event) => {
@@ -107,10 +105,6 @@ function leaderOf({ proposed, committed }: Batch): number | undefined {
   return proposed?.sid ?? committed?.sid;
 }
 
-/**
- * Merges consecutive writes into one table row. Writes are merged if they have the same leader and the same outcome,
- * and were logged by the same voting servers.
- */
 function mergeSimilarBatches(batches: readonly Batch[], { cluster }: ZabContext): Batch[] {
   const keyOf = (batch: Batch) => `${leaderOf(batch)} ${batchOutcomeOf(batch)} ${votersAmong(cluster, batch.servers)}`;
   const found: Batch[] = [];

@@ -12,15 +12,10 @@ import { hexZxid } from "../../../zxid.ts";
 import type { Section } from "../../rounds/voting-round-types.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
 
-/** The extra CSV columns for discovery, synchronization and broadcast events. */
 export const zabColumns = ["epoch", "was", "mode", "why", "had", "drops", "gets", "count"] as const;
 
 type Record = Readonly<globalThis.Record<string, string | number | undefined>>;
 
-/**
- * Builds the CSV records for Zab's work after an election: agreeing on an epoch, synchronizing followers and committing
- * writes. There is one record per event, in time order.
- */
 export function buildZabCsvRecords({ phases, epochs, refusals, written, commits }: Section): Record[] {
   return [...phases, ...epochs, ...refusals, ...written, ...commits].sort((a, b) => a.t - b.t).map(recordOf);
 }
@@ -56,7 +51,6 @@ function hex(zxid: bigint | undefined): string | undefined {
   return zxid === undefined ? undefined : hexZxid(zxid);
 }
 
-/** Formats zxid ranges such as `0x100000009-0x10000000a`, separated by spaces. */
 function ranges(list: readonly ZxidRange[] | undefined): string {
   return toValidRanges(list)
     .map(([first, last]) => (first === last ? hexZxid(first) : `${hexZxid(first)}-${hexZxid(last)}`))

@@ -6,10 +6,7 @@ import { countTransactions } from "./format-zxids.ts";
 import type { PhaseMessages } from "./messages.en.ts";
 import type { ZabContext } from "./rendering-options.ts";
 
-/**
- * Describes how and why a learner is synchronized, such as "DIFF, lacks 2 transactions". The text may wrap at the
- * offset `breakAt`.
- */
+/** Such as "DIFF, lacks 2 transactions". The text may wrap at `breakAt`. */
 export function describeSyncReason({ detail }: PhaseEvent, context: ZabContext): { text: string; breakAt?: number } {
   const { zab } = context;
   const { mode } = detail;
@@ -41,8 +38,7 @@ function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }:
     case "other-epoch":
       return zab.otherEpoch(extraCount);
     case "too-far":
-      // "Too far behind" would be misleading for a follower that already has every write. Such a follower gets a
-      // snapshot only because the leader has no recent transactions in memory.
+      // A follower that has every write gets a snapshot only because the leader has no recent transactions in memory.
       return missingCount || zxid === undefined ? zab.tooFar : zab.keepsNone(formatRoundZxid(zxid, notation));
     case "unknown":
       return zab.unknown;

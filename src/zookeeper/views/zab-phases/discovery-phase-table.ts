@@ -4,9 +4,6 @@ import { formatRoundZxid } from "../common/notation.ts";
 import { buildMemberTable, type Column, textCell } from "./per-server-table.ts";
 import type { ZabContext } from "./rendering-options.ts";
 
-/**
- * Renders the discovery table: each server's zxid and epochs, the resulting new epoch, and which servers are refused.
- */
 export function renderDiscovery(attempt: LeaderAttempt, context: ZabContext): Block[] {
   const { zab, servers } = context;
   const participants = attempt.members.filter(({ discovery, accepted, refused }) => discovery ?? accepted ?? refused);
@@ -28,8 +25,7 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
     return zab.newEpoch(
       epoch,
       heard.map(({ sid }) => sid),
-      // If a scenario starts with a leader but specifies no epoch, not even in its zxids, the epoch is 0. Do not print
-      // this default as the previous epoch.
+      // A scenario that starts with a leader may give no epoch. Do not print the default 0 as the previous epoch.
       highest === 0 && cluster.leader != null ? undefined : highest,
     );
   }
@@ -41,8 +37,7 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
   if (!simulated) return zab.under(leader, knownEpochs[0]);
   if (own) return zab.noEpoch(leader);
   if (knownEpochs[0] === undefined && section.states.get(leader) !== "LEADING") return zab.notReached(leader);
-  // The leader was already LEADING before this scenario step. Check whether it starts serving clients only in this
-  // step.
+  // The leader was already LEADING before this step.
   const startsServing = section.serving.some(({ sid }) => sid === leader);
   return startsServing ? zab.under(leader, knownEpochs[0]) : zab.inOffice(leader, knownEpochs[0]);
 }
@@ -78,10 +73,7 @@ function columnsOf(attempt: LeaderAttempt, context: ZabContext): Column[] {
   ];
 }
 
-/**
- * Builds a table column that shows when each server reached a Zab phase, in ms since the election began. The column is
- * empty for a simulation.
- */
+/** In ms since the election began. Empty for a simulation. */
 export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | undefined, context: ZabContext): Column {
   const { zab, simulated, section } = context;
   return {
@@ -93,10 +85,7 @@ export function elapsedTimeColumn(timeOf: (member: AttemptMember) => number | un
   };
 }
 
-/**
- * A new leader computes its epoch from the first quorum of servers that connect. Builds the table cell that says
- * whether a server was in that quorum, connected later, or was refused.
- */
+/** Whether the server was in the quorum from which the leader computed its epoch, came later, or was refused. */
 function countedCell(
   { sid, accepted, refused }: AttemptMember,
   { leader, members }: LeaderAttempt,

@@ -3,20 +3,17 @@ import { compareZxids } from "../../../zxid.ts";
 import { formatRoundZxid } from "../common/notation.ts";
 import type { SectionContext } from "../rounds/vote-table.ts";
 
-/** Maximum number of zxid ranges listed in one sentence or table cell. */
 const maxRanges = 3;
 
 export function countTransactions(ranges: readonly ZxidRange[]): number {
   return ranges.reduce((sum, [first, last]) => sum + Number(last - first) + 1, 0);
 }
 
-/** Formats a range as `1:9–1:10`, or as `1:9` if it has only one zxid. */
 export function formatZxidRange([first, last]: ZxidRange, { notation, signs }: SectionContext): string {
   const begin = formatRoundZxid(first, notation);
   return first === last ? begin : `${begin}${signs.to}${formatRoundZxid(last, notation)}`;
 }
 
-/** Sorts zxid ranges and merges those that overlap or are adjacent. */
 export function mergeRanges(ranges: readonly ZxidRange[]): ZxidRange[] {
   const found: [bigint, bigint][] = [];
   for (const [first, last] of [...ranges].sort(([a], [b]) => compareZxids(a, b))) {
@@ -27,21 +24,19 @@ export function mergeRanges(ranges: readonly ZxidRange[]): ZxidRange[] {
   return found;
 }
 
-/** Formats zxid ranges for a sentence, such as "1:9–1:10 and 2:1". */
 export function formatZxidRanges(ranges: readonly ZxidRange[], context: SectionContext): string {
   const all = mergeRanges(ranges);
   const shown = all.slice(0, maxRanges).map((range) => formatZxidRange(range, context));
   return context.zab.zxids(shown, all.length - shown.length);
 }
 
-/** Formats zxid ranges as the lines of a table cell. */
 export function formatRangeLines(ranges: readonly ZxidRange[], context: SectionContext): string[] {
   const all = mergeRanges(ranges);
   const shown = all.slice(0, maxRanges).flatMap((range) => rangeLine(range, context));
   return all.length > maxRanges ? [...shown, "…"] : shown;
 }
 
-/** Formats one zxid range for a table cell, on two lines if it is too long for a narrow column. */
+/** Uses two lines if one is too long for a narrow column. */
 function rangeLine(range: ZxidRange, context: SectionContext): string[] {
   const text = formatZxidRange(range, context);
   const { to } = context.signs;

@@ -13,11 +13,9 @@ const leftoverCopy = (on: readonly number[]) =>
 const groups = ({ unit }: Support) => (unit === "votes" ? "" : " groups");
 const are = (count: number) => pluralForm(count, "is", "are");
 
-/** Says in a narrow table cell how many writes the leader lacks. `count` is undefined if the trace does not show it. */
 const hasExtraWrites = (count: number | undefined) =>
   `has ${count === undefined ? "extra writes" : plural(count, "extra write")}`;
 
-/** The messages for the Zab phases after an election (discovery, synchronization and broadcast), in English. */
 export const texts = {
   phases: { discovery: "Discovery", synchronization: "Synchronization", broadcast: "Broadcast" },
   columns: {
@@ -28,26 +26,18 @@ export const texts = {
     drops: "drops",
     gets: "gets",
     has: "has",
-    /**
-     * The heading of a column with two zxids: a server's last zxid before and after it synchronized with the leader.
-     */
     hadAndHas: "had, has",
-    /** The column that shows whether the server acknowledged NEWLEADER. */
+    /** Whether the server acknowledged NEWLEADER. */
     acknowledges: "ACK",
     zxids: "zxids",
     proposedBy: "proposed by",
     loggedBy: "logged by",
-    /** The heading of the column with the time since the election began. Shown only for real logs. */
     after: "after",
   },
   ms: (ms: number) => `${ms} ms`,
   leads: (sid: number) => `S${sid} leads`,
 
-  /**
-   * Explains how the new epoch was chosen.
-   *
-   * @param highest the highest acceptedEpoch in the quorum, or undefined if the scenario gives no epoch
-   */
+  /** `highest` is the quorum's highest acceptedEpoch, or undefined if the scenario gives no epoch. */
   newEpoch: (epoch: number, sids: readonly number[], highest: number | undefined) =>
     highest === undefined
       ? `new epoch ${epoch}, because ${serverCell(sids)} ${pluralForm(sids, "has", "have")} no earlier epoch in the scenario`
@@ -69,7 +59,6 @@ export const texts = {
   later: "later",
 
   snapshot: "a snapshot",
-  /** The text for a follower that already has all of the leader's data when it synchronizes. */
   same: "lacks nothing",
   behind: (lacks: number | undefined) => (lacks === undefined ? "lacks transactions" : `lacks ${transactions(lacks)}`),
   newEpochOnly: (zxid: string, lacks: number | undefined) =>
@@ -78,18 +67,10 @@ export const texts = {
   diverged: (count: number | undefined) => `${hasExtraWrites(count)}, lacks newer ones`,
   otherEpoch: (count: number | undefined) => `${hasExtraWrites(count)} from an older epoch`,
   tooFar: "too far behind to get transactions one by one",
-  /**
-   * Explains that a follower gets a full snapshot (SNAP) because the leader has no recent transactions to send. `zxid`
-   * is the leader's last zxid.
-   */
   keepsNone: (zxid: string) => `the leader (zxid ${zxid}) has no recent transactions to send`,
   unknown: "history unknown",
   mode: (mode: string, why: string) => `${mode}, ${why}`,
 
-  /**
-   * Says that these servers have saved the new leader's epoch and confirmed this to the leader. Adds whether they form
-   * a quorum.
-   */
   acknowledged: (sids: readonly number[], epoch: number, support: Support | undefined, isQuorum: boolean) => {
     const many = sids.length > 1;
     const says = `${servers(sids)} ${many ? "save" : "saves"} epoch ${epoch} in the currentEpoch file and ${many ? "acknowledge" : "acknowledges"} the leader's NEWLEADER message`;
@@ -100,7 +81,6 @@ export const texts = {
       ? `${says}. That is a quorum (${majority}${formatSupport(support)}${needed}).`
       : `${says}. That is ${formatSupport(support)}, but a quorum is ${support.need}${groups(support)}.`;
   },
-  /** States that servers begin to serve clients. */
   serving: (sids: readonly number[], epoch: number | undefined, same: boolean) => {
     const who = !same ? servers(sids) : sids.length > 1 ? "They" : "It";
     return `${who} ${sids.length > 1 ? "serve" : "serves"} clients${epoch === undefined ? "" : ` in epoch ${epoch}`}.`;
@@ -118,10 +98,7 @@ export const texts = {
     `${namedTransactions(zxids, count)} ${pluralForm(count, "was", "were")} committed but ${are(count)} lost: leader S${leader} serves clients without ${pluralForm(count, "it", "them")}.${leftoverCopy(on)}`,
   drops: (sids: readonly number[], zxids: string, mode: string | undefined, count: number) =>
     `${servers(sids)} ${pluralForm(sids, "drops", "drop")} ${theTransactions(zxids, count)}${mode === undefined ? "" : ` (${mode})`}.`,
-  /**
-   * Marks a zxid in the "drops" column of a table. "log only" means that the follower drops the transaction only from
-   * its log, and still has it in memory.
-   */
+  /** The follower drops the transaction from its log, but still has it in memory. */
   logOnly: (zxid: string) => `${zxid}, log only`,
   keepsInTree: (sids: readonly number[], zxids: string, count: number) =>
     `${servers(sids)} ${pluralForm(sids, "removes", "remove")} ${theTransactions(zxids, count)} from ${pluralForm(sids, "its log", "their logs")} (TRUNC). But the last snapshot still contains ${pluralForm(count, "the transaction", "the transactions")}, so clients of ${servers(sids)} can still read ${pluralForm(count, "it", "them")}.`,
@@ -131,7 +108,6 @@ export const texts = {
     `${capitalize(transactions(count))} ${are(count)} logged only on ${servers(sids)} (${formatSupport(support)}). A quorum is ${support.need}${groups(support)}, so nothing is committed.`,
   unheardBy: (count: number, sids: readonly number[], support: Support, leader: number) =>
     `${capitalize(transactions(count))} ${are(count)} logged on ${servers(sids)} (${formatSupport(support)}). That is a quorum, but too few acknowledgements have reached leader S${leader}, so nothing is committed.`,
-  /** Summarizes all proposed transactions: how many were committed, and which were lost or are still uncommitted. */
   fates: (
     proposed: number,
     committed: number,
@@ -148,7 +124,7 @@ export const texts = {
         : `${only} is committed.`;
     }
     const parts = [
-      // Omit "0 are committed" if the next clause is "1 was committed but is lost". The two would seem to conflict.
+      // "0 are committed" would seem to conflict with "1 was committed but is lost".
       ...(committed === 0 && undone.count > 0
         ? []
         : [`${committed === proposed && proposed > 1 ? "all" : committed} ${are(committed)} committed`]),
@@ -162,10 +138,8 @@ export const texts = {
     ];
     return `Of ${transactions(proposed)} proposed, ${list(parts)}.`;
   },
-  /** Lists zxid ranges. `more` is the number of further ranges that are left out. */
   zxids: (ranges: readonly string[], more: number) =>
     more === 0 ? list(ranges) : `${ranges.join(", ")} and ${more} more`,
 };
 
-/** The messages about the Zab phases (discovery, synchronization and broadcast) that each language must provide. */
 export type PhaseMessages = typeof texts;

@@ -8,7 +8,6 @@ const some = (count: number | undefined) => (count === undefined ? "一些" : ` 
 const number = (count: number | undefined) => (count === undefined ? "" : ` ${count} 个`);
 const it = (count: number) => (count === 1 ? "它" : "它们");
 
-/** The messages for the Zab phases after an election, in simplified Chinese. */
 export const texts: PhaseMessages = {
   phases: { discovery: "发现", synchronization: "同步", broadcast: "广播" },
   columns: {

@@ -4,26 +4,17 @@ import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-det
 import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-progress.ts";
 import type { ZabContext } from "./rendering-options.ts";
 
-/** A column of a table that has one row per server. */
 export interface Column {
   readonly head: string;
   readonly cell: (member: AttemptMember) => Cell;
-  /** Whether the column's text may wrap. */
   readonly flexible?: true;
-  /**
-   * Lets a narrow terminal combine this table column with another one. `into` is the heading of the other column, and
-   * `head` is the heading of the combined column.
-   */
+  /** Lets a narrow terminal combine this column with the one headed `into`, under the heading `head`. */
   readonly joins?: { readonly into: string; readonly head: string };
 }
 
-/** Row labels wrap if one of them has more characters than this. */
 const maxLabelLength = 12;
 
-/**
- * Builds a table with one row per server, leaving out empty columns. In a large ensemble, servers with identical cells
- * share a row.
- */
+/** Leaves out empty columns. In a large ensemble, servers with identical cells share a row. */
 export function buildMemberTable(
   members: readonly AttemptMember[],
   leader: LeaderAttempt["leader"],

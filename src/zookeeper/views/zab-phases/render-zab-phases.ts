@@ -6,7 +6,6 @@ import type { ZabContext } from "./rendering-options.ts";
 import { renderSynchronization } from "./synchronization-phase-table.ts";
 import { describeSettledWrites } from "./writes.ts";
 
-/** Renders the discovery, synchronization and broadcast tables that follow an election's vote tables. */
 export function renderPhases(context: ZabContext): Block[] {
   const { section } = context;
   const blocks = findLeaderAttempts(section).flatMap((attempt) => [

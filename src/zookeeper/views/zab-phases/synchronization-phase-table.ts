@@ -10,10 +10,6 @@ import { formatRangeLines } from "./format-zxids.ts";
 import { buildMemberTable, type Column, textCell } from "./per-server-table.ts";
 import type { ZabContext } from "./rendering-options.ts";
 
-/**
- * Renders Zab's synchronization phase. A table shows how each follower catches up with the leader. For a simulation, a
- * sentence below the table says which servers then serve clients.
- */
 export function renderSynchronization(attempt: LeaderAttempt, context: ZabContext): Block[] {
   const { messages, zab, servers } = context;
   const participants = attempt.members.filter(({ synchronization, acknowledged }) => synchronization ?? acknowledged);
@@ -75,10 +71,7 @@ function columnsOf({ leader }: LeaderAttempt, context: ZabContext): Column[] {
   ];
 }
 
-/**
- * Builds the table cell that lists the zxids a follower discards during synchronization. After a TRUNC, some writes
- * leave the log but stay in memory. The cell lists those too, with a mark.
- */
+/** After a TRUNC, some writes leave the log but stay in memory. The cell marks those. */
 function dropsCell({ synchronization }: AttemptMember, context: ZabContext): Cell {
   const { mode, discarded, inTree } = synchronization?.detail ?? {};
   const kept = mode === "TRUNC" ? formatRangeLines(toValidRanges(inTree), context).map(context.zab.logOnly) : [];
@@ -95,10 +88,6 @@ function rangesCell(lines: readonly string[]): Cell {
   return lines.length === 0 ? textCell("") : lines.map((text) => ({ text }));
 }
 
-/**
- * Returns the sentences below the synchronization table. They say which servers acknowledged the leader's new epoch,
- * and which servers now serve clients. Empty for real logs.
- */
 function endTexts({ leader, members }: LeaderAttempt, { cluster, zab, simulated }: ZabContext): string[] {
   if (!simulated) return [];
   const acknowledged = members.filter((member) => member.acknowledged);

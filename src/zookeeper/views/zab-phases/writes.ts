@@ -8,10 +8,7 @@ import type { SectionContext } from "../rounds/vote-table.ts";
 import { countTransactions, formatZxidRanges, mergeRanges } from "./format-zxids.ts";
 import type { ZabContext } from "./rendering-options.ts";
 
-/**
- * Describes what happens to uncommitted writes when a new leader starts serving. The leader commits those in its log,
- * and the rest are lost.
- */
+/** When a new leader starts serving, it commits the uncommitted writes in its log, and the rest are lost. */
 export function describeSettledWrites({ batches, serving }: Section, context: ZabContext): string[] {
   const { zab } = context;
   const isHere = (event: PhaseEvent) => serving.includes(event);
@@ -40,26 +37,18 @@ export function describeSettledWrites({ batches, serving }: Section, context: Za
     }),
   ];
 
-  /**
-   * Checks whether these writes were certainly uncommitted before the new leader took over. In real logs, this is
-   * certain only for writes that were proposed after the logs began. An older write may have been committed long ago.
-   */
+  /** In real logs, a write from before the logs began may have been committed long ago. */
   function wasUncommitted({ proposed }: Batch): boolean {
     return context.simulated || proposed !== undefined;
   }
 
-  /**
-   * Returns true if the commit status of these writes is known. It is always known for writes proposed during the
-   * trace. For earlier writes, the scenario must specify either the last committed zxid or an initial leader. With an
-   * initial leader, a write counts as committed if a quorum has it.
-   */
+  /** For writes from before the trace, the scenario must give the last committed zxid or an initial leader. */
   function isCommitStatusKnown({ proposed }: Batch): boolean {
     const { leader, committed } = context.cluster;
     return proposed !== undefined || leader != null || committed !== undefined;
   }
 }
 
-/** Describes which servers discard writes or receive a snapshot during synchronization. */
 export function describeSynchronization({ phases }: Section, context: SectionContext): string[] {
   const { zab } = context;
   const learnerSyncs = phases.filter(({ phase, sid, detail }) => phase === "synchronization" && sid !== detail.leader);
@@ -82,7 +71,6 @@ export function describeSynchronization({ phases }: Section, context: SectionCon
   ];
 }
 
-/** Summarizes the final outcome of all writes proposed in the trace. Returns undefined if none were proposed. */
 export function describeWriteOutcomes(
   { batches }: Pick<RoundLog, "batches">,
   context: SectionContext,
