@@ -1,4 +1,3 @@
-/** Converts a scenario to a plan for real servers: their configuration, their data files and the steps to run. */
 import type { Action, Cluster } from "../scenario/model/cluster.ts";
 import { defaultTiming } from "../scenario/model/defaults.ts";
 import { buildInitialHistories } from "../zookeeper/simulation/initial-transaction-logs.ts";
@@ -15,28 +14,18 @@ export interface Plan {
   readonly ticks: Ticks;
   /** Extra lines for every zoo.cfg. */
   readonly settings: readonly string[];
-  /** The data files to write before any server starts, by sid. Servers without an entry start with no data. */
+  /** By sid. Servers without an entry start with no data. */
   readonly disks: ReadonlyMap<number, Disk>;
-  /**
-   * How to get the scenario's initial leader elected on real servers, and which writes to send afterwards. Absent if
-   * the scenario starts without a leader.
-   */
+  /** Absent if the scenario starts without a leader. */
   readonly prelude?: Prelude;
-  /**
-   * Real ZooKeeper servers cannot always start with the zxids that a scenario asks for. In that case, this lists the
-   * zxid that each server gets instead. Otherwise it is empty.
-   */
+  /** The zxid of each server, if real servers cannot start with those of the scenario. Otherwise empty. */
   readonly changedZxids: readonly { readonly sid: number; readonly zxid: bigint }[];
   readonly actions: readonly Action[];
   /** The simulation's leader before the first step, and after each step. */
   readonly simulatedLeaders: readonly (number | null)[];
 }
 
-/**
- * Builds the plan for running a scenario on real servers.
- *
- * @throws LabError with the reasons why real servers cannot run the scenario
- */
+/** @throws LabError with the reasons why real servers cannot run the scenario */
 export function planLab(cluster: Cluster): Plan {
   const leader = cluster.servers.find(({ sid }) => sid === cluster.leader);
   const unsupported = findUnsupported(cluster);
@@ -53,8 +42,7 @@ export function planLab(cluster: Cluster): Plan {
   const hasOwnTicks = (["tickTime", "initLimit", "syncLimit"] as const).some(
     (name) => cluster.timing[name] !== defaultTiming[name],
   );
-  // If the scenario has a pause or a partition, the real servers need a short syncLimit to notice it quickly. Otherwise
-  // a long syncLimit avoids false timeouts on a busy machine.
+  // A short syncLimit notices a pause or a partition quickly. A long one avoids false timeouts on a busy machine.
   const needsTimeout = cluster.steps.some(({ action }) => action.kind === "pause" || action.kind === "partition");
   const defaultTicks = needsTimeout ? labTicks : { ...labTicks, syncLimit: labTicks.initLimit };
   const isChanged = servers.some(({ zxid }, index) => zxid !== cluster.servers[index]?.zxid);
@@ -79,9 +67,7 @@ function isEmpty({ zxid, acceptedEpoch }: History): boolean {
   return zxid === 0n && acceptedEpoch === 0;
 }
 
-/**
- * The maximum number of transactions in a generated transaction log. Older ones are treated as part of the snapshot.
- */
+/** Older transactions are treated as part of the snapshot. */
 const maxLoggedTransactions = 10_000;
 
 function toDisk({ currentEpoch, acceptedEpoch, snapshot, log: runs }: History): Disk {

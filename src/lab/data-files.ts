@@ -1,21 +1,15 @@
-/**
- * Generates the data files of a real ZooKeeper server, so that it starts with a chosen zxid and epoch. ZooKeeper reads
- * these files from `dataDir/version-2`.
- */
+/** Generates the files in `dataDir/version-2`, so that a real server starts with a chosen zxid and epoch. */
 import { concat, int32, int64, utf8, viewOf, withLength } from "./jute.ts";
 import { setDataType } from "./zookeeper-packets.ts";
 
-/** The epochs, snapshot and transaction log on a server's disk. */
 export interface Disk {
   readonly currentEpoch: number;
   readonly acceptedEpoch: number;
   /** The last zxid that the snapshot includes. */
   readonly snapshot: bigint;
-  /** The zxids in the transaction log, in ascending order. */
   readonly log: readonly bigint[];
 }
 
-/** Builds a server's epoch files, snapshot and transaction log. Returns their bytes by file name. */
 export function buildDataFiles({ currentEpoch, acceptedEpoch, snapshot, log }: Disk): Map<string, Uint8Array> {
   const files = new Map([
     ["currentEpoch", utf8(String(currentEpoch))],
@@ -27,12 +21,12 @@ export function buildDataFiles({ currentEpoch, acceptedEpoch, snapshot, log }: D
   return files;
 }
 
-/** The size of a znode's metadata (StatPersisted) in a snapshot. In an empty database, all these bytes are 0. */
+/** The size of a znode's StatPersisted. In an empty database, all these bytes are 0. */
 const statBytes = 60;
 /** The id of the access control list that allows everything (ReferenceCountedACLCache.OPEN_UNSAFE_ACL_ID). */
 const openAcl = -1;
 
-/** Builds the snapshot file of an empty database (FileSnap.serialize). */
+/** Follows FileSnap.serialize. */
 function buildEmptySnapshot(): Uint8Array {
   const [sessions, acls] = [int32(0), int32(0)];
   const nodes = ["", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"].map((path) =>
@@ -40,18 +34,14 @@ function buildEmptySnapshot(): Uint8Array {
   );
   const end = withLength("/");
   const body = concat(utf8("ZKSN"), int32(2), int64(-1), sessions, acls, ...nodes, end);
-  // A snapshot file must end with a second "/" marker, after the checksum. If that marker is missing, ZooKeeper ignores
-  // the snapshot and starts at zxid 0.
+  // Without a second "/" after the checksum, ZooKeeper ignores the snapshot and starts at zxid 0.
   return concat(body, int64(adler32(body)), end);
 }
 
 const logHeader = concat(utf8("ZKLG"), int32(2), int64(0));
 const endOfRecord = utf8("B");
 
-/**
- * Builds a transaction log (FileTxnLog.append). Every transaction writes to the root znode, because that znode always
- * exists.
- */
+/** Follows FileTxnLog.append. Every transaction writes to the root znode, which always exists. */
 function buildTransactionLog(zxids: readonly bigint[]): Uint8Array {
   const [session, cxid, time, version] = [int64(1), int32(0), int64(0), int32(0)];
   const entries = zxids.map((zxid) => {
@@ -62,7 +52,6 @@ function buildTransactionLog(zxids: readonly bigint[]): Uint8Array {
   return concat(logHeader, ...entries);
 }
 
-/** Returns the zxid of the last complete transaction in a transaction log, or 0 if there is none. */
 export function parseLastLoggedZxid(log: Uint8Array): bigint {
   const view = viewOf(log);
   // Each entry starts with a checksum (8 bytes), a length (4), a session id (8) and a request number (4). Then comes

@@ -1,12 +1,10 @@
-/** Detects when the servers have settled, that is, finished reacting to a scenario step. */
 import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
 import type { PeerState } from "../trace/format/events.ts";
 import type { Member } from "./server-config.ts";
 
-/** The state of one running server. */
 export interface PeerStatus {
   readonly sid: number;
-  /** The server's state, such as LOOKING. Undefined until the server has started its first election. */
+  /** Undefined until the server has started its first election. */
   readonly state: PeerState | undefined;
   /** For a leader, the followers and observers that are connected to it. */
   readonly learners: readonly number[];
@@ -63,7 +61,7 @@ export function findSettledLeader(
 const statusLines =
   / - (?<state>LOOKING|FOLLOWING|LEADING|OBSERVING)$|\[LearnerHandler-(?<socket>[\w./]+:\d+):.*? - (?:Synchronizing with \w+ sid: (?<sid>\d+)|\*+ GOODBYE)/gm;
 
-/** Reads a server's status from what it has logged since its last start. */
+/** `log` is what the server has logged since its last start. */
 export function parsePeerStatus(sid: number, log: string): PeerStatus {
   let state: PeerState | undefined;
   const learners = new Map<string | undefined, number>();
@@ -77,10 +75,7 @@ export function parsePeerStatus(sid: number, log: string): PeerStatus {
   return { sid, state, learners: [...learners.values()] };
 }
 
-/**
- * Returns true if a server's latest logged Zab phase is not "broadcast", so it is not serving clients yet. Always false
- * before ZooKeeper 3.6, which does not log phases.
- */
+/** Whether the last logged Zab phase is not "broadcast". Always false before 3.6, which logs no phases. */
 export function isBeforeBroadcast(log: string): boolean {
   const last = log.match(/ - Peer state changed: .*/g)?.at(-1);
   return last !== undefined && !last.endsWith(" - broadcast");

@@ -1,13 +1,10 @@
-/**
- * Simulates a scenario before `zk-elect lab` starts any server, to reject it early if real servers cannot reproduce it.
- */
+/** Simulates a scenario before any server starts, to reject it early if real servers cannot reproduce it. */
 import type { Cluster, Server } from "../scenario/model/cluster.ts";
 import type { ResultEvent } from "../trace/format/events.ts";
 import { Simulation } from "../zookeeper/simulation/simulation-loop.ts";
 import { findSettledLeader, type Partition } from "./detect-stable-ensemble.ts";
 import type { LabProblem } from "./error-types.ts";
 
-/** Returns the simulation's state after each step. */
 export function simulateEachStep(cluster: Cluster): ResultEvent[] {
   const simulation = new Simulation(cluster);
   return cluster.steps.map((step, index) => {
@@ -17,13 +14,9 @@ export function simulateEachStep(cluster: Cluster): ResultEvent[] {
 }
 
 /**
- * Checks that real ZooKeeper servers could reproduce a scenario. Returns the first problem, or undefined.
- *
- * A real run differs in two ways: its steps have no fixed duration, and its servers may start with other zxids. This
- * function simulates both changes and checks that the results stay the same.
- *
- * @param servers the servers with the zxids that they would have in the real run
- * @param expected the state after each step of the unchanged scenario
+ * A real run differs in two ways: its steps have no fixed duration, and its servers may start with other zxids.
+ * Simulates both changes, and returns the first problem. `servers` have the zxids of the real run, and `expected` is
+ * the state after each step of the unchanged scenario.
  */
 export function checkLabRun(
   cluster: Cluster,
@@ -56,23 +49,18 @@ export function checkLabRun(
   return undefined;
 }
 
-/** Returns each server's state and leader as one string, so that two results are easy to compare. */
 function rolesOf(result: ResultEvent | undefined): string {
   const roles = result?.servers.map(({ state, leader }) => [state, state !== "LOOKING" && state !== "DOWN" && leader]);
   return JSON.stringify(roles);
 }
 
-/** Returns whether server `sid` should be running after the scenario step at `index`. */
 function shouldBeRunning({ leader, steps }: Cluster, sid: number, index: number): boolean {
   const kinds = steps.map(({ action }) => ("sids" in action && action.sids.includes(sid) ? action.kind : undefined));
   const last = kinds.slice(0, index + 1).findLast((kind) => kind !== undefined);
   return last === undefined ? leader !== null && !kinds.includes("start") : last !== "fail" && last !== "wipe";
 }
 
-/**
- * Returns true if the election is over in a simulated `result`. `active` lists the servers that should be running. If
- * one of them is down, the result is false.
- */
+/** `active` lists the servers that should be running. If one of them is down, the result is false. */
 function isSettled(cluster: Cluster, active: readonly Server[], result: ResultEvent | undefined, partition: Partition) {
   const servers = (result?.servers ?? []).filter(({ sid }) => active.some((server) => server.sid === sid));
   const learners = servers.filter(({ state }) => state === "FOLLOWING" || state === "OBSERVING");

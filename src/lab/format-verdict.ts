@@ -1,11 +1,6 @@
 import type { LabMessages } from "./messages.en.ts";
 import type { Verdict } from "./verdict.ts";
 
-/**
- * Formats the comparison of real servers with the simulation.
- *
- * @param replay the output of `trace --replay` for the servers' logs
- */
 export function formatVerdict({ kind, real, simulated }: Verdict, replay: string, messages: LabMessages): string {
   const last = simulated.length - 1;
   const leadersAt = (step: number) => [real[step] ?? null, simulated[step] ?? null] as const;

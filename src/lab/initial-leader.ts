@@ -1,9 +1,6 @@
 /**
- * Plans how to set up real ZooKeeper servers for a scenario that starts with a leader.
- *
- * A scenario may need followers that lag behind the leader. Their zxids cannot be prepared on disk, because followers
- * catch up with the leader right after the election. So the election comes first, and real writes then produce the
- * zxids.
+ * Sets up a scenario that starts with a leader. The zxids of lagging followers cannot be prepared on disk, because
+ * followers catch up right after the election. So the election comes first, and real writes then produce the zxids.
  */
 import type { Cluster, Server } from "../scenario/model/cluster.ts";
 import { sidsOf } from "../trace/cluster/sort-server-ids.ts";
@@ -12,33 +9,24 @@ import type { Disk } from "./data-files.ts";
 import { canReach, formsQuorum } from "./detect-stable-ensemble.ts";
 import type { LabProblem } from "./error-types.ts";
 
-/**
- * Limit on the number of writes sent to real ZooKeeper servers at once. A larger batch could take longer than the
- * syncLimit timeout.
- */
+/** A larger batch of writes could take longer than the syncLimit timeout. */
 export const maxWrites = 2000;
 
 /** The setup before a scenario's first step: an election, followed by some writes. */
 export interface Prelude {
   readonly leader: number;
-  /** The data of each server before the initial leader is elected, keyed by sid. Only these servers are started. */
+  /** The data before the election, by sid. Only these servers are started. */
   readonly disks: ReadonlyMap<number, Disk>;
-  /**
-   * The batches of writes to send after the election. Only the servers in `reach` get a batch, so the rest lag behind.
-   */
+  /** Only the servers in `reach` get a batch, so the rest lag behind. */
   readonly writes: readonly { readonly count: number; readonly reach: readonly number[] }[];
 }
 
-/**
- * Returns the servers that are already running when the scenario begins. A server that a `start` step launches later is
- * not among them.
- */
+/** Returns the servers that run when the scenario begins. */
 function findRunningServers({ servers, steps }: Cluster): Server[] {
   const late = steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
   return servers.filter(({ sid }) => !late.includes(sid));
 }
 
-/** Returns the reasons why real servers cannot be brought into the scenario's initial state. */
 export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem[] {
   const running = findRunningServers(cluster);
   const isQuorum = (servers: readonly Server[]) => formsQuorum(cluster.servers, sidsOf(servers));
@@ -51,23 +39,19 @@ export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem
     (zxid === 0n || epochOf(zxid) === epochOf(leader.zxid)) &&
     log === undefined &&
     snapshot === undefined &&
-    // An observer receives a write only after a quorum has it. So an observer's zxid cannot be ahead of the quorum.
+    // An observer receives a write only after a quorum has it, so it cannot be ahead of the quorum.
     (role === "participant" || isQuorum(running.filter((other) => other.zxid >= zxid)));
   const impossible = running.filter((server) => !canFollow(server));
   return impossible.map(({ sid }) => ({ path: "servers", kind: "not-a-follower", sid, leader: leader.sid }));
 }
 
-/**
- * Plans the election and the writes that set up a scenario's initial leader. The returned `servers` have the zxids and
- * epochs that result from this setup.
- */
+/** The returned `servers` have the zxids and epochs that result from the prelude. */
 export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelude; servers: Server[] } {
   const running = findRunningServers(cluster);
   // An elected leader's epoch is at least 1.
   const epoch = Math.max(leader.epoch, 1);
-  // The lab cannot reliably give real servers a zxid with counter 0. Until the first write, a follower's zxid depends
-  // on when it synchronized with the leader. So if the scenario asks for counter 0, deviate from it: one extra write
-  // raises the counter of every running server by 1.
+  // Until the first write, a follower's zxid depends on when it synchronized, so counter 0 is not reliable. If the
+  // scenario asks for it, one extra write raises the counter of every running server by 1.
   const extraWrites = running.some(({ zxid }) => counterOf(zxid) === 0) ? 1 : 0;
   const counterFor = (server: Server) => {
     const catchesUp = running.includes(server) && !isCutOffByFirstStep(cluster, server.sid, leader.sid);
@@ -98,10 +82,6 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   return { prelude: { leader: leader.sid, disks, writes }, servers };
 }
 
-/**
- * Returns true if the scenario's first step separates a follower from its leader. That happens if either of them
- * crashes, or if a network partition divides them.
- */
 function isCutOffByFirstStep({ steps }: Cluster, sid: number, leader: number): boolean {
   const action = steps[0]?.action;
   if (action?.kind === "fail") return action.sids.includes(sid) || action.sids.includes(leader);

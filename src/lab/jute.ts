@@ -1,7 +1,4 @@
-/**
- * This file has the byte-array helpers for writing ZooKeeper's files and packets. Both use a big-endian binary format
- * called Jute.
- */
+/** Jute, the big-endian binary format of ZooKeeper's files and packets. */
 
 export function concat(...parts: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
@@ -25,7 +22,7 @@ export function int64(value: bigint | number): Uint8Array {
   return bytes;
 }
 
-/** Encodes a string without a length in front, as needed for a file signature such as "ZKSN". */
+/** Has no length in front, as needed for a file signature such as "ZKSN". */
 export function utf8(text: string): Uint8Array {
   return new TextEncoder().encode(text);
 }

@@ -1,4 +1,3 @@
-/** The English messages of `zk-elect lab`, the command that runs a scenario on real ZooKeeper servers. */
 import { plural } from "../messages/grammar.en.ts";
 import type { LabProblem } from "./error-types.ts";
 
@@ -56,12 +55,8 @@ const simulated = (leader: number | null) => (leader === null ? "no server does"
 
 export const texts = {
   problem: describeProblem,
-  /** Names a scenario step in an error message, such as "step 2". */
   step: (number: number) => `step ${number}`,
-  /**
-   * Tells the user that the real servers start with different zxids than the scenario gives. `zxids` lists the real
-   * ones, such as `S1 1:8, S2 1:7`.
-   */
+  /** `zxids` lists the real ones, such as `S1 1:8, S2 1:7`. */
   changedZxids: (zxids: string) =>
     `note: the zxids differ from the scenario, because a real leader puts its own epoch into the zxid of each write. The real zxids are: ${zxids}`,
   prelude: (servers: number, leader: number) => `Starting ${plural(servers, "server")} with S${leader} as the leader`,
@@ -79,15 +74,11 @@ export const texts = {
     "The real servers voted as the election algorithm requires. Their result probably differs from the simulation because of timing. Another run may have a different result.",
   contradiction:
     "The real logs contradict zk-elect's model of the election. Please report this problem, and attach the files that --keep DIR saves.",
-  /**
-   * Reports that the real servers did not settle in time after a scenario step. Step 0 is the election of the initial
-   * leader.
-   */
+  /** Step 0 is the election of the initial leader. */
   unfinished: (step: number) =>
     `The servers did not reach a stable state ${step === 0 ? "during the election of the initial leader" : `after step ${step}`}, so the result is unknown. The machine may be too busy.`,
   kept: (folder: string) => `configurations, data and logs are in ${folder}`,
   staying: (connectString: string) => `the servers keep running until you press Ctrl-C; connect to ${connectString}`,
 };
 
-/** The messages of `lab` that every language must define. */
 export type LabMessages = typeof texts;

@@ -1,4 +1,3 @@
-/** Simplified Chinese messages of `lab`. */
 import type { LabProblem } from "./error-types.ts";
 import type { LabMessages } from "./messages.en.ts";
 

@@ -1,26 +1,21 @@
-/** Builds the zoo.cfg and the logging configuration for a real ZooKeeper server that runs on this machine. */
 import type { Server, Timing } from "../scenario/model/cluster.ts";
 
-/** The ZooKeeper servers that zk-elect starts listen only on this address. */
 export const loopback = "127.0.0.1";
 
 export type Member = Pick<Server, "sid" | "role" | "weight" | "group">;
 
 export type Ticks = Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
 
-/**
- * The default timeouts for the real ZooKeeper servers that zk-elect starts. Ticks are short, so that the servers notice
- * a pause or a partition after 2.5 s. `initLimit` is long enough for a busy machine.
- */
+/** Short ticks let the servers notice a pause or a partition after 2.5 s. `initLimit` allows for a busy machine. */
 export const labTicks: Ticks = { tickTime: 500, initLimit: 20, syncLimit: 5 };
 
 export interface Ports {
   readonly client: number;
   readonly quorum: number;
   readonly election: number;
-  /** The AdminServer's port. It is unused unless an extra setting enables the AdminServer. */
+  /** Unused unless an extra setting enables the AdminServer. */
   readonly admin: number;
-  /** A spare port, in case the caller adds a `secureClientPort` setting. */
+  /** Unused unless the caller adds a `secureClientPort` setting. */
   readonly secure: number;
   /** The proxy ports in front of this server. If proxies are enabled, the other servers connect here. */
   readonly proxy: Pick<Ports, "quorum" | "election">;
@@ -52,11 +47,6 @@ export function buildServerSettings(ports: Ports, { tickTime, initLimit, syncLim
   ];
 }
 
-/**
- * Returns the `server`, `group` and `weight` lines of a zoo.cfg.
- *
- * @param portsOf returns the ports to write into the line of server `sid`
- */
 export function buildMemberLines(
   members: readonly Member[],
   portsOf: (sid: number) => Pick<Ports, "client" | "quorum" | "election">,
@@ -78,10 +68,7 @@ export function buildMemberLines(
 /** ZooKeeper's default log layout. */
 const layout = "%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n";
 
-/**
- * The configuration files that send a server's log to standard output. There are two, because ZooKeeper may use Log4j 1
- * or Logback.
- */
+/** These send a server's log to standard output. ZooKeeper may use Log4j 1 or Logback. */
 export const loggingFiles = {
   "log4j.properties": `log4j.rootLogger=INFO, console
 log4j.appender.console=org.apache.log4j.ConsoleAppender

@@ -2,8 +2,5 @@ import { createMessageLookup } from "../messages/languages.ts";
 import * as en from "./messages.en.ts";
 import * as zhCN from "./messages.zh-CN.ts";
 
-/**
- * Returns the translated messages for the `zk-elect lab` command. They are stored apart from all other messages, so
- * that other commands need not load them.
- */
+/** Apart from all other messages, so that other commands need not load them. */
 export const labMessagesOf = createMessageLookup({ en, "zh-CN": zhCN });

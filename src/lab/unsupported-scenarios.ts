@@ -1,17 +1,13 @@
-/** Finds the fields and steps of a scenario that cannot be run on real servers. */
 import type { Action, Cluster, Server } from "../scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../scenario/model/defaults.ts";
 import { epochOf } from "../zxid.ts";
 import type { LabProblem } from "./error-types.ts";
 import { maxWrites } from "./initial-leader.ts";
 
-/**
- * The maximum number of real ZooKeeper servers to start on this machine. Each is a JVM that needs about 100 MB of
- * memory.
- */
+/** Each server is a JVM that needs about 100 MB of memory. */
 const maxServers = 12;
 const maxSteps = 100;
-/** The highest supported epoch. From 2^31 on, a zxid would be negative in Java, so this limit stays well below that. */
+/** From epoch 2^31 on, a zxid would be negative in Java. */
 const maxEpoch = 2 ** 30;
 
 export function findUnsupported(cluster: Cluster): LabProblem[] {
@@ -35,7 +31,7 @@ export function findUnsupported(cluster: Cluster): LabProblem[] {
 
 function checkServer({ sid, zxid, acceptedEpoch, electionEpoch }: Server, hasLeader: boolean): LabProblem[] {
   if (Math.max(epochOf(zxid), acceptedEpoch) > maxEpoch) return [{ path: "servers", kind: "large-epoch", sid }];
-  // Reject a custom electionEpoch for real servers, because ZooKeeper keeps it only in memory and it cannot be preset.
+  // ZooKeeper keeps the electionEpoch only in memory, so it cannot be preset.
   return electionEpoch > (hasLeader ? 1 : 0) ? [{ path: "servers", kind: "election-epoch", sid }] : [];
 }
 

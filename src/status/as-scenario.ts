@@ -2,11 +2,6 @@ import { toFlowStyle } from "../text/yaml-flow-style.ts";
 import { type Snapshot, toScenarioData } from "./ensemble-to-scenario.ts";
 import type { StatusMessages } from "./messages.en.ts";
 
-/**
- * Renders the state of a running ensemble as a scenario file, with each server's address in a comment.
- *
- * @param caveats warnings to put in a comment at the top
- */
 export function renderScenario(snapshot: Snapshot, caveats: readonly string[], messages: StatusMessages): string {
   const { servers, ...fields } = toScenarioData(snapshot);
   const comments = snapshot.servers.map(({ report }) =>

@@ -1,4 +1,3 @@
-/** Assesses the health of a running ensemble from the status that its servers report. */
 import { epochOf, hexZxid, isEpochStart } from "../zxid.ts";
 import { assessQuorum } from "./fault-tolerance.ts";
 import { type EnsembleView, hasUnsyncedFollowers } from "./merge-server-reports.ts";
@@ -7,7 +6,7 @@ import { predictNextLeader } from "./predict-next-leader.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 import type { StatusDocument, StatusNote } from "./status-json-types.ts";
 
-/** The health verdict that each kind of note leads to. Notes that are not listed here are harmless. */
+/** Notes that are not listed here are harmless. */
 const verdictByNote: Partial<Record<StatusNote["kind"], "problems" | "undecided">> = {
   "several-leaders": "problems",
   standalone: "problems",
@@ -54,10 +53,7 @@ function chooseVerdict(reports: readonly ServerReport[], notes: readonly StatusN
 
 const addressesOf = (reports: readonly ServerReport[]) => reports.map(({ target }) => target.address);
 
-/**
- * Finds conflicts between the servers' reports, such as two leaders or a duplicate sid. If there is a conflict,
- * `status` does not predict the next leader.
- */
+/** With a conflict, `status` does not predict the next leader. */
 function findConflicts(view: EnsembleView): StatusNote[] {
   const { reports, leader, membership } = view;
   const serving = reports.filter(isServing);
@@ -89,10 +85,7 @@ function followsAnotherLeader({ zxid = 0n, leaderSid }: ServerReport, leader: Se
   return namesAnother || epochOf(zxid) > epochOf(leader.zxid ?? 0n);
 }
 
-/**
- * Returns whether the servers disagree about who the voters are. Addresses are ignored, because a server may list
- * itself as 0.0.0.0.
- */
+/** Addresses are ignored, because a server may list itself as 0.0.0.0. */
 function doMembersDiffer(reports: readonly ServerReport[]): boolean {
   const voterSids = (members: readonly Member[]) => members.flatMap((member) => (isVoter(member) ? member.sid : []));
   return (
@@ -100,7 +93,6 @@ function doMembersDiffer(reports: readonly ServerReport[]): boolean {
   );
 }
 
-/** Returns whether the servers' answers match the member list, both in their roles and in the number of voters. */
 function fitsMembership({ reports, leader, followers, membership, voters }: EnsembleView): boolean {
   const hasListedRole = ({ sid, state }: ServerReport) =>
     !membership ||
@@ -120,7 +112,6 @@ function findProblems(view: EnsembleView, hasConflicts: boolean): StatusNote[] {
   return [{ kind: "leader-not-seen", sid: others.length === 0 ? sid : null }];
 }
 
-/** Returns notes that help to read the status but report no problem, such as "some sids are unknown". */
 function findHints({ reports, leader, followers, membership, notAsked }: EnsembleView): StatusNote[] {
   const notes: StatusNote[] = [];
   const withoutSid = reports.filter((report) => isServing(report) && report.sid === undefined);

@@ -1,10 +1,9 @@
-/** Computes how many more voters may fail before the ensemble loses its quorum. */
 import { majorityOf } from "../trace/cluster/quorum.ts";
 import { type EnsembleView, hasUnsyncedFollowers, isHierarchical } from "./merge-server-reports.ts";
 import { isVoter, type Member } from "./parse-ensemble-members.ts";
 import type { QuorumStatus } from "./status-json-types.ts";
 
-/** Returns how many voters are serving and how many more may fail. The ensemble must have a leader. */
+/** The ensemble must have a leader. */
 export function assessQuorum(view: EnsembleView): QuorumStatus {
   const { leader, followers, membership, voters, votersNotAsked } = view;
   // An upper limit on the serving followers: those that answered, plus the voters that were not queried. The leader's
@@ -17,10 +16,7 @@ export function assessQuorum(view: EnsembleView): QuorumStatus {
   return { voters, serving, mayFail: spare >= 0 ? spare : null, assumes };
 }
 
-/**
- * Returns how many more voters can fail before an ensemble with `group.N` lines loses its quorum. Returns -1 if we do
- * not know exactly which servers are working now.
- */
+/** Returns -1 if it is not known exactly which servers are working. */
 function countSpareInGroups(view: EnsembleView): number {
   const { leader, followers, membership, unmatched, votersNotAsked } = view;
   if (!membership || !unmatched || votersNotAsked > 0 || hasUnsyncedFollowers(view)) return -1;
@@ -28,10 +24,7 @@ function countSpareInGroups(view: EnsembleView): number {
   return countFailuresToLoseQuorum(membership.members.filter(isVoter), (sid) => serving.has(sid)) - 1;
 }
 
-/**
- * Returns the smallest number of server failures that can break a quorum that uses groups and weights
- * (QuorumHierarchical.containsQuorum).
- */
+/** The fewest failures that break a quorum with groups and weights (QuorumHierarchical.containsQuorum). */
 export function countFailuresToLoseQuorum(voters: readonly Member[], isUp: (sid: number) => boolean): number {
   const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0);
   const weightsOf = (members: readonly Member[]) => members.map(({ weight = 1 }) => weight);

@@ -1,40 +1,27 @@
-/**
- * Combines the servers' reports with the ensemble's member list. This shows which voters are serving clients, and which
- * members were not queried.
- */
 import { isVoter, type Member, type Membership } from "./parse-ensemble-members.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
 export interface EnsembleView {
   readonly reports: readonly ServerReport[];
-  /** The leader's answer to the status query. Undefined if no server, or more than one, claims to be the leader. */
+  /** Undefined unless exactly one server claims to be the leader. */
   readonly leader: ServerReport | undefined;
   readonly followers: readonly ServerReport[];
-  /**
-   * The ensemble's member list. It comes from the servers' answers or from the user's zoo.cfg. Undefined if neither has
-   * one.
-   */
+  /** From the servers' answers, or else from the user's zoo.cfg. */
   readonly membership: Membership | undefined;
   /**
-   * The ensemble members whose sid did not appear in any answer to the status query. Each one either was not queried,
-   * or is not serving clients.
-   *
-   * Undefined if the member list is unknown, or if a serving server did not reveal its sid.
+   * The members whose sid is in no answer: not queried, or not serving. Undefined if the member list or the sid of a
+   * serving server is unknown.
    */
   readonly unmatched: readonly Member[] | undefined;
-  /**
-   * The number of voting servers in the ensemble. If it is unknown, the queried servers other than observers are
-   * counted.
-   */
+  /** If the number is unknown, the queried servers other than observers are counted. */
   readonly voters: number;
   readonly areVotersAssumed: boolean;
-  /** At least this many members were not queried, because the user did not give their addresses. */
+  /** At least this many members were not queried. */
   readonly notAsked: number;
-  /** An estimate of how many voting servers `status` did not query. */
+  /** An estimate. */
   readonly votersNotAsked: number;
 }
 
-/** Combines the servers' answers. `configured` is the member list from the user's zoo.cfg, if one was given. */
 export function buildEnsembleView(reports: readonly ServerReport[], configured: Membership | undefined): EnsembleView {
   const leaders = reports.filter(({ state }) => state === "LEADING");
   const leader = leaders.length === 1 ? leaders[0] : undefined;
@@ -56,15 +43,11 @@ export function buildEnsembleView(reports: readonly ServerReport[], configured: 
   return { ...view, unmatched, notAsked, votersNotAsked: Math.min(notAsked, unmatched.filter(isVoter).length) };
 }
 
-/**
- * Returns whether the leader counts fewer synchronized followers than expected. We expect every server that answered as
- * a follower, plus every voter that was not queried.
- */
+/** The leader should count every server that answered as a follower, plus every voter that was not queried. */
 export function hasUnsyncedFollowers({ leader, followers, votersNotAsked }: EnsembleView): boolean {
   return leader?.synced !== undefined && leader.synced < followers.length + votersNotAsked;
 }
 
-/** Returns whether the sid of every serving server is known. */
 export function areSidsKnown({ reports }: EnsembleView): boolean {
   return reports.every((report) => !isServing(report) || report.sid !== undefined);
 }

@@ -1,6 +1,4 @@
-/**
- * English messages of `status`. A `name` parameter is a server name such as "S3", or an address if the sid is unknown.
- */
+/** A `name` is a server name such as "S3", or an address if the sid is unknown. */
 import { duration, list, plural, pluralForm } from "../messages/grammar.en.ts";
 import type { Doubt, QuorumStatus, ResponseError } from "./status-json-types.ts";
 
@@ -44,7 +42,6 @@ const assumptions = {
 
 export const texts = {
   columns: { sid: "sid", state: "state", zxid: "zxid", address: "address" },
-  /** The separator between two sentences. */
   space: " ",
 
   leader: (name: string, epoch: number) => `${name} is the leader (epoch ${epoch}).`,
@@ -111,7 +108,7 @@ export const texts = {
   maybeTls: "The port may require TLS. If so, use --tls or an https URL.",
 
   watching: (intervalMs: number) => `Checking every ${duration(intervalMs)}. Press Ctrl-C to stop.`,
-  /** Describes the time without a leader. `min` and `max` are in seconds, and `max` is null if it is unknown. */
+  /** `min` and `max` are in seconds, and `max` is null if it is unknown. */
   gap: (min: number, max: number | null): string => {
     if (max === null) return min > 0 ? `No leader was seen for at least ${min} s.` : "";
     return min > 0 ? `No leader was seen for ${min} to ${max} s.` : `The leader change took at most ${max} s.`;

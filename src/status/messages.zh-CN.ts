@@ -1,4 +1,3 @@
-/** Simplified Chinese messages of `status`. */
 import { duration, list } from "../messages/grammar.zh-CN.ts";
 import type { StatusMessages } from "./messages.en.ts";
 import type { ResponseError } from "./status-json-types.ts";

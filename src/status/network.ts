@@ -21,10 +21,10 @@ export type RequestFailure = "connect" | "silent" | "closed" | "incomplete" | "t
 
 export type Reply =
   | { readonly text: string; readonly httpStatus?: number }
-  /** The request failed. `code` is the system's error code, such as ECONNREFUSED. */
+  /** `code` is the system's error code, such as ECONNREFUSED. */
   | { readonly failure: RequestFailure; readonly code?: string };
 
-/** Sends a request and returns the reply. It never throws, and never follows a redirect. */
+/** Never throws, and never follows a redirect. */
 export type Send = (request: Request) => Promise<Reply>;
 
 export interface ClientOptions {

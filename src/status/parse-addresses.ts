@@ -1,8 +1,6 @@
-/** Parses the addresses that the user passes to `status`: lists such as `zk1:2181,zk2:2181`, and AdminServer URLs. */
 import { InputError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote-value.ts";
 
-/** A server that the user asked about. */
 export interface Target {
   /** The address to print. It never contains credentials. */
   readonly address: string;
@@ -18,15 +16,9 @@ export interface Target {
 
 export const defaultClientPort = 2181;
 
-/**
- * Parses one argument: a connect string such as `zk1:2181,zk2/chroot`, or URLs separated by commas.
- *
- * @param tls whether client ports use TLS
- * @throws InputError with one problem per malformed address
- */
+/** Parses `zk1:2181,zk2/chroot`, or URLs separated by commas. @throws InputError with one problem per bad address */
 export function parseTargets(argument: string, tls: boolean): Target[] {
-  // Do not split URLs at every comma, because a password in a URL can contain one. Split only at a comma that is
-  // followed by `http://` or `https://`.
+  // A password in a URL can contain a comma, so split URLs only before `http://` or `https://`.
   const parts = argument
     .split(/,\s*(?=https?:\/\/)/i)
     .flatMap((part) => (/@|:\/\//.test(part) ? part : part.replace(/\/[^,]*$/, "").split(",")))

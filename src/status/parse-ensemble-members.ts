@@ -1,24 +1,20 @@
-/** The members of an ensemble, as a server reports them in its response to `conf` or `/commands/voting_view`. */
 import { isMapping } from "../formats/object-type-guards.ts";
 import type { Server, Timing } from "../scenario/model/cluster.ts";
 
 export type Member = Pick<Server, "sid" | "role" | "group" | "weight">;
 
 export interface Membership {
-  /** The members, sorted by sid. */
+  /** Sorted by sid. */
   readonly members: readonly Member[];
-  /**
-   * True if the member list has only the voters, without observers, groups or weights, as in a response from
-   * ZooKeeper's AdminServer.
-   */
+  /** True for the AdminServer's list, which has no observers, groups or weights. */
   readonly votersOnly: boolean;
   readonly timing?: Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
 }
 
-/** A member list longer than this is ignored, so that a faulty response cannot start a very long simulation. */
+/** A longer list is ignored, so that a faulty response cannot start a very long simulation. */
 const maxMembers = 255;
 
-/** Parses the server's own sid from its response to `conf` or `/commands/configuration`. */
+/** `text` is the response to `conf` or `/commands/configuration`. */
 export function parseOwnSid(text: string): number | undefined {
   const match = /^serverId=(\d{1,15})\r?\n|"server_id" ?: ?(\d{1,15})(?=\D)/m.exec(text);
   return match ? Number(match[1] ?? match[2]) : undefined;
@@ -28,7 +24,7 @@ export function parseOwnSid(text: string): number | undefined {
  * Parses the members in a response to `conf` (QuorumMaj.toString, QuorumHierarchical.toString). Since ZooKeeper 3.5.
  */
 export function parseConfMembership(text: string): Membership | undefined {
-  // A complete member list ends with a `version=` line. Without that line, the list is missing or was cut off.
+  // Without a `version=` line, the list is missing or was cut off.
   if (!/^version=/m.test(text)) return undefined;
   const entries = (name: string) =>
     Array.from(
@@ -55,7 +51,6 @@ export function parseConfMembership(text: string): Membership | undefined {
     : membership;
 }
 
-/** Parses the voters in a response to `/commands/voting_view`. */
 export function parseVotingView(text: string): Membership | undefined {
   try {
     const view: unknown = JSON.parse(text).current_config;

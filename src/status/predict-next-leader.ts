@@ -1,4 +1,3 @@
-/** Predicts the next leader by simulating a crash of the current one. */
 import { InputError } from "../errors/input-error.ts";
 import { normalize } from "../scenario/normalize/normalize.ts";
 import { simulate } from "../zookeeper/simulation/simulate.ts";
@@ -15,8 +14,7 @@ export function predictNextLeader(view: EnsembleView): Prediction {
   const noWinner = { address: null, sid: null, candidates: [], decidedBy: null, doubts };
   if (!snapshot || winner === undefined) return { outcome: "unknown", ...noWinner };
   const elected = snapshot.servers.find(({ sid }) => sid === winner);
-  // `doubts` lists the reasons why the prediction may be wrong. Writes in progress and unknown sids affect only who
-  // wins, so they do not apply to a "no quorum" prediction.
+  // Writes in progress and unknown sids affect only who wins, so they do not apply to "no quorum".
   const quorumDoubts = doubts.filter((doubt) => doubt !== "writes" && doubt !== "sids");
   if (!elected) return { outcome: "no-quorum", ...noWinner, doubts: quorumDoubts };
 
@@ -41,13 +39,9 @@ export function predictNextLeader(view: EnsembleView): Prediction {
   };
 }
 
-/**
- * Simulates a crash of the current leader and returns the next leader's sid. Returns null if none is elected, or
- * undefined if the reported ensemble is invalid.
- */
+/** Returns the next leader: null if none is elected, or undefined if the reported ensemble is invalid. */
 function simulateCrash(snapshot: Snapshot): number | null | undefined {
-  // The result does not depend on tickTime or syncLimit, so `timing` is left out. A crash closes the leader's
-  // connections, and the followers notice that at once.
+  // `timing` does not matter: a crash closes the leader's connections, and the followers notice that at once.
   const { timing, ...scenario } = toScenarioData(snapshot);
   const data = { ...scenario, until: "elected", steps: [{ fail: [snapshot.leader] }] };
   try {
@@ -61,10 +55,7 @@ function simulateCrash(snapshot: Snapshot): number | null | undefined {
 function findDoubts(view: EnsembleView): Doubt[] {
   const { reports, leader, followers, voters, votersNotAsked } = view;
   const notServing = voters - 1 - followers.length - votersNotAsked;
-  // A voter that serves no clients may still be running, and could then vote. We assume that such voters are down if
-  // both of these hold:
-  // - The leader's count of synced followers equals the number of followers that answered our query.
-  // - No server answered with NOT_SERVING or READ_ONLY.
+  // A voter that serves no clients may still be running, and could then vote.
   const areConfirmedDown =
     leader?.synced === followers.length &&
     !reports.some(({ state }) => state === "NOT_SERVING" || state === "READ_ONLY");
@@ -79,11 +70,9 @@ function findDoubts(view: EnsembleView): Doubt[] {
   return (Object.keys(doubts) as Doubt[]).filter((doubt) => doubts[doubt]);
 }
 
-/** Returns whether a write may be in progress, so that the reported zxids may be outdated. */
 function mayBeWriting({ leader, followers }: EnsembleView): boolean {
   const zxid = leader?.zxid ?? 0n;
-  // Checks whether a follower's zxid differs from the leader's. A lower zxid right after an election is normal, so it
-  // is ignored.
+  // A lower zxid right after an election is normal.
   const differs = (own = 0n) => (isEpochStart(zxid) ? own > zxid : own !== zxid);
   return leader?.isBusy === true || followers.some((follower) => follower.isBusy || differs(follower.zxid));
 }

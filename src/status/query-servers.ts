@@ -17,17 +17,13 @@ import type { Target } from "./parse-addresses.ts";
 import { type Membership, parseConfMembership, parseOwnSid, parseVotingView } from "./parse-ensemble-members.ts";
 import type { ResponseError, ServerState } from "./status-json-types.ts";
 
-/** Everything that one server reported about itself. */
 export interface ServerReport {
   readonly target: Target;
   readonly state: ServerState | null;
   readonly error?: ResponseError;
   readonly sid?: number | undefined;
   readonly zxid?: bigint;
-  /**
-   * True if the server is processing writes or other requests: some were in progress, or its zxid changed between two
-   * status responses.
-   */
+  /** Requests were in progress, or the zxid changed between two responses. */
   readonly isBusy?: boolean;
   readonly isConfRefused?: boolean;
   readonly membership?: Membership | undefined;
@@ -57,12 +53,11 @@ export function isServing({ state }: { readonly state: ServerState | null }): bo
   return state === "LEADING" || state === "FOLLOWING" || state === "OBSERVING";
 }
 
-/** Sends `srvr` to all servers at once. ZooKeeper allows this command by default, unlike `stat` or `mntr`. */
+/** ZooKeeper allows `srvr` by default, unlike `stat` or `mntr`. */
 export function queryStates(targets: readonly Target[], send: Send): Promise<ServerReport[]> {
   return Promise.all(targets.map((target) => queryState(target, send)));
 }
 
-/** Asks for details with commands such as `conf` and `mntr`. Skips servers that are neither serving nor read-only. */
 export function queryDetails(reports: readonly ServerReport[], send: Send): Promise<ServerReport[]> {
   return Promise.all(
     reports.map((report) => (isServing(report) || report.state === "READ_ONLY" ? addDetails(report, send) : report)),
@@ -122,7 +117,7 @@ function ask({ host, port, tls, admin }: Target, command: string, send: Send): P
   return send({ host, port, tls, ...request });
 }
 
-/** Matches the status lines to parse, skipping all but two of the hundreds of `zk_…` metrics that `mntr` prints. */
+/** Skips all but two of the hundreds of `zk_…` metrics that `mntr` prints. */
 const wantedLine = /^(?!zk_)|^zk_(?:synced_followers|quorum_size)/;
 
 function parseResponse(text: string): StatusFields & { mode?: ServerMode | undefined } {

@@ -1,4 +1,3 @@
-/** Renders a status, and the changes of `--watch`, as terminal text. */
 import { type Style, symbolsFor } from "../render/style.ts";
 import { widthOf, wrap } from "../render/text-width.ts";
 import type { StatusMessages } from "./messages.en.ts";
@@ -6,7 +5,6 @@ import { isServing } from "./query-servers.ts";
 import type { ServerStatus, StatusChange, StatusDocument, StatusNote } from "./status-json-types.ts";
 import { statusMessagesOf } from "./translations.ts";
 
-/** Renders the output of `status`: a summary, a table of servers, problems, the predicted next leader, and hints. */
 export function renderStatus(status: StatusDocument, style: Style): string {
   const { chalk, width } = style;
   const messages = statusMessagesOf(style.messages.language);
@@ -26,10 +24,7 @@ export function renderStatus(status: StatusDocument, style: Style): string {
   return `${sections.flatMap((lines) => (lines.length > 0 ? lines.join("\n") : [])).join("\n\n")}\n`;
 }
 
-/**
- * Renders what changed in the ensemble since the last `status --watch` update, such as a new leader. Each change is one
- * line that starts with the time.
- */
+/** Each change of `status --watch` is one line that starts with the time. */
 export function renderChanges(status: StatusDocument, style: Style): string {
   const messages = statusMessagesOf(style.messages.language);
   const time = status.at?.slice(11, 19) ?? "";
@@ -40,7 +35,7 @@ export function renderChanges(status: StatusDocument, style: Style): string {
       return `${server}  ${change.from ?? "?"} ${symbolsFor(style.ascii).arrow} ${change.to ?? "?"}`;
     }
     const gap = change.kind === "leader" ? change.gap : null;
-    // The time without a leader is printed as a range in tenths of a second. Round the minimum down and the maximum up.
+    // The range is printed in tenths of a second, rounded outwards.
     const max = gap?.maxMs == null ? null : Math.ceil(gap.maxMs / 100) / 10;
     const time = gap ? messages.gap(Math.floor(gap.minMs / 100) / 10, max) : "";
     return style.chalk.bold([describeLeader(status, messages), time].join(messages.space).trim());
@@ -48,7 +43,7 @@ export function renderChanges(status: StatusDocument, style: Style): string {
   return (status.changes ?? []).map((change) => `${time}  ${describe(change)}\n`).join("");
 }
 
-/** The notes that are printed last and dimmed, because they report no problem. */
+/** These report no problem, so they are printed last and dimmed. */
 const hints: readonly StatusNote["kind"][] = ["not-asked", "no-sids", "new-epoch", "partition-delay", "maybe-tls"];
 
 /** Returns "S3", or the address if the sid is unknown or ambiguous. */
@@ -74,7 +69,7 @@ function summarize(status: StatusDocument, messages: StatusMessages): string {
   return [describeLeader(status, messages), count].join(messages.space).trim();
 }
 
-/** Renders the table of servers. The address comes last, because it can be very long. */
+/** The address comes last, because it can be very long. */
 function renderTable(servers: readonly ServerStatus[], { columns }: StatusMessages, { chalk }: Style): string[] {
   const head = [columns.sid, columns.state, columns.zxid, columns.address];
   const rows = servers.map(({ sid, state, zxid, address }) => [String(sid ?? "?"), state ?? "?", zxid ?? "-", address]);
@@ -92,7 +87,6 @@ function renderTable(servers: readonly ServerStatus[], { columns }: StatusMessag
   return [chalk.dim(align(head)), ...lines];
 }
 
-/** Describes why servers are not serving. Servers with the same reason share one sentence. */
 function describeFailures(status: StatusDocument, messages: StatusMessages): string[] {
   const causeOf = ({ state, error }: ServerStatus) => JSON.stringify([state, error]);
   const serverByCause = new Map(status.servers.map((server) => [causeOf(server), server]));
@@ -106,7 +100,6 @@ function describeFailures(status: StatusDocument, messages: StatusMessages): str
   });
 }
 
-/** Returns the sentences about how many voters may fail, and about the next leader. */
 function describeOutlook(status: StatusDocument, messages: StatusMessages): string[] {
   const { quorum, next } = status;
   if (!quorum || !next || status.leader === null) return [];

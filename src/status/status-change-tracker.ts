@@ -1,4 +1,3 @@
-/** Finds the changes between the polls of `status --watch`. */
 import { epochOf } from "../zxid.ts";
 import type { ServerReport } from "./query-servers.ts";
 import type { LeaderGap, StatusChange } from "./status-json-types.ts";
@@ -13,13 +12,10 @@ export interface Poll {
 export class ChangeTracker {
   #previous: Poll | undefined;
   #lastWithLeader: Poll | undefined;
-  /** The first round of status queries in which the ensemble had no leader. Undefined while there is a leader. */
+  /** Undefined while there is a leader. */
   #firstWithoutLeader: Poll | undefined;
 
-  /**
-   * Records a poll and returns what changed since the previous poll. Every poll must list the servers in the same
-   * order.
-   */
+  /** Every poll must list the servers in the same order. */
   add(poll: Poll): StatusChange[] {
     const previous = this.#previous;
     const changes = previous ? [...findStateChanges(previous, poll), ...this.#findLeaderChange(previous, poll)] : [];
@@ -52,7 +48,7 @@ function findStateChanges(previous: Poll, poll: Poll): StatusChange[] {
   });
 }
 
-/** Returns the address and epoch of each leader. The epoch is included to detect that a server was elected again. */
+/** The epoch is included to detect that a server was elected again. */
 function listLeaders({ reports }: Poll): string[] {
   return reports.flatMap(({ target, state, zxid = 0n }) =>
     state === "LEADING" ? `${target.address} ${epochOf(zxid)}` : [],

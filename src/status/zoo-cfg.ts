@@ -1,5 +1,3 @@
-/** Finds the client addresses of the servers in a zoo.cfg. */
-
 import { InputError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote-value.ts";
 import { parseServerAddress } from "../formats/containers/server-line.ts";
@@ -31,8 +29,7 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
     ]);
   };
   const targets = properties.flatMap(toTarget);
-  // Several `server.N` lines can have the same client address. We cannot know which server answers there, so such
-  // addresses get no sid.
+  // If several `server.N` lines have the same client address, it is unknown which server answers there.
   return targets.map(({ sid, ...target }) =>
     sid === undefined || targets.filter(({ address }) => address === target.address).length > 1
       ? target
@@ -40,7 +37,6 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
   );
 }
 
-/** Returns whether a ZooKeeper configuration file has timing settings, judged by the presence of `syncLimit`. */
 export function hasTiming(text: string): boolean {
   return readProperties(text).some(({ key }) => key === "syncLimit");
 }

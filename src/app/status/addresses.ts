@@ -1,5 +1,3 @@
-/** Converts the arguments of `status` to server addresses, and creates the network client. */
-
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { ClientOptions, Network, Send } from "../../status/network.ts";
@@ -11,7 +9,7 @@ import { readInputText } from "../input/load-scenario.ts";
 export interface ConnectionOptions {
   readonly timeout: number;
   readonly tls?: true;
-  /** The path of the CA certificate, in PEM format. Setting `ca`, `cert` or `key` turns on TLS. */
+  /** The path of a PEM file. Setting `ca`, `cert` or `key` turns on TLS. */
   readonly ca?: string;
   readonly cert?: string;
   readonly key?: string;
@@ -19,20 +17,16 @@ export interface ConnectionOptions {
 
 export interface StatusInput {
   readonly targets: readonly Target[];
-  /** The ensemble's members, from the first zoo.cfg that the user passed. Undefined if the user passed no zoo.cfg. */
+  /** The members in the first zoo.cfg that the user passed, if any. */
   readonly configured: Membership | undefined;
   readonly send: Send;
   readonly network: Network;
 }
 
-/** The maximum number of server addresses that `status` accepts. Each address needs up to five file descriptors. */
+/** Each address needs up to five file descriptors. */
 export const maxTargets = 100;
 
-/**
- * Parses the arguments of `status` into server addresses, and creates the network client.
- *
- * @throws InputError for a malformed address or an unusable file, before any server is contacted
- */
+/** @throws InputError for a malformed address or an unusable file, before any server is contacted */
 export async function openStatusInput(
   args: readonly string[],
   options: ConnectionOptions,
@@ -69,10 +63,7 @@ export async function openStatusInput(
   return { targets, configured, send, network };
 }
 
-/**
- * Returns true for a configuration file, and false for a server address. A name such as `zoo.cfg` counts as a file even
- * if it is missing, so it is never looked up in DNS.
- */
+/** A name such as `zoo.cfg` counts as a file even if it is missing, so it is never looked up in DNS. */
 function isConfigFile(argument: string, io: Io): boolean {
   if (argument.includes("://")) return false;
   if (/^-$|^[./~]|^[^@]*\.(?:cfg|conf|properties|dynamic(?:\.\w+)?)$/i.test(argument)) return true;

@@ -1,5 +1,3 @@
-/** Implements `zk-elect status`: queries the servers of an ensemble once, or repeatedly with `--watch`. */
-
 import type { Language } from "../../messages/languages.ts";
 import { renderScenario } from "../../status/as-scenario.ts";
 import { assessEnsemble } from "../../status/assess-health.ts";
@@ -22,10 +20,7 @@ export async function queryStatus({ targets, configured, send }: StatusInput): P
   return { status: assessEnsemble(view), view };
 }
 
-/**
- * Converts the state of a running ensemble to a YAML scenario, with warnings about what may be inaccurate. Returns
- * undefined if the servers reported too little.
- */
+/** Returns undefined if the servers reported too little. */
 export function formatStatusScenario(
   { status, view }: StatusResult,
   language: Language,
@@ -42,10 +37,8 @@ export function formatStatusScenario(
 }
 
 /**
- * Polls the servers forever. Yields their status at the start, and whenever a server's state or the leader changes.
- *
- * Every request adds a line to the server's log. So a poll sends only the `srvr` command, and asks for details only
- * after a change.
+ * Yields the status at the start and after each change. Every request adds a line to the server's log, so a poll sends
+ * only `srvr`, and asks for details only after a change.
  */
 export async function* watchStatus(input: StatusInput, intervalMs: number, io: Io): AsyncGenerator<StatusDocument> {
   const { configured, send, network } = input;
@@ -58,7 +51,7 @@ export async function* watchStatus(input: StatusInput, intervalMs: number, io: I
     if (isFirst || changes.length > 0) {
       const at = network.timestamp();
       const reports = await queryDetails(states, send);
-      // Remember each server's sid, because a server does not report its sid once it stops serving clients.
+      // Remember the sids, because a server does not report its sid once it stops serving clients.
       targets = reports.map(({ target, sid }) => (sid === undefined ? target : { ...target, sid }));
       yield { ...assessEnsemble(buildEnsembleView(reports, configured)), at, changes };
     }

@@ -1,7 +1,4 @@
-/**
- * Reads a zoo.cfg for `status`. This is a separate module, so that the zoo.cfg parser is loaded only if the user passes
- * a file.
- */
+/** Loaded on demand, so that the zoo.cfg parser is loaded only if the user passes a file. */
 
 import { readZooCfg } from "../../scenario/importers/config/zoo-cfg.ts";
 import type { Target } from "../../status/parse-addresses.ts";
@@ -24,8 +21,7 @@ export async function readStatusConfig(
     membership: {
       members: servers,
       votersOnly: false,
-      // Some files, such as zoo.cfg.dynamic, have no timing settings. The parser then fills in defaults, which may not
-      // be what the servers use, so leave them out.
+      // Without timing settings, as in zoo.cfg.dynamic, the parser's defaults may not be what the servers use.
       ...(hasTiming(text) && { timing: { tickTime, initLimit, syncLimit } }),
     },
   };

@@ -1,14 +1,3 @@
-/**
- * Real ZooKeeper servers on loopback, for `zk-elect lab` and for test/real.
- *
- *     const ensemble = await Ensemble.create({ members: 3 });
- *     try {
- *       await ensemble.start([1, 2, 3]);
- *       const leader = await ensemble.settle();
- *     } finally {
- *       await ensemble.dispose();
- *     }
- */
 import { randomBytes } from "node:crypto";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
@@ -29,30 +18,25 @@ export interface EnsembleOptions {
   /** A list of servers, or their number: 3 means the voting servers 1, 2 and 3. */
   readonly members: number | readonly Member[];
   readonly ticks?: Ticks;
-  /** Whether to connect the servers through proxies, which are needed to simulate partitions and delay traffic. */
   readonly proxied?: boolean;
-  /** Returns extra lines for a server's zoo.cfg. They override the defaults from `buildServerSettings`. */
+  /** Extra lines for a server's zoo.cfg, which override the defaults. */
   readonly settings?: (server: LabServer) => readonly string[];
   readonly jvmOptions?: readonly string[];
-  /** Jars to add to the class path. For example, the AdminServer needs a servlet jar on Debian. */
+  /** For example, the AdminServer needs a servlet jar on Debian. */
   readonly extraJars?: readonly string[];
   /** A new or empty folder for the servers' files, which is kept afterwards. Default: a temporary folder. */
   readonly keep?: string | undefined;
   /** The folder of a ZooKeeper release. */
   readonly zookeeper?: string | undefined;
-  /** The environment in which to look for Java and ZooKeeper. */
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /** Called many times a second while waiting for the ZooKeeper servers. Use it to show progress, for example. */
+  /** Called many times a second while waiting for the servers. */
   readonly onWait?: () => void;
 }
 
 const pollEveryMs = 25;
-/** Extra waiting time on top of ZooKeeper's own timeouts, in ms. JVMs can start very slowly on a busy machine. */
+/** Added to ZooKeeper's own timeouts. JVMs can start very slowly on a busy machine. */
 const extraTimeoutMs = 90_000;
-/**
- * How long to wait before concluding that the real servers have elected no leader, in ms. Votes may still be on their
- * way.
- */
+/** The wait before concluding that there is no leader. Votes may still be on their way. */
 const voteExchangeMs = 300;
 
 export class Ensemble {
@@ -68,11 +52,7 @@ export class Ensemble {
   #endPartition = () => {};
   #disposed: Promise<void> | undefined;
 
-  /**
-   * Creates a folder and a configuration for each real ZooKeeper server, without starting any.
-   *
-   * @throws LabError if Java or ZooKeeper is not installed, or if `options.keep` names a folder that is not empty
-   */
+  /** Starts no server. @throws LabError if Java or ZooKeeper is missing, or if `keep` is not empty */
   static async create(options: EnsembleOptions): Promise<Ensemble> {
     const { members: given, keep, zookeeper, env = process.env, extraJars = [] } = options;
     const participant = (_: unknown, index: number): Member => ({ sid: index + 1, role: "participant" });
@@ -106,7 +86,7 @@ export class Ensemble {
   }
 
   #createFiles(): void {
-    // Create this folder without `recursive: true`. With that option, Node.js loops forever on a path under /proc.
+    // No `recursive: true`: with it, Node.js loops forever on a path under /proc.
     if (this.#options.keep === undefined) fs.mkdirSync(this.folder, { mode: 0o700 });
     else if (!fs.existsSync(this.folder)) fs.mkdirSync(this.folder);
     for (const [name, text] of Object.entries(loggingFiles)) fs.writeFileSync(join(this.folder, name), text);
@@ -135,7 +115,6 @@ export class Ensemble {
     });
   }
 
-  /** Rewrites a server's zoo.cfg with `lines` as its member list. An empty list makes the server standalone. */
   configure(sid: number, lines: readonly string[] = this.memberLines(sid)): void {
     const server = this.server(sid);
     const own = buildServerSettings(server.ports, this.#options.ticks ?? labTicks);
@@ -143,9 +122,7 @@ export class Ensemble {
     fs.writeFileSync(server.configFile, `${all.join("\n")}\n`);
   }
 
-  /**
-   * Starts servers without waiting for an election. Use it for a standalone server, or one that is expected to exit.
-   */
+  /** Does not wait for an election. Use it for a standalone server, or one that is expected to exit. */
   async launch(sids: readonly number[]): Promise<void> {
     this.#checkNotDisposed();
     const opened = await Promise.all(sids.map((sid) => this.#proxies?.open(sid)));
@@ -154,10 +131,7 @@ export class Ensemble {
     for (const sid of sids) this.server(sid).launch(this.#installation, this.#options.jvmOptions ?? []);
   }
 
-  /**
-   * Starts the given ZooKeeper servers and waits until each has begun an election. With the ensemble option `proxied`,
-   * their votes are delayed until all of their JVMs are up.
-   */
+  /** Waits until each server has begun an election. With `proxied`, votes are delayed until all these JVMs are up. */
   async start(sids: readonly number[]): Promise<void> {
     const release = this.#proxies?.hold((_, from, to) => sids.includes(from) || sids.includes(to));
     try {
@@ -198,28 +172,22 @@ export class Ensemble {
     this.#endPartition();
   }
 
-  /**
-   * Holds back the network traffic between servers that matches the predicate `hold`. Returns a function that releases
-   * the traffic.
-   */
+  /** Returns a function that releases the traffic. */
   hold(hold: Hold): () => void {
     if (!this.#proxies) throw new Error("holding back traffic needs an ensemble with the option `proxied`");
     return this.#proxies.hold(hold);
   }
 
   /**
-   * Sends `count` writes to the current ZooKeeper leader and waits until they are committed. Each write uses one zxid.
-   * Does nothing if there is no leader.
-   *
-   * @param reach if given, the method does not wait for the commit. It returns once the leader and these servers have
-   *   logged the writes. Other servers still receive the writes, unless you block their traffic with `hold()`.
+   * Sends writes to the leader, if there is one, and waits for the commit. Each write uses one zxid. With `reach`, it
+   * waits only until the leader and these servers have logged the writes. Other servers still receive them, unless you
+   * call `hold`.
    */
   async write(count: number, reach?: readonly number[]): Promise<void> {
     const status = this.#readStatuses().find(({ state }) => state === "LEADING");
     if (!status || count === 0) return;
     const leader = this.server(status.sid);
-    // Get the leader's current zxid with the `srvr` command. Reading its transaction log is not enough: right after an
-    // election, the last logged zxid is from the previous epoch.
+    // Right after an election, the last logged zxid is from the previous epoch, so ask `srvr` too.
     const zxidMatch = await this.waitFor("the leader's zxid", async () =>
       /^Zxid: (\w+)/m.exec(await leader.sendCommand("srvr")),
     );
@@ -279,10 +247,7 @@ export class Ensemble {
     }
   }
 
-  /**
-   * Kills all ZooKeeper servers and closes their ports. Also deletes their files, unless the ensemble was created with
-   * the `keep` option. Calling it twice is safe.
-   */
+  /** Kills the servers and deletes their files, unless `keep` is set. Calling it twice is safe. */
   dispose(): Promise<void> {
     this.#disposed ??= (async () => {
       try {
@@ -310,9 +275,7 @@ export class Ensemble {
     return this.servers.filter(({ condition }) => condition === "running").map((server) => server.readStatus());
   }
 
-  /**
-   * Returns true if these servers serve clients, according to both `srvr` and their logs. The logs can lag a little.
-   */
+  /** Checks both `srvr` and the logs, which can lag a little. */
   async #areServing(sids: readonly number[]): Promise<boolean> {
     if (sids.some((sid) => isBeforeBroadcast(this.server(sid).readLog("latest")))) return false;
     for (const sid of sids) {

@@ -1,4 +1,3 @@
-/** Finds Java and ZooKeeper on this machine. */
 import { spawnSync } from "node:child_process";
 import { accessSync, constants, existsSync, readdirSync } from "node:fs";
 import { delimiter, join, resolve } from "node:path";
@@ -12,18 +11,10 @@ export interface Installation {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/**
- * The class path for Debian's package libzookeeper-java. zookeeper.jar loads most libraries itself, so only the logging
- * libraries are added.
- */
+/** Debian's libzookeeper-java. zookeeper.jar loads most libraries itself, so only those for logging are added. */
 const debianJars = ["zookeeper", "slf4j-log4j12", "log4j-1.2"].map((name) => `/usr/share/java/${name}.jar`);
 
-/**
- * Finds Java and ZooKeeper. Java may be in JAVA_HOME or PATH. ZooKeeper may be in `folder`, ZOOKEEPER_HOME or Debian's
- * packages.
- *
- * @throws LabError if either is missing
- */
+/** @throws LabError if Java or ZooKeeper is missing */
 export function findInstallation(folder: string | undefined, env: Environment): Installation {
   if (process.platform === "win32") throw new LabError({ kind: "windows" });
   const path = (env["PATH"] ?? "").split(delimiter);
@@ -40,14 +31,11 @@ export function findInstallation(folder: string | undefined, env: Environment): 
   return { java: dieWithParent(java, path), classPath };
 }
 
-/**
- * Wraps the `java` command so that Linux kills the JVM when this program dies, even by SIGKILL. Returns the plain
- * command if no suitable `setpriv` program is installed.
- */
+/** With `setpriv`, Linux kills the JVM when this program dies, even by SIGKILL. */
 function dieWithParent(java: string, path: readonly string[]): Installation["java"] {
   const setpriv = findProgram("setpriv", path);
   const options = ["--pdeathsig", "KILL"];
-  // Check that this `setpriv` command supports `--pdeathsig`. BusyBox and old versions do not.
+  // BusyBox and old versions do not support `--pdeathsig`.
   const isSupported = setpriv && spawnSync(setpriv, [...options, "true"], { stdio: "ignore" }).status === 0;
   return isSupported ? [setpriv, ...options, java] : [java];
 }

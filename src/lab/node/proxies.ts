@@ -5,19 +5,14 @@ import { loopback, type Ports } from "../server-config.ts";
 import { type Channel, parseSender, replaceSenderAddress } from "../zookeeper-packets.ts";
 import { listen } from "./reserve-free-ports.ts";
 
-/**
- * A rule for blocking network traffic. Returns true if data from server `from` to server `to` must not be delivered
- * yet.
- */
+/** Returns true if data from server `from` to server `to` must not be delivered yet. */
 export type Hold = (channel: Channel, from: number, to: number) => boolean;
 
-/** How long a proxy retries a quorum port, in ms. A follower often connects before the new leader opens that port. */
+/** A follower often connects before the new leader opens its quorum port. */
 const quorumRetryMs = 2000;
 const retryEveryMs = 20;
 
-/**
- * Data that a server has sent and the proxy has not delivered yet. `isClosed` is true if the sender has disconnected.
- */
+/** Data that the proxy has not delivered yet. `isClosed`: the sender has disconnected. */
 interface Pending {
   bytes: Uint8Array;
   isClosed: boolean;
@@ -28,23 +23,15 @@ interface Connection {
   /** The server that opened the connection. It is known once its first message has arrived. */
   from: number | undefined;
   readonly to: number;
-  /** The real port of the destination server (`to`), to which the proxy forwards this connection. */
   readonly port: number;
   readonly caller: Socket;
   callee: Socket | undefined;
   readonly forward: Pending;
   readonly backward: Pending;
-  /**
-   * True if one of the two servers on this proxied TCP connection has crashed. From then on, no data is forwarded, but
-   * the other server still sees the connection close.
-   */
+  /** After a crash of either server, no data is forwarded, but the other still sees the connection close. */
   hasCrashedPeer: boolean;
 }
 
-/**
- * The TCP proxies between real servers. They simulate a network partition by holding back the traffic between its
- * sides.
- */
 export class Proxies {
   readonly #ports: ReadonlyMap<number, Ports>;
   /** The proxies of the running servers, by sid. A server that is down has none, so connections to it are refused. */
@@ -56,10 +43,7 @@ export class Proxies {
     this.#ports = ports;
   }
 
-  /**
-   * Starts two TCP proxies for server `sid`: one in front of its election port and one in front of its quorum port.
-   * Resolves to false if a proxy's port is already in use.
-   */
+  /** Resolves to false if a proxy's port is already in use. */
   async open(sid: number): Promise<boolean> {
     const ports = this.#ports.get(sid);
     if (!ports || this.#listeners.has(sid)) return true;
@@ -75,10 +59,7 @@ export class Proxies {
     return !(await Promise.all(opened.map(({ isListening }) => isListening))).includes(false);
   }
 
-  /**
-   * Starts buffering the network traffic between servers that matches the predicate `hold`. Returns a function that
-   * ends the buffering and delivers the buffered data.
-   */
+  /** Returns a function that ends the hold and delivers the buffered data. */
   hold(hold: Hold): () => void {
     this.#holds.add(hold);
     return () => {

@@ -1,24 +1,19 @@
-/** Reserves free ports on loopback. */
 import { randomInt } from "node:crypto";
 import { createServer, type Server } from "node:net";
 import { LabError } from "../error-types.ts";
 import { loopback, type Ports } from "../server-config.ts";
 
-/**
- * The port range for the real ZooKeeper servers that zk-elect starts. The operating system uses higher ports for
- * outgoing connections. So an outgoing connection cannot take a server's port while that server is stopped.
- */
+/** The system uses higher ports for outgoing connections, so those cannot take the port of a stopped server. */
 const range = { first: 10_000, blocks: 200, blockSize: 100 };
 const portsPerServer = 7;
 const maxAttempts = 50;
 
 export interface PortBlock {
-  /** Returns the ports that are reserved for one lab server. `index` counts the servers from 0. */
   portsOf(index: number): Ports;
   release(): void;
 }
 
-/** Reserves a block of ports. It keeps the block's first port open as a lock, so that parallel runs skip this block. */
+/** Keeps the block's first port open as a lock, so that parallel runs skip this block. */
 export async function reservePorts(servers: number): Promise<PortBlock> {
   const count = servers * portsPerServer;
   if (count >= range.blockSize) throw new RangeError(`a block of ports is too small for ${servers} servers`);
@@ -40,7 +35,6 @@ export async function reservePorts(servers: number): Promise<PortBlock> {
   throw new LabError({ kind: "no-ports" });
 }
 
-/** Listens on loopback, and returns whether that succeeded. */
 export function listen(server: Server, port: number): Promise<boolean> {
   return new Promise((resolve) => {
     server.on("error", () => resolve(false)).listen(port, loopback, () => resolve(true));

@@ -1,4 +1,3 @@
-/** Runs the steps of a scenario on real servers. */
 import { relative } from "node:path";
 import type { Action } from "../../scenario/model/cluster.ts";
 import type { Plan } from "../actions.ts";
@@ -7,10 +6,7 @@ import type { Prelude } from "../initial-leader.ts";
 import type { LabRun } from "../result.ts";
 import { Ensemble, type EnsembleOptions } from "./ensemble.ts";
 
-/**
- * Prepares the real ZooKeeper servers on which a scenario will run, without starting them. The caller must call
- * `dispose` on the result.
- */
+/** Starts no server. The caller must call `dispose` on the result. */
 export async function createEnsembleFor(
   plan: Plan,
   options: Pick<EnsembleOptions, "keep" | "zookeeper" | "env" | "onWait"> = {},
@@ -19,12 +15,7 @@ export async function createEnsembleFor(
   return Ensemble.create({ ...options, members, ticks, proxied: true, settings: () => settings });
 }
 
-/**
- * Sets up the initial leader, if any, and runs the scenario steps. The servers keep running afterwards. After a
- * timeout, returns the results so far.
- *
- * @param onStep called with the 0-based index of each step when it begins
- */
+/** The servers keep running afterwards. After a timeout, returns the results so far. `onStep` counts from 0. */
 export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: number) => void): Promise<LabRun> {
   const leaders: (number | null)[] = [];
   let preludeLines = new Map<number, number>();
@@ -42,8 +33,7 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
         leaders.push(leader);
         continue;
       }
-      // Writes from before this step may still be held back on their way to some followers. If this step is a fault,
-      // apply it before delivering those writes. The fault can then destroy them, as it does in the simulation.
+      // Apply a fault before delivering held-back writes, so that it can destroy them, as in the simulation.
       const isFault = action.kind === "fail" || action.kind === "pause" || action.kind === "partition";
       if (!isFault) release();
       await perform(ensemble, action);
@@ -63,17 +53,9 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
   return { leaders, logs: logs.filter(({ text }) => text !== "") };
 }
 
-/**
- * Brings real ZooKeeper servers into a scenario's initial state. First gets `leader` elected, then sends writes until
- * each server has the wanted zxid.
- *
- * If a follower must lag behind, the last writes to it are held back.
- *
- * @returns a function that delivers those writes
- */
+/** Returns a function that delivers the writes that are held back from lagging followers. */
 async function runPrelude(ensemble: Ensemble, { leader, disks, writes }: Prelude): Promise<() => void> {
-  // Make sure that `leader` wins: block all traffic between the other servers during the election. Otherwise they might
-  // elect one of themselves while `leader` is still starting.
+  // Keep the other servers apart, or they might elect one of themselves while `leader` is still starting.
   const openAllLinks = ensemble.hold((_, from, to) => from !== leader && to !== leader);
   await ensemble.start([...disks.keys()]);
   await ensemble.waitFor("the first election", () => ensemble.server(leader).readStatus().state === "LEADING");
@@ -90,10 +72,7 @@ async function runPrelude(ensemble: Ensemble, { leader, disks, writes }: Prelude
   };
 }
 
-/**
- * Sends writes to real servers, but lets only the leader and the servers in `reach` receive them. The writes stay
- * uncommitted until you call the returned function.
- */
+/** Only the leader and `reach` receive the writes, which stay uncommitted until the returned function is called. */
 async function writeWithoutCommit(ensemble: Ensemble, leader: number | null, count: number, reach: readonly number[]) {
   const release = ensemble.hold(
     (channel, from, to) => channel === "quorum" && (from !== leader || !reach.includes(to)),

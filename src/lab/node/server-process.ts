@@ -9,23 +9,15 @@ import { sendFourLetterWord } from "./zookeeper-client.ts";
 
 const mainClass = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
-/**
- * One real ZooKeeper server on this machine, with its folder and its Java process. Start and stop it through the
- * `Ensemble` class.
- */
 export class LabServer {
   readonly sid: number;
   readonly ports: Ports;
-  /** The client address, as `host:port`. */
   readonly address: string;
-  /** The working directory of the process. It contains `configFile`, `logFile` and `dataDir`. */
   readonly folder: string;
   readonly configFile: string;
-  /** The file that collects the server's standard output and standard error, across restarts. */
   readonly logFile: string;
-  /** The folder with `myid` and `version-2`. */
   readonly dataDir: string;
-  /** The state of the server's process. `exited` means that the process ended although `kill` was not called. */
+  /** `exited` means that the process ended although `kill` was not called. */
   #condition: "down" | "running" | "paused" | "exited" = "down";
   #process: ChildProcess | undefined;
   #ended: Promise<unknown> = Promise.resolve();
@@ -46,7 +38,6 @@ export class LabServer {
     return this.#condition;
   }
 
-  /** Replaces the server's data with the given zxids and epochs. */
   writeDisk(disk: Disk): void {
     this.wipe();
     const folder = join(this.dataDir, "version-2");
@@ -77,7 +68,6 @@ export class LabServer {
     return zxids.reduce((last, zxid) => (zxid > last ? zxid : last), 0n);
   }
 
-  /** Sends a command such as `srvr` and returns the answer, or "" if the server is down or silent. */
   sendCommand(word: string): Promise<string> {
     return sendFourLetterWord(this.ports.client, word);
   }

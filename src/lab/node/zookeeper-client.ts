@@ -1,11 +1,10 @@
-/** A minimal ZooKeeper client. It sends writes and four-letter commands such as `srvr` to a server on this machine. */
+/** A minimal ZooKeeper client, for servers on this machine. */
 import { connect, type Socket } from "node:net";
 import { loopback } from "../server-config.ts";
 import { buildConnectRequest, buildWriteRequests } from "../zookeeper-packets.ts";
 
 const answerTimeoutMs = 2000;
 
-/** Sends a command such as `srvr` and returns the answer, or "" if the server is down or silent. */
 export function sendFourLetterWord(port: number, word: string): Promise<string> {
   return new Promise((resolve) => {
     let answer = "";
@@ -32,10 +31,7 @@ export class Writer {
     this.#socket.on("error", () => {}).on("data", (bytes) => this.#receive(bytes));
   }
 
-  /**
-   * True once the ZooKeeper server has replied to everything that this client sends: one ConnectRequest and `count`
-   * writes.
-   */
+  /** Whether the ConnectRequest and all `count` writes have a reply. */
   get isAnswered(): boolean {
     return this.#replies > this.#count;
   }

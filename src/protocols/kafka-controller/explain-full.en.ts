@@ -9,7 +9,7 @@ const partitions = ({ count, names }: Alike) =>
   count <= names.length ? list(names) : `${count} partitions (${names.join(", ")} …)`;
 const who = (leader: number | null) => (leader === null ? "nobody" : `S${leader}`);
 
-/** For each rule that picks a partition's leader, the name of its class in Kafka 0.8 to 1.0. */
+/** The names in Kafka 0.8 to 1.0. */
 export const selectorClassNames: Record<Selector, string> = {
   offline: "OfflinePartitionLeaderSelector",
   reassigned: "ReassignedPartitionLeaderSelector",
@@ -18,12 +18,10 @@ export const selectorClassNames: Record<Selector, string> = {
   "no-op": "NoOpLeaderSelector",
 };
 
-/** Returns a sentence that reports how many committed records were lost in the whole run, and why. */
 export function describeLostTotal(lost: number): string {
   return `During the run, ${plural(lost, "committed record")} ${pluralForm(lost, "was", "were")} lost, because a new partition leader did not have ${pluralForm(lost, "it", "them")}.`;
 }
 
-/** Returns sentences that report how many partitions have a leader at the end, and how many records were lost. */
 function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
   const led =
     offline === 0
@@ -36,7 +34,6 @@ function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): 
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;
 
-/** Returns a sentence with the in-sync replicas before and after a change, or "" if they are the same brokers. */
 function replicasText({ isr, isrWas }: Changed): string {
   if (isr.length === 0 || (isr.length === isrWas.length && isr.every((sid) => isrWas.includes(sid)))) return "";
   return ` The in-sync replicas were ${serversInOrder(isrWas)}, and are now ${serversInOrder(isr)}.`;
@@ -132,17 +129,12 @@ function inSyncText({ partitions: which, by, joined, fell, isr }: Extract<KafkaF
   return `${partitions(which)}: ${changes.join(" ")} The in-sync replicas are now ${serversInOrder(isr)}.`;
 }
 
-/**
- * Describes how many records a Kafka partition lost when broker `sid` became its leader. The text starts like this: "S2
- * lacks 3 committed records."
- */
 export function describeDataLoss(sid: number, which: Alike, committed: number, uncommitted: number): string {
   const lacks = `S${sid} lacks ${plural(committed, "committed record")}${uncommitted > 0 ? ` and ${plural(uncommitted, "uncommitted record")}` : ""}${which.count > 1 ? " in each partition" : ""}.`;
   const isOne = committed === 1 && which.count === 1;
   return `${lacks} ${isOne ? "The committed record is lost, although Kafka had acknowledged it" : "The committed records are lost, although Kafka had acknowledged them"} to clients.`;
 }
 
-/** The English messages of Kafka's full explanation. */
 export const words: FactMessages<KafkaFact> = {
   wonRace: ({ sid, epoch, tried, ...end }) =>
     `S${sid} is the controller (epoch ${epoch}). ${servers(tried)} tried to create /controller, and S${sid}'s request reached ZooKeeper first. ${describeFinalTotals(end)}`,
@@ -295,7 +287,6 @@ export const tableWords: KafkaTableMessages = {
   written: (appended, committed) => `Records: ${appended} appended, ${committed} committed.`,
 };
 
-/** A one-line summary of how Kafka chooses its leaders. The `compare` command prints it. */
 export const decides =
   "the first broker to create /controller wins. It then picks each partition's leader: the first live in-sync replica (Kafka 0.8 to 3.9 with ZooKeeper)";
 export const office = "controller";

@@ -17,31 +17,23 @@ import { describeDataLoss, describeLostTotal, words } from "./explain-full.en.ts
  */
 export type LossReason = Away | "late" | "taken" | "before" | "back";
 
-/** The translatable strings for Kafka's default output: a short explanation and a table of the election. */
 export interface KafkaShortMessages {
   readonly facts: ShortFactMessages<KafkaFact>;
   readonly why: (why: LossReason) => string;
-  /** Describes a scenario step's command, such as "S2 shuts down cleanly". Undefined if the step has no command. */
+  /** Such as "S2 shuts down cleanly". Undefined if the step has no command. */
   readonly command: (action: StepAction) => string | undefined;
-  /**
-   * Returns a short form of a scenario step's command, to label its table row. Undefined if the step has no command.
-   */
+  /** A short form of `command`, for a table row. */
   readonly label: (action: StepAction) => string | undefined;
-  /** The lines that state the election rule. They are printed above the election table. */
   readonly above: (withEpochs: boolean) => readonly string[];
   readonly partitionLeaders: string;
   readonly partitionsLed: (count: number) => string;
-  /** Cell text with a partition's leader and in-sync replicas. */
   readonly partition: (leader: number | null, inSync: readonly number[]) => string;
 }
 
 const partitions = ({ count, names }: Alike) =>
   count <= names.length ? list(names) : `${count} partitions (${names.join(", ")} …)`;
 
-/**
- * Reports how many Kafka partitions have a leader at the end of the run, and how many records were lost. The returned
- * text starts with a space.
- */
+/** The text starts with a space. */
 function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
   const led =
     offline > 0
@@ -54,7 +46,6 @@ function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): 
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;
 
-/** Describes a partition's new leader. The selection rule is explained only the first time it applies. */
 function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
   const { partitions: which, was, fromBefore, leader, replicas, reason } = fact;
   const led =

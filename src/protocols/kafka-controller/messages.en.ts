@@ -1,9 +1,6 @@
-/** Kafka's messages in English. */
-
 import { decides, office, tableWords, words } from "./explain-full.en.ts";
 import { texts as short } from "./explain-short.en.ts";
 
 export const texts = { decides, office, short, tableWords, words };
 
-/** The Kafka messages that every language must provide. */
 export type KafkaMessages = typeof texts;

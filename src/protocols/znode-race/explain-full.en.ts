@@ -3,27 +3,17 @@ import type { FactMessages } from "../presenter.ts";
 import { texts as sessions } from "../zookeeper-clients/explain-full.en.ts";
 import type { RaceFact } from "./explain/explanation-types.ts";
 
-/**
- * One row in the timeline of servers competing to create a leader znode, such as "watch fires". Servers that do the
- * same thing at the same time share a row.
- */
+/** A row of the timeline. Servers that do the same thing at the same time share a row. */
 export type Row =
   | { readonly kind: "crash" | "connects" | "fires" | "first" | "leads" | "learns" | "watches" }
   | { readonly kind: "late" | "reads"; readonly leader: number | null }
   | { readonly kind: "breaks"; readonly of: number; readonly dropped: number }
-  /**
-   * A server's ZooKeeper session expired. The field `of` is the server's id, and `znodes` is the number of znodes
-   * deleted with the session.
-   */
+  /** `znodes` counts those that were deleted with the session of server `of`. */
   | { readonly kind: "expires"; readonly of: number; readonly znodes: number };
 
-/**
- * The translatable strings for tables and `explain --full`, for the election in which servers race to create a znode.
- */
 export interface RaceFullMessages {
   readonly facts: FactMessages<RaceFact>;
   readonly decides: string;
-  /** The lines that state the election rule. They are printed above the election table. */
   readonly above: (partitions: number) => readonly string[];
   readonly table: {
     readonly head: readonly string[];

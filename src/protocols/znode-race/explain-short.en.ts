@@ -13,7 +13,6 @@ import type { RaceFact } from "./explain/explanation-types.ts";
  */
 export type LossReason = Absence | "late" | "before" | "taken";
 
-/** The translatable strings that briefly explain an election in which servers race to create a znode. */
 export interface RaceShortMessages {
   readonly facts: ShortFactMessages<RaceFact>;
   readonly why: (why: LossReason) => string;

@@ -1,5 +1,3 @@
-/** The znode-race messages in simplified Chinese. */
-
 import { texts as words } from "./explain-full.zh-CN.ts";
 import { texts as short } from "./explain-short.zh-CN.ts";
 import type { RaceMessages } from "./messages.en.ts";

@@ -2,10 +2,6 @@ import { texts as tables } from "../../messages/vote-tables.en.ts";
 import type { FactMessages } from "../presenter.ts";
 import type { SessionFact } from "./explain/explanation-types.ts";
 
-/**
- * The English sentences that `explain --full` prints about ZooKeeper sessions and split brain. They are shared by the
- * elections that run on top of ZooKeeper, such as Curator's.
- */
 export const texts: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
   expired({ sid, crashed, since, timeout, znodes }) {

@@ -2,7 +2,6 @@ import { texts as tables } from "../../messages/vote-tables.zh-CN.ts";
 import type { FactMessages } from "../presenter.ts";
 import type { SessionFact } from "./explain/explanation-types.ts";
 
-/** The Simplified Chinese sentences that `explain --full` prints about ZooKeeper sessions and split brain. */
 export const texts: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
   expired({ sid, crashed, since, timeout, znodes }) {

@@ -7,24 +7,18 @@ import type { ShortFactMessages } from "../presenter.ts";
 import type { SessionFact } from "./explain/explanation-types.ts";
 import type { Absence } from "./explain/why-participant-missed-election.ts";
 
-/** The messages about ZooKeeper sessions that every language must provide for short explanations. */
 export interface SessionShortMessages {
   readonly facts: ShortFactMessages<SessionFact>;
-  /** Describes a scenario step as a sentence. For a command such as Curator's `close`, pass its text in `command`. */
+  /** For a command such as Curator's `close`, pass its text in `command`. */
   readonly step: (action: StepAction, command?: string) => string;
-  /** Describes why a server could not take part in the election. */
   readonly away: (standing: Absence) => string;
 }
 
-/** Describes a scenario step that splits the network. Returns undefined for any other step. */
+/** Returns undefined if the step does not split the network. */
 export function describePartition({ partition }: StepAction, words: ElectionTableMessages): string | undefined {
   return Array.isArray(partition) ? words.sides(partition.map(parseSidList)) : undefined;
 }
 
-/**
- * The English sentences that `explain` prints by default about ZooKeeper sessions. They are shared by the elections
- * that run on top of ZooKeeper, such as Curator's.
- */
 export const texts: SessionShortMessages = {
   step: (action, command) =>
     sentence(command ?? describePartition(action, electionTable) ?? electionTable.step(action, undefined)),

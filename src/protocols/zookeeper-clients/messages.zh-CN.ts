@@ -1,5 +1,3 @@
-/** Simplified Chinese messages shared by the protocols that use the ZooKeeper service. */
-
 import { texts as electionTable } from "./election-table.zh-CN.ts";
 import type { ZnodeMessages } from "./messages.en.ts";
 

@@ -1,4 +1,3 @@
-/** Passes each input of a Kafka broker, such as a message or a timer, to the code that handles it. */
 import type { Address, Input, Step } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Reply } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
 import { type Client, clientStep } from "../../zookeeper-clients/algorithm/client-session.ts";
@@ -38,7 +37,6 @@ import {
 
 type BrokerStep = Step<Broker, KafkaMessage, KafkaEvent | StateEvent>;
 
-/** Handles one input of a broker. A broker that is down ignores everything except `start` and `initial-leader`. */
 export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerStep {
   if (input.kind === "initial-leader") {
     const { broker: state, effects } = brokerWithLeader(broker, input.leader, input.up);
@@ -56,10 +54,7 @@ export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerSt
   return stepOf(draft);
 }
 
-/**
- * Returns the messages and timers for a routine input that leaves the Kafka broker's state unchanged, such as a ping.
- * Returns null if the input is not routine.
- */
+/** A fast path for inputs that leave the broker's state unchanged, such as a ping. Returns null for other inputs. */
 function handleRoutineInput(broker: Broker, input: Input<KafkaMessage>): readonly KafkaEffect[] | null {
   if (input.kind === "timer") {
     if (input.name === "ping") return clientStep(broker.client, input).effects;
@@ -79,7 +74,7 @@ function isFollowerOf({ replicas }: Broker, sid: Address): boolean {
   return false;
 }
 
-/** Creates a mutable copy of a broker. It names every field, because `...broker` is many times slower in V8. */
+/** Names every field, because `...broker` is many times slower in V8. */
 function draftOf(broker: Broker, client: Client, effects: readonly KafkaEffect[]): Draft {
   return {
     kind: broker.kind,
@@ -122,7 +117,7 @@ function stepOf(draft: Draft): BrokerStep {
   return { state, effects: draft.effects };
 }
 
-/** Returns a broker's state after a crash. Only its replicas' logs and high watermarks survive. */
+/** Only the replicas' logs and high watermarks survive. */
 export function crashedBroker({ sid, options, initialRecordsBySid, replicas: kept }: Broker): Broker {
   const replicas = [...kept].map(
     ([name, replica]) => [name, { ...replica, leader: null, epoch: -1, waiting: false, led: null }] as const,
@@ -130,7 +125,7 @@ export function crashedBroker({ sid, options, initialRecordsBySid, replicas: kep
   return downBroker(sid, options, initialRecordsBySid, new Map(replicas));
 }
 
-/** Returns a broker's state after its disk is wiped. It still hosts the same partitions, but has no records. */
+/** The broker still hosts the same partitions, but has no records. */
 export function wipedBroker(broker: Broker): Broker {
   const crashed = crashedBroker(broker);
   const replicas = [...crashed.replicas].map(
@@ -206,8 +201,7 @@ function onBrokerMessage(draft: Draft, from: number, message: BrokerMessage): vo
     case "FetchResponse":
       onFetchResponse(draft, from, message.partitions);
       break;
-    // A broker rejected this controller as outdated. Do nothing: the controller resigns when it learns that its
-    // ZooKeeper session has expired.
+    // A rejected controller does nothing. It resigns when it learns that its session has expired.
     case "StaleControllerEpoch":
       break;
   }

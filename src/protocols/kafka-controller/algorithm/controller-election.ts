@@ -1,9 +1,6 @@
 /**
- * Simulates how Kafka's brokers elect a controller. The first broker to create the znode /controller wins
- * (KafkaController.elect, formerly ZookeeperLeaderElector).
- *
- * The winner then sends a second request to ZooKeeper, to increment /controller_epoch. This is how Kafka 2.0 and older
- * work. Newer versions write both znodes in one transaction.
+ * The first broker to create /controller wins (KafkaController.elect, formerly ZookeeperLeaderElector). It increments
+ * /controller_epoch with a second request, as Kafka does up to 2.0. Newer versions write both in one transaction.
  */
 
 import type { Reply, Znode } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
@@ -13,7 +10,6 @@ import { addTask } from "./controller.ts";
 import { changeRole, type Draft, emitEvent, sendToZooKeeper } from "./model/broker-state.ts";
 import { brokerPath, controllerEpochPath, controllerPath } from "./model/znodes.ts";
 
-/** Creates the broker's ephemeral znode under /brokers/ids. Called whenever the broker gets a new session. */
 export function registerBroker(draft: Draft): void {
   const { sid } = draft;
   const path = brokerPath(sid);
@@ -28,14 +24,9 @@ export function registerBroker(draft: Draft): void {
 }
 
 /**
- * Handles ZooKeeper's reply when a Kafka broker tries to create its znode under /brokers/ids.
- *
- * After a quick restart, the znode from before the restart can still exist. The request then fails, and the broker
- * exits. (Kafka 0.8 retried instead.)
- *
- * In Kafka's source, see KafkaServer.startup and:
- * - 0.9 to 1.0: ZkUtils.registerBrokerInZk
- * - 1.1 to 3.9: KafkaZkClient.CheckedEphemeral.getAfterNodeExists
+ * After a quick restart, the broker's old znode can still exist, and the broker exits. Kafka 0.8 retried instead. See
+ * KafkaServer.startup, ZkUtils.registerBrokerInZk (0.9 to 1.0) and KafkaZkClient.CheckedEphemeral.getAfterNodeExists
+ * (1.1 to 3.9).
  */
 export function onRegistrationReply(draft: Draft, reply: Extract<Reply, { kind: "created" | "failed" }>): void {
   const { session } = draft.client;
@@ -49,12 +40,11 @@ export function onRegistrationReply(draft: Draft, reply: Extract<Reply, { kind: 
   watchController(draft);
 }
 
-/** Reads /controller and sets a one-time watch on it. */
 function watchController(draft: Draft): void {
   sendToZooKeeper(draft, (session) => ({ kind: "exists", session, path: controllerPath, watch: true }));
 }
 
-/** Handles a change of /controller: reads the znode and watches it again (ControllerChangeHandler). */
+/** Follows ControllerChangeHandler. */
 export function onControllerWatch(draft: Draft, change: string): void {
   if (draft.controller !== null || !draft.registered) return;
   if (change === "deleted") {
@@ -64,10 +54,7 @@ export function onControllerWatch(draft: Draft, change: string): void {
   watchController(draft);
 }
 
-/**
- * Accepts the owner of /controller as the controller. If the znode does not exist, tries to create it
- * (KafkaController.elect).
- */
+/** Follows KafkaController.elect. */
 export function onControllerRead(draft: Draft, znode: Znode | null): void {
   if (draft.controller !== null) return;
   const { sid } = draft;
@@ -95,10 +82,6 @@ function follow(draft: Draft, { owner }: Znode): void {
   if (draft.shutdown?.isWaitingToRetry === false) requestControlledShutdown(draft);
 }
 
-/**
- * Handles the reply to creating /controller (KafkaController.elect). The winner goes on to read /controller_epoch. A
- * loser accepts the winner as controller.
- */
 export function onControllerCreateReply(draft: Draft, reply: Extract<Reply, { kind: "created" | "failed" }>): void {
   const { sid } = draft;
   if (reply.kind === "created") {
@@ -109,17 +92,14 @@ export function onControllerCreateReply(draft: Draft, reply: Extract<Reply, { ki
   if (reply.znode !== null) follow(draft, reply.znode);
 }
 
-/** Increments /controller_epoch, unless another broker changes it first (KafkaController.incrementControllerEpoch). */
+/** Follows KafkaController.incrementControllerEpoch. */
 export function onEpochRead(draft: Draft, znode: Znode | null): void {
   if (znode === null) return;
   const { path, version } = znode;
   sendToZooKeeper(draft, (session) => ({ kind: "set", session, path, data: String(Number(znode.data) + 1), version }));
 }
 
-/**
- * Handles the reply to incrementing /controller_epoch. On success, the broker becomes the controller. If another broker
- * incremented the epoch first, this broker deletes its /controller znode.
- */
+/** If another broker incremented the epoch first, this broker gives up /controller. */
 export function onEpochRaised(draft: Draft, reply: Extract<Reply, { kind: "done" | "failed" }>): void {
   const { sid } = draft;
   if (reply.kind === "failed" || reply.znode === null) {
@@ -137,10 +117,7 @@ export function onEpochRaised(draft: Draft, reply: Extract<Reply, { kind: "done"
   addTask(draft, { kind: "failover" });
 }
 
-/**
- * Handles the expiry of a broker's ZooKeeper session. The broker resigns if it was the controller, and must register
- * again. It keeps leading or following its partitions.
- */
+/** The broker must register again, but keeps leading or following its partitions. */
 export function onSessionLost(draft: Draft): void {
   const { sid, controller } = draft;
   if (controller !== null) {

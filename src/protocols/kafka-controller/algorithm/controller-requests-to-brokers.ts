@@ -5,10 +5,8 @@ import type { AnnouncedPartition, ControllerRpc } from "./model/network-messages
 import { statePath } from "./model/znodes.ts";
 
 /**
- * Tells the brokers which partitions have changed. Every broker gets UpdateMetadata. The brokers that host a changed
- * partition also get LeaderAndIsr.
- *
- * A new broker is sent the unchanged partitions too. A new controller sends all partitions to all brokers.
+ * Every broker gets UpdateMetadata, and those that host a changed partition also get LeaderAndIsr. A new broker is sent
+ * the unchanged partitions too. A new controller sends all partitions to all brokers.
  */
 export function notifyBrokers(draft: Draft, controller: Controller, work: ActiveTask): void {
   const { task, changed } = work;
@@ -40,19 +38,12 @@ export function notifyBrokers(draft: Draft, controller: Controller, work: Active
   if (task.kind === "shut-down") answerShutDown(draft, controller, task.broker);
 }
 
-/**
- * Returns the broker that led a Kafka partition before the controller updated it in the given task. Returns null if the
- * partition had no leader, and undefined if the task did not update it.
- */
+/** Returns null if the partition had no leader, and undefined if the task did not update it. */
 function previousLeaderOf({ asked }: ActiveTask, partition: string): number | null | undefined {
   return asked.get(statePath(partition))?.previous.leader;
 }
 
-/**
- * Sends Kafka's StopReplica requests from the controller to `broker`. There are two cases:
- * - A partition has moved to other brokers, so `broker` must delete its copy.
- * - `broker` is shutting down, so it must stop replicating, but keeps its data (KafkaController.doControlledShutdown).
- */
+/** A broker deletes a partition that has moved away, but keeps its data when it shuts down (doControlledShutdown). */
 function sendStopReplica(draft: Draft, controller: Controller, broker: number, work: ActiveTask): void {
   const { task, dropped } = work;
   const { epoch: controllerEpoch, partitions } = controller;
@@ -73,10 +64,7 @@ function sendStopReplica(draft: Draft, controller: Controller, broker: number, w
   }
 }
 
-/**
- * Answers a broker's shutdown request with the partitions that it still leads (KafkaController.doControlledShutdown).
- * Partitions with only one replica are left out.
- */
+/** Replies with the replicated partitions that the broker still leads (KafkaController.doControlledShutdown). */
 function answerShutDown(draft: Draft, controller: Controller, broker: number): void {
   const remaining = draft.options.partitions
     .map(({ name }) => name)

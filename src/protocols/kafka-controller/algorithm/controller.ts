@@ -1,12 +1,8 @@
 /**
- * Simulates Kafka's controller, the broker that chooses the leader of each partition.
- *
- * It handles one task at a time (ControllerEventManager). For each task, it reads partition states from ZooKeeper,
- * writes the new states with a version check, and notifies the brokers.
- *
- * A controller that has been replaced must not write any more. In the simulation, its writes fail because its ZooKeeper
- * session has expired. A real controller could write through a new session. To prevent that, Kafka 2.1 and later check
- * /controller_epoch with every write.
+ * The controller handles one task at a time (ControllerEventManager): it reads partition states from ZooKeeper, writes
+ * new ones with a version check, and notifies the brokers. The writes of a replaced controller fail because its session
+ * has expired. A real one could write through a new session, so Kafka 2.1 and later check /controller_epoch with every
+ * write.
  */
 
 import type { Reply, Znode } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
@@ -33,7 +29,6 @@ import {
 
 const emptyProgress = { found: new Map(), asked: ShardedMap.empty, dropped: [], changed: [], kept: [] };
 
-/** Queues a task for the controller (ControllerEventManager.put). Does nothing if this broker is not the controller. */
 export function addTask(draft: Draft, task: Task): void {
   if (draft.controller === null) return;
   draft.controller = { ...draft.controller, tasks: [...draft.controller.tasks, task] };
@@ -64,10 +59,7 @@ function listBrokers(draft: Draft, task: Task): void {
   sendToZooKeeper(draft, (session) => ({ kind: "children", session, path: brokersPath, watch: true }));
 }
 
-/**
- * Handles the list of Kafka brokers in /brokers/ids. Reads each broker's znode, because only its creation zxid reveals
- * a restart.
- */
+/** Reads each broker's znode, because only its creation zxid reveals a restart. */
 export function onBrokersListed(draft: Draft, names: readonly string[]): void {
   const work = draft.controller?.work;
   if (!work?.awaited.get(brokersPath)) return;
@@ -79,7 +71,6 @@ export function onBrokersListed(draft: Draft, names: readonly string[]): void {
   if (sids.length === 0) brokersFound(draft, new Map());
 }
 
-/** Handles the reply to reading /brokers/ids/<sid>. `znode` is null if it was deleted in the meantime. */
 export function onBrokerRead(draft: Draft, sid: number, znode: Znode | null): void {
   const work = draft.controller?.work;
   if (!work?.awaited.get(brokerPath(sid))) return;
@@ -105,8 +96,7 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
     readPartitions(draft, work.task);
     return;
   }
-  // Remove the brokers in `gone` from the controller's list of live brokers. A broker that has restarted is in both
-  // `gone` and `back`, so it is removed now and added again by a later task. Kafka does the same since 2.2.
+  // A restarted broker is in both `gone` and `back`: it is removed now and added by a later task, as since Kafka 2.2.
   const live = new Map([...before].filter(([broker]) => !gone.includes(broker)));
   const tasks: Task[] = [];
   if (gone.length > 0) tasks.push({ kind: "gone", brokers: gone });
@@ -117,7 +107,6 @@ function brokersFound(draft: Draft, found: ReadonlyMap<number, number>): void {
   nextTask(draft);
 }
 
-/** Returns the names of the partitions that a task of the controller may affect. */
 function partitionsOf({ controller, options }: Draft, task: Task): string[] {
   const names = options.partitions.map(({ name }) => name);
   const hasReplicaOn = (broker: number) => (name: string) =>
@@ -148,14 +137,12 @@ function readPartitions(draft: Draft, task: Task): void {
   if (names.length === 0) finishTask(draft);
 }
 
-/** Reads a Kafka partition's state from ZooKeeper, and watches it if the partition is moving to other brokers. */
 function readPartition(draft: Draft, task: Task, name: string): void {
   const isReassigning = draft.controller?.partitions.get(name)?.target !== undefined;
   const watch = isReassigning || task.kind === "reassign" || task.kind === "moving";
   sendToZooKeeper(draft, (session) => ({ kind: "exists", session, path: statePath(name), watch }));
 }
 
-/** Decides on a partition's new state after reading it from ZooKeeper (KafkaController, PartitionStateMachine). */
 export function onPartitionRead(draft: Draft, path: string, znode: Znode | null): void {
   const { controller, sid } = draft;
   const name = partitionOf(path);
@@ -178,10 +165,7 @@ export function onPartitionRead(draft: Draft, path: string, znode: Znode | null)
   finishPartition(draft, path);
 }
 
-/**
- * Handles ZooKeeper's reply after the controller wrote a partition's state. If the state was changed in the meantime,
- * the write fails and the controller reads the state again.
- */
+/** If the state was changed in the meantime, the write fails and the controller reads it again. */
 export function onPartitionWritten(draft: Draft, reply: Extract<Reply, { kind: "done" | "failed" }>): void {
   const { controller } = draft;
   const name = partitionOf(reply.path);
@@ -222,7 +206,6 @@ function finishPartition(draft: Draft, path: string): void {
   if (awaited.size === 0) finishTask(draft);
 }
 
-/** Finishes the controller's current task: notifies the brokers of the changes and starts the next task. */
 function finishTask(draft: Draft): void {
   const { controller, sid } = draft;
   if (!controller?.work) return;
@@ -244,7 +227,6 @@ function finishTask(draft: Draft): void {
   nextTask(draft);
 }
 
-/** Continues the partition reassignments that the previous controller left unfinished. */
 function resumeReassignments(draft: Draft, { partitions }: Controller): void {
   for (const { name } of draft.options.partitions) {
     if (partitions.get(name)?.target) addTask(draft, { kind: "moving", partition: name });

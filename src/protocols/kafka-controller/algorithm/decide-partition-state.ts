@@ -1,8 +1,3 @@
-/**
- * How the controller decides on a partition's leader and replicas, for example after a broker fails
- * (PartitionStateMachine).
- */
-
 import type { Controller, Decision, Task } from "./model/broker-state.ts";
 import type { PartitionChangeReason, PartitionKeptReason } from "./model/events.ts";
 import {
@@ -17,9 +12,7 @@ import {
 } from "./model/partition-leader-selectors.ts";
 import type { StoredPartition } from "./model/znodes.ts";
 
-/**
- * Decides a Kafka partition's new state, or why it cannot change. Returns null if `task` does not affect the partition.
- */
+/** Follows PartitionStateMachine. Returns null if `task` does not affect the partition. */
 export function decidePartitionState(
   controller: Controller,
   task: Task,
@@ -64,10 +57,7 @@ function applyChoice(
   return { next: withChange(controller, stored, { leader: choice.leader, isr: choice.isr }), selector, reason };
 }
 
-/**
- * Updates a partition after brokers have joined or left. Dead brokers are removed from its in-sync replicas. If it has
- * no live leader, a new one is chosen, or else the partition goes offline.
- */
+/** After brokers have joined or left. Without a live leader, a new one is chosen, or the partition goes offline. */
 function decideOnline(
   controller: Controller,
   stored: StoredPartition,
@@ -90,11 +80,7 @@ function decideOnline(
   return { next: withChange(controller, stored, { leader, isr }), selector: "offline", reason: choice.none };
 }
 
-/**
- * Decides the next state of a partition that is moving to the brokers in `target`
- * (KafkaController.onPartitionReassignment). The old replicas stay until all brokers in `target` are in sync. Then the
- * other replicas are removed. A live leader that is in `target` keeps leading.
- */
+/** Follows KafkaController.onPartitionReassignment. The old replicas stay until all of `target` are in sync. */
 function decideReassignment(
   controller: Controller,
   stored: StoredPartition,
@@ -116,10 +102,7 @@ function decideReassignment(
   return { next, selector: stays ? "no-op" : "reassigned", reason: "reassigned" };
 }
 
-/**
- * Removes a broker that is shutting down from a partition's in-sync replicas. If that broker led the partition, chooses
- * a new leader (KafkaController.doControlledShutdown).
- */
+/** Follows KafkaController.doControlledShutdown. */
 function decideShutdown(
   controller: Controller,
   stored: StoredPartition,

@@ -4,12 +4,6 @@ import type { Options } from "./model/options.ts";
 import { controllerPath, decodePartitionState, statePath } from "./model/znodes.ts";
 import type { Service } from "./simulated-zookeeper.ts";
 
-/**
- * Returns the result of a Kafka run.
- *
- * - `leader`: the broker that owns /controller, knows that it is the controller, and can reach ZooKeeper.
- * - `eligible`: the running brokers that can reach ZooKeeper, and so could become the controller.
- */
 export function outcome(
   { states, running, reachable }: ClusterView<Broker | Service>,
   ensemble: Ensemble<Options>,

@@ -9,9 +9,7 @@ const emptyReplica: Replica = {
   ...{ log: { end: 0, epochs: [] }, highWatermark: 0, leader: null, epoch: -1, waiting: false, led: null },
 };
 
-/**
- * Applies a controller's RPC, or rejects it if the broker has seen a higher controller epoch (STALE_CONTROLLER_EPOCH).
- */
+/** Rejects the RPC if the broker has seen a higher controller epoch (STALE_CONTROLLER_EPOCH). */
 export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc): void {
   const { sid, epoch: current } = draft;
   const { controllerEpoch: epoch, kind } = rpc;
@@ -31,14 +29,9 @@ export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc):
   }
   const roleCounts = kind === "LeaderAndIsr" ? applyLeaderAndIsr(draft, rpc.partitions) : applyStopReplica(draft, rpc);
   emitEvent(draft, { type: "accepted", sid, from, rpc: kind, epoch, ...roleCounts });
-  // Start fetching from the partition leaders now, unless this broker is shutting down.
   if (draft.shutdown === null) sendFetches(draft, null);
 }
 
-/**
- * Applies a LeaderAndIsr request, which makes the broker a leader or follower of each listed partition. A partition is
- * skipped if the broker already knows the same or a higher leader epoch.
- */
 function applyLeaderAndIsr(
   draft: Draft,
   partitions: readonly AnnouncedPartition[],

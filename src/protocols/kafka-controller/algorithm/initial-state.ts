@@ -1,5 +1,3 @@
-/** The initial state of brokers and partitions, including scenarios that start with a controller. */
-
 import type { Ensemble } from "../../../simulation/protocol-runner/protocol.ts";
 import { counterOf } from "../../../zxid.ts";
 import { clientWithLeader } from "../../zookeeper-clients/algorithm/client-session.ts";
@@ -12,10 +10,10 @@ import { logOf } from "./model/replica-log.ts";
 import { controllerEpochPath, type StoredPartition, statePath } from "./model/znodes.ts";
 import { fetchIntervalMs } from "./partition-follower.ts";
 
-/** The epoch of the initial controller. Epoch 0 means that there has been no controller. */
+/** Epoch 0 means that there has been no controller. */
 export const initialEpoch = 1;
 
-/** Returns the paths of the persistent znodes, in order of creation. */
+/** In order of creation. */
 export function persistentPaths({ partitions }: Options): string[] {
   return [
     "/brokers",
@@ -26,11 +24,7 @@ export function persistentPaths({ partitions }: Options): string[] {
   ];
 }
 
-/**
- * Returns a partition's initial state in ZooKeeper.
- *
- * @param up the running brokers, or null if the scenario starts with all brokers down
- */
+/** `up` is null if the scenario starts with all brokers down. */
 export function initialStoredPartition(
   { replicas, isr, leader }: Partition,
   up: readonly number[] | null,
@@ -44,22 +38,16 @@ export function initialStoredPartition(
   return { ...whole, ...withoutReplicas(whole, gone) };
 }
 
-/**
- * Returns how many records each broker starts with, by sid. Example: zxid 0x100000005 in the scenario means 5 records.
- */
+/** By sid. For example, zxid 0x100000005 in the scenario means 5 records. */
 export function initialRecordCounts(servers: Ensemble<Options>["servers"]): Map<number, number> {
   return new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
 }
 
-/**
- * Returns how many records of a Kafka partition broker `sid` has at the start. The number is capped so that no replica
- * has more records than the partition's leader.
- */
+/** No replica has more records than the partition's leader. */
 function initialLogEnd({ leader }: Partition, counts: ReadonlyMap<number, number>, sid: number): number {
   return Math.min(counts.get(sid) ?? 0, counts.get(leader) ?? 0);
 }
 
-/** Returns the replicas on a broker's disk before the first scenario step, by partition name. */
 export function initialReplicas(
   { partitions }: Options,
   counts: ReadonlyMap<number, number>,
@@ -82,7 +70,6 @@ interface InitialBroker {
   readonly effects: readonly KafkaEffect[];
 }
 
-/** Returns the initial state and timers of a running broker when `leader` is the initial controller. */
 export function brokerWithLeader(broker: Broker, leader: number, up: readonly number[]): InitialBroker {
   const { sid, options } = broker;
   const { client, effects: session } = clientWithLeader(options.sessionTimeout, initialSession(up, sid));
@@ -121,7 +108,6 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
   };
 }
 
-/** Returns a replica's initial state in a scenario that starts with a running cluster. */
 function replicaWithLeader(replica: Replica, partition: Partition, broker: Broker, up: readonly number[]): Replica {
   const { leader, leaderEpoch: epoch, isr, replicas, controllerEpoch } = initialStoredPartition(partition, up);
   const { log } = replica;

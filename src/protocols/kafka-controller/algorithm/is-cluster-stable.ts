@@ -6,11 +6,8 @@ import { fetchIntervalMs } from "./partition-follower.ts";
 import type { Service } from "./simulated-zookeeper.ts";
 
 /**
- * Whether the cluster is stable, which requires all of these:
- * - all running brokers are registered in ZooKeeper
- * - the controller is idle
- * - every in-sync replica is running and fetches in time
- * - the followers have caught up
+ * Whether all running brokers are registered, the controller is idle, and all followers are caught up and fetch in
+ * time.
  */
 export function isAtRest(
   view: ClusterView<Broker | Service>,
@@ -50,7 +47,6 @@ function isLedPartitionStable(
   return led.asked === null && led.isr.every((other) => other === sid || fetches(other));
 }
 
-/** Whether the leader knows that follower `sid` is in sync and has every record. */
 function isCaughtUp(sid: number, { epoch, log }: Replica, leader: Replica | undefined): boolean {
   if (!leader?.led || leader.epoch !== epoch) return false;
   const { end } = leader.log;

@@ -4,13 +4,10 @@ import { type Broker, type Draft, emitEvent, type KafkaEffect, type Replica } fr
 import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse } from "./model/network-messages.ts";
 import { appendBatch, endOfEpoch, lastEpoch, truncateLog } from "./model/replica-log.ts";
 
-/**
- * The interval between a follower's periodic fetch requests, in ms. The value is the default of Kafka's
- * replica.fetch.wait.max.ms.
- */
+/** The default of replica.fetch.wait.max.ms. */
 export const fetchIntervalMs = 500;
 
-/** Makes the replica follow the leader that the controller has chosen (Partition.makeFollower). */
+/** Follows Partition.makeFollower. */
 export function makeFollower(replica: Replica, { leader, leaderEpoch }: AnnouncedPartition): Replica {
   return { ...replica, leader, epoch: leaderEpoch, led: null, waiting: leader !== null };
 }
@@ -19,12 +16,7 @@ function fetchRequestFor(partition: string, { log, epoch }: Replica): PartitionF
   return { partition, epoch, offset: log.end, last: lastEpoch(log) };
 }
 
-/**
- * Makes a Kafka broker ask the leaders of its partitions for new records. Only replicas whose `waiting` flag is set are
- * included.
- *
- * @param names the partitions to consider, or null for all
- */
+/** Fetches for the replicas that are `waiting`. `names` is null for all partitions. */
 export function sendFetches(draft: Draft, names: ReadonlySet<string> | null): void {
   draft.effects.push(...buildFetches(draft, names, false));
 }
@@ -57,7 +49,6 @@ function buildFetches(
   return effects;
 }
 
-/** Applies a leader's fetch response, and fetches again for each partition that changed. */
 export function onFetchResponse(draft: Draft, from: number, parts: readonly PartitionFetchResponse[]): void {
   const replicas = new Map(draft.replicas);
   const toFetchAgain = new Set<string>();
@@ -72,10 +63,6 @@ export function onFetchResponse(draft: Draft, from: number, parts: readonly Part
   if (toFetchAgain.size > 0) sendFetches(draft, toFetchAgain);
 }
 
-/**
- * Appends the records from the leader's reply. If the leader reports that the logs differ, truncates the follower's log
- * instead.
- */
 function applyFetchResponse(
   draft: Draft,
   replica: Replica,
@@ -103,7 +90,7 @@ function applyFetchResponse(
   return { ...replica, log: grown, highWatermark: newHighWatermark, waiting: fits };
 }
 
-/** Handles a broken connection to broker `sid`. Fetch requests to it are lost, so they are marked to be sent again. */
+/** Fetch requests to `sid` are lost, so they are marked to be sent again. */
 export function onLeaderDisconnected(draft: Draft, sid: number): void {
   const replicas = [...draft.replicas].map(
     ([name, replica]) => [name, replica.leader === sid ? { ...replica, waiting: true } : replica] as const,

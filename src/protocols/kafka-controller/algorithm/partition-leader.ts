@@ -15,7 +15,7 @@ import type { AnnouncedPartition, PartitionFetchRequest, PartitionFetchResponse 
 import { appendRecords, findDivergence, recordsFrom } from "./model/replica-log.ts";
 import { encodePartitionState, partitionOf, statePath } from "./model/znodes.ts";
 
-/** Makes the replica the partition's leader (Partition.makeLeader). */
+/** Follows Partition.makeLeader. */
 export function makeLeader(draft: Draft, replica: Replica, announced: AnnouncedPartition): Replica {
   const { partition, leaderEpoch: epoch, isr, replicas, version, controllerEpoch, target } = announced;
   const { log, highWatermark } = replica;
@@ -27,12 +27,11 @@ export function makeLeader(draft: Draft, replica: Replica, announced: AnnouncedP
   return advanceHighWatermark(draft, partition, { ...replica, leader: draft.sid, epoch, waiting: false, led });
 }
 
-/** Returns the timer that marks follower `sid` as out of sync unless it fetches within replicaLagMs. */
 export function lagTimer({ options }: Pick<Broker, "options">, sid: number): KafkaEffect {
   return { kind: "timer", name: `lag-${sid}`, ms: options.replicaLagMs };
 }
 
-/** Advances a Kafka partition's high watermark, which commits the records that all in-sync replicas have. */
+/** Commits the records that all in-sync replicas have. */
 function advanceHighWatermark(draft: Draft, partition: string, replica: Replica): Replica {
   const { led, log, epoch } = replica;
   if (!led) return replica;
@@ -45,7 +44,6 @@ function advanceHighWatermark(draft: Draft, partition: string, replica: Replica)
   return { ...replica, highWatermark: to };
 }
 
-/** Simulates Kafka producers writing to a broker: appends `count` records to every partition that the broker leads. */
 export function appendClientRecords(draft: Draft, count: number, reach: readonly number[] | undefined): void {
   const replicas = new Map(draft.replicas);
   if (reach) draft.reach = reach;
@@ -63,7 +61,6 @@ export function appendClientRecords(draft: Draft, count: number, reach: readonly
   answerPendingFetches(draft, replicas.keys());
 }
 
-/** Sends new records of the given partitions to the followers that are waiting for them. */
 export function answerPendingFetches(draft: Draft, partitions: Iterable<string>): void {
   const answers = new Map<number, PartitionFetchResponse[]>();
   const replicas = new Map<string, Replica>();
@@ -99,7 +96,7 @@ function respond(
   draft.effects.push({ kind: "send", to, message: { kind: "FetchResponse", partitions, refused }, ...heartbeat });
 }
 
-/** Handles a Kafka follower's fetch request. The leader may delay its reply until it has new records. */
+/** The leader may delay its reply until it has new records. */
 export function onFetchRequest(draft: Draft, from: number, requests: readonly PartitionFetchRequest[]): void {
   draft.effects.push(lagTimer(draft, from));
   if (draft.lagging.has(from)) draft.lagging = new Set([...draft.lagging].filter((sid) => sid !== from));
@@ -143,9 +140,7 @@ function serveFetch(
   return updated;
 }
 
-/**
- * Updates the in-sync replicas: removes slow followers and adds those that caught up (maybeShrinkIsr, maybeExpandIsr).
- */
+/** Removes slow followers and adds those that caught up (maybeShrinkIsr, maybeExpandIsr). */
 export function reviewIsr(draft: Draft, partition: string): void {
   const replica = draft.replicas.get(partition);
   const { led } = replica ?? {};
@@ -170,9 +165,7 @@ function setLed(draft: Draft, partition: string, replica: Replica, led: LeaderPa
   draft.replicas = new Map(draft.replicas).set(partition, { ...replica, led });
 }
 
-/**
- * Handles ZooKeeper's reply to a Kafka leader's update of the in-sync replicas. `znode` is null if the update failed.
- */
+/** `znode` is null if the write failed. */
 export function onIsrWritten(draft: Draft, path: string, epoch: number, znode: Znode | null): void {
   const partition = partitionOf(path);
   const replica = partition === null ? undefined : draft.replicas.get(partition);
@@ -188,7 +181,6 @@ export function onIsrWritten(draft: Draft, path: string, epoch: number, znode: Z
   reviewIsr(draft, partition);
 }
 
-/** Removes follower `sid` from the in-sync replicas after it has not fetched for replicaLagMs. */
 export function onFollowerLag(draft: Draft, sid: number): void {
   draft.lagging = new Set([...draft.lagging, sid]);
   for (const [partition, { led }] of draft.replicas) if (led?.isr.includes(sid)) reviewIsr(draft, partition);

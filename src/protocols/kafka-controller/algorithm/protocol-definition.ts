@@ -53,7 +53,7 @@ export const kafkaController: Protocol<Actor, KafkaMessage, KafkaEvent | StateEv
   wipe: (state) => (state.kind === "broker" ? wipedBroker(state) : state),
   status,
   takesWrites: (state) => state.kind === "broker" && state.role !== "DOWN",
-  // The idle time in ms that ends a scenario step. It outlasts Kafka's session and replica lag timeouts.
+  // Outlasts the session and replica lag timeouts.
   quietMs: ({ options }) => Math.max(options.sessionTimeout, options.replicaLagMs) + 1000,
   outcome,
   atRest: isAtRest,

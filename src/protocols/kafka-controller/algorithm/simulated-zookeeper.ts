@@ -1,4 +1,3 @@
-/** The state of the ZooKeeper service that the brokers use. */
 import type { Address, Ensemble, Input, Step } from "../../../simulation/protocol-runner/protocol.ts";
 import {
   emptyStore,
@@ -26,17 +25,14 @@ export interface Service {
   readonly options: Options;
   readonly counts: ReadonlyMap<number, number>;
   readonly store: Store;
-  /** Whether the trace event that lists the initial partitions has been emitted. */
   readonly hasEmittedPartitions: boolean;
 }
 
-/** Creates a ZooKeeper service with Kafka's persistent znodes and no sessions. */
 export function createInitialService({ servers, options }: Ensemble<Options>): Service {
   const store = withInitialData(emptyStore(persistentPaths(options)), options, null);
   return { kind: "service", options, counts: initialRecordCounts(servers), store, hasEmittedPartitions: false };
 }
 
-/** Fills the simulated ZooKeeper with Kafka's initial data: the state of each partition, and the controller epoch. */
 function withInitialData(store: Store, options: Options, up: readonly number[] | null): Store {
   const data = new Map(
     options.partitions.map((each) => [statePath(each.name), encodePartitionState(initialStoredPartition(each, up))]),
@@ -52,7 +48,6 @@ function withInitialData(store: Store, options: Options, up: readonly number[] |
 
 type ServiceStep = Step<Service, KafkaMessage, KafkaEvent | StateEvent>;
 
-/** Handles one input of the ZooKeeper service, and emits an event if a partition's state changes. */
 export function serviceStep(service: Service, input: Input<KafkaMessage>): ServiceStep {
   const { options } = service;
   if (input.kind === "initial-leader") {
@@ -77,7 +72,6 @@ export function serviceStep(service: Service, input: Input<KafkaMessage>): Servi
   return { state: state === service.store ? service : { ...service, store: state }, effects: allEffects };
 }
 
-/** Returns a trace event if `message` changed a partition's state in ZooKeeper, or else null. */
 function changeOf(before: Store, after: Store, from: Address, message: KafkaMessage): KafkaEvent | null {
   if (message.kind !== "set" || typeof from !== "number") return null;
   const partition = partitionOf(message.path);
@@ -103,7 +97,6 @@ function changeOf(before: Store, after: Store, from: Address, message: KafkaMess
   };
 }
 
-/** Returns the initial ephemeral znodes and watches: all running brokers are registered and watch /controller. */
 function initialZnodesAndWatches(leader: number, up: readonly number[]) {
   const znodes = up.map((sid) => ({ path: brokerPath(sid), data: `${sid}`, owner: sid }));
   const watches = up.map((sid) => ({ sid, path: controllerPath, on: "data" as const }));

@@ -1,7 +1,3 @@
-/**
- * Builds the explanation of a Kafka trace: which broker is the controller and why, followed by what happened in each
- * scenario step.
- */
 import type { StepAction } from "../../../trace/format/events.ts";
 import { lineOf, viewOf } from "../../../trace/trace-view.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../presenter.ts";
@@ -22,7 +18,6 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const { events } = trace;
   const { steps } = viewOf(trace);
   const changes = leaderChanges(events);
-  // True if the last scenario step is Kafka's preferred leader election.
   const endsWithPreferredElection = isPreferredElection(steps.at(-1)?.step.action ?? {});
   const parts = steps.map((step, index): Part<KafkaFact> => {
     const { from, to, number } = step;
@@ -63,7 +58,6 @@ function isPreferredElection({ command }: StepAction): boolean {
   return typeof command === "object" && command !== null && "preferred-election" in command;
 }
 
-/** Describes the brokers and partitions before the first scenario step. */
 function initialStateFacts(trace: KafkaTrace): KafkaStatement[] {
   const [first] = viewOf(trace).ofType("partitions");
   if (!first) return [];
@@ -82,7 +76,6 @@ function finalTotals(trace: KafkaTrace): ReplicaState {
   };
 }
 
-/** Returns each partition's leader at the end of the trace. */
 function partitionsAtEnd({ events }: KafkaTrace): Map<string, number | null> {
   const leaders = new Map<string, number | null>();
   for (const event of events) {

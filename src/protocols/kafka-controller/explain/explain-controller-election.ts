@@ -1,8 +1,3 @@
-/**
- * Explains what happens to the znode /controller in one scenario step: it is deleted, watches fire, and brokers race to
- * create it.
- */
-
 import { type Range, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../presenter.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";
@@ -27,7 +22,6 @@ export function raceFacts(trace: KafkaTrace, from: number, to: number): KafkaSta
   ];
 }
 
-/** Reports each ZooKeeper session that ended, and whether it owned /controller. */
 function sessionEndFacts(view: KafkaView, step: Range, start: number): KafkaStatement[] {
   return view.ofType("session", step).flatMap(({ event, line }): KafkaStatement[] => {
     const { sid, session, change, t } = event;
@@ -35,8 +29,7 @@ function sessionEndFacts(view: KafkaView, step: Range, start: number): KafkaStat
     const gone = view
       .ofType("znode", step)
       .filter(({ event: znode }) => znode.change === "deleted" && znode.session === session);
-    // A registered Kafka broker always has an ephemeral znode. A session without one belonged to a broker that never
-    // registered, so skip it.
+    // A session without an ephemeral znode belonged to a broker that never registered.
     if (gone.length === 0) return [];
     const controller = gone.some(({ event: znode }) => znode.path === controllerPath);
     const lines = [line, ...gone.map((znode) => znode.line)];
@@ -82,10 +75,7 @@ function registrationFacts(view: KafkaView, step: Range): KafkaStatement[] {
   return [{ fact: { kind: "registered", sids }, lines: found.map(({ line }) => line) }];
 }
 
-/**
- * Lists the Kafka brokers that failed to start because they were restarted too soon. Their old ZooKeeper sessions had
- * not expired, so their ids were still registered.
- */
+/** A broker that restarts before its old session has expired cannot register. */
 function failedStartFacts(view: KafkaView, step: Range): KafkaStatement[] {
   return view.ofType("state", step).flatMap(({ event, line }): KafkaStatement[] => {
     return event.reason === "already-registered"
@@ -94,7 +84,6 @@ function failedStartFacts(view: KafkaView, step: Range): KafkaStatement[] {
   });
 }
 
-/** Reports each controller election, with the brokers that tried to create /controller. */
 function electionFacts(view: KafkaView, step: Range, start: number): KafkaStatement[] {
   let attempts: { sid: number; line: number }[] = [];
   return view.ofType("controller", step).flatMap(({ event, line }): KafkaStatement[] => {

@@ -1,5 +1,3 @@
-/** Explains which RPCs the controllers sent in one scenario step, and which of them the brokers rejected. */
-
 import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import { lineOf, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../presenter.ts";
@@ -41,7 +39,6 @@ interface SentRpc {
   readonly arrived: boolean;
 }
 
-/** Lists the controllers' RPCs in the order in which they were sent, and whether each one arrived. */
 function findSentRpcs(events: readonly AnyEvent[], from: number): SentRpc[] {
   const arrivals = new Map<string, number>();
   const sent: SentRpc[] = [];
@@ -77,7 +74,6 @@ function sentRpcFacts(part: readonly AnyEvent[], from: number): KafkaStatement[]
   });
 }
 
-/** Merges consecutive sentences about RPCs from the same controller. */
 export function mergeConsecutiveRpcFacts<F extends Statement<KafkaFact>>(facts: readonly F[]): F[] {
   const merged: F[] = [];
   for (const next of facts) {

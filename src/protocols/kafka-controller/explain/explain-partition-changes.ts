@@ -1,7 +1,3 @@
-/**
- * Explains how Kafka's partitions change in one scenario step. Partitions that change in the same way share a sentence.
- */
-
 import { lineOf, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../presenter.ts";
 import { decodePartitionState, statePath } from "../algorithm/model/znodes.ts";
@@ -11,12 +7,11 @@ import type { AnyEvent, IndexedEvent, KafkaTrace } from "./trace-types.ts";
 
 type KafkaStatement = Statement<KafkaFact> & { readonly label?: string };
 
-/** Up to this many partition changes in a scenario step get one sentence each. With more, similar ones are grouped. */
+/** With more changes in a scenario step, similar ones are grouped. */
 const maxSeparateChanges = 12;
-/** Maximum number of sentences that the explanation spends on groups of similar Kafka partition changes. */
+/** The maximum number of sentences about groups. */
 const maxGroups = 8;
 
-/** Reports which partition leaders the controller chose or kept, in a range of trace events. */
 export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
   const view = viewOf(trace);
   return [
@@ -26,10 +21,8 @@ export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number
 }
 
 /**
- * Finds the Kafka controller's first decision about each partition after the cluster starts. Returns the trace line
- * numbers of those decisions that changed the partition.
- *
- * The result is empty if the scenario begins with a running controller.
+ * Returns the trace lines on which a cluster that starts without a controller first decides on a partition, and changes
+ * it.
  */
 function findFirstDecisions({ events, header }: KafkaTrace): ReadonlySet<number> {
   if (header.cluster.leader != null) return new Set();
@@ -71,7 +64,7 @@ function changedFacts(
   return [...shown, { fact: { kind: "more", partitions }, lines: rest.flat().map(({ line }) => line) }];
 }
 
-/** Returns the brokers that a Kafka partition is being reassigned to, according to the last write to its znode. */
+/** Returns the new replicas of a reassignment, according to the last write to the partition's znode. */
 function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"partition">): readonly number[] {
   if (event.reason !== "reassigning") return [];
   const path = statePath(event.partition);
@@ -153,7 +146,6 @@ function keptFacts(found: readonly IndexedEvent<"kept">[], events: readonly AnyE
   );
 }
 
-/** Maps each of the given trace lines to the partitions that had no leader at that point. */
 function offlineAt(events: readonly AnyEvent[], lines: ReadonlySet<number>): ReadonlyMap<number, ReadonlySet<string>> {
   const found = new Map<number, ReadonlySet<string>>();
   if (lines.size === 0) return found;
@@ -168,7 +160,6 @@ function offlineAt(events: readonly AnyEvent[], lines: ReadonlySet<number>): Rea
   return found;
 }
 
-/** Reports how partition leaders changed their in-sync replicas. */
 export function inSyncFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
   const found = viewOf(trace).ofType("isr", { from, to });
   const difference = (these: readonly number[], those: readonly number[]) =>

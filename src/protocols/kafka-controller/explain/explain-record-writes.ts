@@ -1,5 +1,3 @@
-/** Explains what happens to Kafka's records in one scenario step: which are written, committed, kept or lost. */
-
 import { lineOf, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../presenter.ts";
 import type { KafkaFact } from "./explanation-types.ts";

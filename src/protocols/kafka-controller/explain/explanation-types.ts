@@ -1,15 +1,8 @@
-/**
- * Types for the facts that a Kafka explanation reports, such as which broker became controller. Each language turns
- * them into sentences.
- */
 import type { StepAction } from "../../../trace/format/events.ts";
 import type { PartitionChangeReason, PartitionKeptReason } from "../algorithm/model/events.ts";
 import type { Selector } from "../algorithm/model/partition-leader-selectors.ts";
 
-/**
- * Kafka topic partitions that share one sentence in an explanation, because the same thing happened to them. `count` is
- * their total number, and `names` lists only the first few.
- */
+/** Partitions that share one sentence. `names` lists only the first few. */
 export interface Alike {
   readonly count: number;
   readonly names: readonly string[];

@@ -5,12 +5,11 @@ import { initialEpoch } from "../algorithm/initial-state.ts";
 import type { KafkaFact } from "./explanation-types.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 
-/** Reports the times in one scenario step when there was no controller, or more than one. */
 export function missingOrStaleControllerFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
   return [...vacantFacts(trace, step), ...staleFacts(trace, step)];
 }
 
-/** Reports each period without a controller that begins and ends within the scenario step. */
+/** Only periods that begin and end within the scenario step. */
 function vacantFacts(trace: KafkaTrace, { from, to }: Range): Statement<KafkaFact>[] {
   const { leaderships, vacancies } = viewOf(trace);
   return vacancies.flatMap(({ began, ended }): Statement<KafkaFact>[] => {
@@ -20,10 +19,7 @@ function vacantFacts(trace: KafkaTrace, { from, to }: Range): Statement<KafkaFac
   });
 }
 
-/**
- * Finds the cases in which two Kafka brokers both act as the controller at the same time. The broker with the lower
- * epoch has been replaced but does not know it yet.
- */
+/** Of two brokers that act as the controller, the one with the lower epoch has been replaced. */
 function staleFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
   const { leaderships } = viewOf(trace);
   return leaderships.flatMap((newer, at) => {
@@ -32,7 +28,7 @@ function staleFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
     const overlapping = leaderships.slice(0, at).filter(({ ended }) => !ended || ended.index > began.index);
     return overlapping.flatMap((older) => {
       const stale = epochOf(newer) < epochOf(older) ? newer : older;
-      // Skip the case if the outdated controller stopped in the same millisecond in which the other one took over.
+      // An overlap of 0 ms does not count.
       return stale.ended?.event.t === began.event.t ? [] : [staleFact(trace, stale, began, step)];
     });
   });

@@ -2,20 +2,14 @@
 import { lineOf } from "../../../trace/trace-view.ts";
 import type { AnyEvent, IndexedEvent } from "./trace-types.ts";
 
-/**
- * Describes how many records were kept or lost when a Kafka partition changed its leader.
- *
- * This type is also used when an old leader accepts a write after it has been replaced. The records of that write count
- * as `lost`.
- */
+/** Also describes a write that a replaced leader accepted. Its records count as `lost`. */
 export interface PartitionLeaderChange {
   readonly partition: string;
-  /** The sid of the partition's new leader, or of the replaced leader that accepted a write. */
+  /** The new leader, or the replaced leader that accepted a write. */
   readonly sid: number;
   readonly was: number | null;
-  /** Number of committed records that the new leader lacks. */
   readonly committedLost: number;
-  /** Number of uncommitted Kafka records that survived the change of partition leader. */
+  /** `kept` and `lost` count uncommitted records. */
   readonly kept: number;
   readonly lost: number;
   readonly line: number;
@@ -27,7 +21,6 @@ interface PartitionProgress {
   committed: number;
 }
 
-/** Lists the changes of Kafka partition leaders in trace order, with the records that were kept or lost. */
 export function leaderChanges(events: readonly AnyEvent[]): PartitionLeaderChange[] {
   return replayRecords(events).changes;
 }
@@ -99,20 +92,15 @@ function changeOf(
   };
 }
 
-/** The writes that partition leaders accepted in one scenario step, and which of them were committed. */
 export interface WrittenRecords {
   readonly appended: readonly IndexedEvent<"records">[];
-  /** The writes to Kafka partitions that were committed. */
   readonly committed: readonly IndexedEvent<"records">[];
   readonly commitEvents: readonly IndexedEvent<"records">[];
-  /** The writes that are still undecided: not committed, and not removed from the log. */
+  /** Neither committed nor removed from the log. */
   readonly uncommitted: readonly IndexedEvent<"records">[];
 }
 
-/**
- * Works out which Kafka writes were committed and which are still waiting. A write counts as committed once the broker
- * that appended it reports a commit up to the write's last offset.
- */
+/** A write is committed once the broker that appended it reports a commit up to the write's last offset. */
 export function findWrittenRecords(records: readonly IndexedEvent<"records">[]): WrittenRecords {
   const waiting = new Map<string, IndexedEvent<"records">[]>();
   const appended: IndexedEvent<"records">[] = [];
@@ -141,10 +129,7 @@ export function findWrittenRecords(records: readonly IndexedEvent<"records">[]):
   return { appended, committed, commitEvents, uncommitted: [...waiting.values()].flat() };
 }
 
-/**
- * Returns the Kafka writes that are uncommitted now but get committed later.
- * `waiting` lists the uncommitted writes, and `after` lists the events that follow.
- */
+/** Returns the `waiting` writes that the events in `after` commit. */
 export function findCommittedLater(
   waiting: readonly IndexedEvent<"records">[],
   after: readonly IndexedEvent<"records">[],

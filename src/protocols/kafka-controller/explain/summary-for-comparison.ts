@@ -5,7 +5,6 @@ import { controllerPath } from "../algorithm/model/znodes.ts";
 import { hasUndecidedRecords, leaderChanges } from "./records-kept-after-leader-change.ts";
 import type { KafkaTrace } from "./trace-types.ts";
 
-/** Summarizes a Kafka trace for `compare`: watches fired, attempts to become controller, and lost writes. */
 export function summarize(trace: KafkaTrace): Summary {
   const { events } = trace;
   const view = viewOf(trace);

@@ -1,5 +1,3 @@
-/** Types for Kafka traces and their events. */
-
 import type { ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/query/numbered-event.ts";
 import type { TraceView } from "../../../trace/trace-view.ts";

@@ -1,6 +1,3 @@
-/**
- * Renders Kafka's election table, which shows who owns the znode /controller. A table of partition leaders follows it.
- */
 import { type Range, type TraceView, viewOf } from "../../../trace/trace-view.ts";
 import { renderProtocolElectionTable } from "../../election-table.ts";
 import type { Presenter } from "../../presenter.ts";
@@ -29,8 +26,7 @@ export const renderKafkaElectionTable: NonNullable<Presenter<TracedEvent, KafkaF
   const own = messagesOf(language).short;
   const view = viewOf(trace);
   const before = trace.header.cluster.leader ?? null;
-  // The table shows controller epochs only if two brokers ever acted as controller at the same time. The epochs then
-  // reveal which broker is outdated.
+  // If two brokers ever acted as controller at once, the epochs reveal which one is outdated.
   const withEpochs = view.overlaps.length > 0;
   return renderProtocolElectionTable(trace, options, {
     leaderTitle: messagesOf(language).office,
@@ -59,7 +55,6 @@ export const renderKafkaElectionTable: NonNullable<Presenter<TracedEvent, KafkaF
   });
 };
 
-/** Selects the sentences of the explanation that are also printed below the election table. */
 function isShownInFooter(fact: KafkaFact): boolean {
   if (fact.kind === "changed") return fact.was !== fact.leader;
   return ["ended", "woken", "fenced", "dataLoss", "not-started", "notWritten", "rebalance"].includes(fact.kind);
@@ -73,10 +68,7 @@ function epochAt(view: TraceView<AnyEvent>, index: number): number {
   return Math.max(initialEpoch, ...elected);
 }
 
-/**
- * Builds the table rows that show Kafka brokers rejecting RPCs from an outdated controller. Each outdated controller
- * gets one row.
- */
+/** Each outdated controller gets one row. */
 function fencedRows(view: TraceView<AnyEvent>, range: Range, words: ZnodeElectionTableMessages): ProtocolRow[] {
   return groupByKey(view.ofType("fenced", range), ({ event }) => event.from).flatMap((group) => {
     const [first] = group;

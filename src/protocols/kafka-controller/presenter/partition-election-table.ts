@@ -1,5 +1,3 @@
-/** Renders the table below Kafka's election table. It shows each partition's leader after each scenario step. */
-
 import type { Language } from "../../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../../messages/translations.ts";
 import type { Block } from "../../../render/document.ts";
@@ -36,8 +34,7 @@ export function renderPartitionElectionTable(
   const sids = sidsOf(trace.header.cluster.servers);
   const cellsOf = (partitions: Partitions) =>
     names.length > maxPartitionColumns ? countCells(partitions, sids) : leaderCells(partitions, names, own);
-  // The table's first row shows the initial leaders of the Kafka partitions. That row would be misleading before any
-  // broker has started, so it is left out in that case.
+  // Before any broker has started, a row with the initial leaders would mislead.
   const isUp = [...viewOf(trace).servers.at(first.from).values()].some(({ presence }) => presence !== "off");
   const rows: ElectionTableRow[] = isUp ? [{ label: words.first, cells: cellsOf(before) }] : [];
   for (const { step, to } of steps) {

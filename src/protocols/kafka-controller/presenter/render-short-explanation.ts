@@ -6,14 +6,11 @@ import type { KafkaTrace, TracedEvent } from "../explain/trace-types.ts";
 import type { LossReason } from "../explain-short.en.ts";
 import { messagesOf } from "../translations.ts";
 
-/** Kafka's short explanation: which broker owns /controller, and which partition leaders it chose. */
 export const shortExplanation: NonNullable<Presenter<TracedEvent, KafkaFact>["short"]> = {
   words: (language) => messagesOf(language).short.facts,
   others(trace, language) {
     const { why } = messagesOf(language).short;
     const contenders = lastRace(trace);
-    // Explain why each of the other brokers is not the controller. This applies only if a controller election took
-    // place.
     return contenders ? explainNonLeaders(trace, (sid) => why(whyNot(trace, sid, contenders)), why) : [];
   },
 };

@@ -1,8 +1,3 @@
-/**
- * Renders one scenario step of a Kafka trace as tables: the race to create /controller, and the partitions before and
- * after the step.
- */
-
 import type { Language } from "../../../messages/languages.ts";
 import type { Block, Cell } from "../../../render/document.ts";
 import type { Symbols } from "../../../render/style.ts";
@@ -17,7 +12,7 @@ import type { EventOf, KafkaTrace, KafkaView, TracedEvent } from "../explain/tra
 import type { KafkaTableMessages } from "../table-messages.en.ts";
 import { messagesOf } from "../translations.ts";
 
-/** With more partitions than this, the table is cut to its first few rows (`shortenedRowCount`). */
+/** With more partitions than this, the table is cut to `shortenedRowCount` rows. */
 const maxRows = 12;
 const shortenedRowCount = 6;
 
@@ -59,7 +54,6 @@ function endedLines(view: KafkaView, part: Range, words: KafkaTableMessages): Bl
   });
 }
 
-/** Renders a table of the attempts to create /controller, in order, with their results. */
 function raceBlocks(view: KafkaView, part: Range, words: KafkaTableMessages): Block[] {
   const start = view.trace.events[part.from]?.t ?? 0;
   const controllerEvents = view.ofType("controller", part).map(({ event }) => event);
@@ -74,7 +68,7 @@ function raceBlocks(view: KafkaView, part: Range, words: KafkaTableMessages): Bl
     ];
   });
   if (attempts.length === 0) return [];
-  // Among attempts in the same millisecond, list the winner first, because ZooKeeper received its request first.
+  // Within one millisecond, list the winner first, because ZooKeeper received its request first.
   const rows = attempts.sort((a, b) => a.t - b.t || Number(b.won) - Number(a.won)).map(({ cells }) => cells.map(cell));
   return [
     { kind: "subheading", text: words.raceTitle },
@@ -108,14 +102,12 @@ function fencedLines(view: KafkaView, part: Range, words: KafkaTableMessages): B
 interface Row {
   readonly partition: string;
   readonly replicas: readonly number[];
-  /** The partition's in-sync replicas before the scenario step, and then after each change. */
+  /** Before the scenario step, and then after each change. */
   readonly isrs: readonly (readonly number[])[];
   readonly leaders: readonly (number | null)[];
-  /** The reason for each change to the Kafka partition's leader or replicas, in order. */
   readonly why: readonly string[];
 }
 
-/** Returns one table row per partition, with its state before the scenario step and its changes during the step. */
 function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTableMessages): Row[] {
   const rows = new Map<string, Row>();
   trace.events.slice(0, part.to).forEach((event, at) => {
@@ -201,7 +193,6 @@ function fewNames(names: readonly string[]): string {
     : `${names.slice(0, shortenedRowCount).join(", ")} … (${names.length})`;
 }
 
-/** Builds a table of how many partitions each broker led before and after the scenario step. */
 function countsTable(rows: readonly Row[], words: KafkaTableMessages): Block {
   const led = ({ leaders }: Row) => leaders[0] ?? null;
   const leads = ({ leaders }: Row) => leaders.at(-1) ?? null;
@@ -216,7 +207,6 @@ function countsTable(rows: readonly Row[], words: KafkaTableMessages): Block {
   return { kind: "table", table: { head: words.counts, rows: cells, flexible: undefined } };
 }
 
-/** Reports how many records were written in the scenario step, and how many were kept or lost when leaders changed. */
 function recordLines(trace: KafkaTrace, part: Section<TracedEvent>, words: KafkaTableMessages): Block[] {
   const records = viewOf(trace).ofType("records", part);
   const { appended, committed: done } = findWrittenRecords(records);

@@ -23,7 +23,7 @@ import { counterOf } from "../../../zxid.ts";
 import type { Options, Partition } from "../algorithm/model/options.ts";
 import { validateCommands } from "./validate-scenario-commands.ts";
 
-/** Maximum number of partitions. Larger runs would be slow without showing anything new. */
+/** Larger runs would be slow without showing anything new. */
 export const maxPartitions = 10_000;
 export const maxNameLength = 249;
 
@@ -143,10 +143,7 @@ function options(data: unknown, cluster: Cluster): Options {
   };
 }
 
-/**
- * Spreads the partitions' replicas over the brokers round-robin, starting with the controller. Kafka's AdminUtils
- * starts with a random broker instead.
- */
+/** Round-robin, starting with the controller. Kafka's AdminUtils starts with a random broker instead. */
 function assignReplicas(
   count: number,
   factor: number,
@@ -184,10 +181,7 @@ function validatePartitions(
   });
 }
 
-/**
- * Builds a partition's initial state. The in-sync replica with the most records leads. By default, a replica is in sync
- * if no other replica has more records.
- */
+/** The in-sync replica with the most records leads. By default, only replicas with the most records are in sync. */
 function asPartition({ name, replicas, isr: given }: PartitionData, { servers }: Cluster): Partition {
   const records = new Map(servers.map(({ sid, zxid }) => [sid, counterOf(zxid)]));
   const candidates = given ? replicas.filter((sid) => given.includes(sid)) : replicas;

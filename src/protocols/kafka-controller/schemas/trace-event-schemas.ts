@@ -1,4 +1,3 @@
-/** Schemas of Kafka's trace events. */
 import * as v from "valibot";
 import { count, sid, sids, time as t } from "../../../trace/format/common-field-schemas.ts";
 import { znodeSchemas } from "../../zookeeper-clients/schemas/trace-event-schemas.ts";

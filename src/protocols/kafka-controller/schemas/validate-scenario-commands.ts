@@ -4,7 +4,6 @@ import type { LocatedError } from "../../../errors/input-error.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
 import { findStepCommands, findUnknownSids } from "../../../scenario/normalize/validate-scenario-steps.ts";
 
-/** Returns an error for each unknown partition name or sid in the scenario's commands. */
 export function validateCommands({ steps, servers }: Cluster, partitions: readonly string[]): LocatedError[] {
   const known = new Set(partitions);
   const faultsOf = (path: Path, name: string): LocatedError[] =>
@@ -31,5 +30,4 @@ export function validateCommands({ steps, servers }: Cluster, partitions: readon
   return [...shutDown, ...preferred, ...moved];
 }
 
-/** Maximum number of partition names suggested in an error message. */
 const maxSuggestedNames = 12;

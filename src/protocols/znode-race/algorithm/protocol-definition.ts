@@ -57,13 +57,11 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
     return { state: roleOf(state), leader: state.leaders[0] ?? null, leads };
   },
   quietMs({ options: { sessionTimeout } }: Ensemble<RaceOptions>) {
-    // Wait for one session timeout, so that an idle session can expire. Add two ping intervals, so that a reconnecting
-    // client can learn of the expiry.
+    // A session can expire after a long silence. Two pings let the client notice an expiry.
     return sessionTimeout + 2 * pingIntervalMs(sessionTimeout);
   },
   outcome,
-  // Tells the simulator whether it can stop early. The servers only react to messages from ZooKeeper. So nothing more
-  // will happen once no session is about to open or expire.
+  // The servers only react to ZooKeeper, so nothing more happens once no session is about to open or expire.
   atRest(view, _, latencyMs) {
     const { states } = view;
     const service = states.get("zookeeper");
@@ -84,10 +82,7 @@ function serviceStep(state: Service, input: Input<RaceMessage>): RaceStep {
   return { state: step.state === state.store ? state : { ...state, store: step.state }, effects: step.effects };
 }
 
-/**
- * Fills the simulated ZooKeeper with znodes and watches, for a scenario that starts with a leader. There is one leader
- * znode per data partition. The leader owns them all, and every running server watches them.
- */
+/** The initial leader owns the znodes of all partitions, and every running server watches them. */
 function withLeader(
   { store, timeoutMs }: Service,
   { leader, up }: Extract<Input<RaceMessage>, { kind: "initial-leader" }>,
@@ -102,12 +97,7 @@ function withLeader(
   });
 }
 
-/**
- * Returns the result of the election: the leader is the server that owns the leader znode. An owner that is down or cut
- * off from ZooKeeper does not count.
- *
- * Each data partition has its own leader znode. The result describes partition 1 only.
- */
+/** Describes partition 1 only. An owner that is down or cut off from ZooKeeper does not count. */
 function outcome({ states, running, reachable }: ClusterView<RaceState>): Outcome {
   const service = states.get("zookeeper");
   const isAvailable = (sid: number) => running(sid) && reachable(sid, "zookeeper");

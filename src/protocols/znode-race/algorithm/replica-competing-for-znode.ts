@@ -1,9 +1,6 @@
 /**
- * A server that tries to become leader by being the first to create an ephemeral znode in ZooKeeper. There is one such
- * znode per data partition.
- *
- * All servers watch the znode. When it is deleted, they all try to create it at once. ZooKeeper's documentation warns
- * against this "herd effect".
+ * All servers watch the leader znode of each partition. When it is deleted, they all try to create it at once.
+ * ZooKeeper's documentation warns against this "herd effect".
  */
 import type { Input } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Reply, Request } from "../../zookeeper-clients/algorithm/client-server-messages.ts";
@@ -26,10 +23,7 @@ interface ReplicaStep {
 
 type Role = RaceRoleEvent["to"];
 
-/**
- * Returns the state that the trace shows for a server, such as LEADING. A server has a role in each data partition, but
- * the trace shows only one state. The role in partition 1 is used.
- */
+/** A server has a role in each partition, but the trace shows only that in partition 1. */
 export function roleOf({ up, sid, leaders }: Replica): Role | "DOWN" {
   if (!up) return "DOWN";
   const [first = null] = leaders;
@@ -63,7 +57,7 @@ function begin(draft: Draft, reason: string): void {
   draft.effects.push(roleEvent(draft.replica.sid, "DOWN", "LOOKING", reason));
 }
 
-/** Handles a session change. A disconnected leader keeps leading until ZooKeeper reports that its session expired. */
+/** A disconnected leader keeps leading until ZooKeeper reports that its session expired. */
 function onSessionChange(draft: Draft, change: SessionChange): void {
   const { leaders } = draft.replica;
   if (change === "connected") {
@@ -86,8 +80,7 @@ function onReply(draft: Draft, reply: Reply): void {
       sendRequest(draft, readRequest(draft, partition));
       break;
     case "failed":
-      // A failed create means that the leader znode exists, so read the znode to learn who leads. A failed read means
-      // that the znode is gone, so try to create it.
+      // After a failed create, read the znode to learn who leads. After a failed read, it is gone, so create it.
       sendRequest(draft, reply.request === "create" ? readRequest(draft, partition) : createRequest(draft, partition));
       break;
     case "znode":
@@ -106,7 +99,6 @@ function onReply(draft: Draft, reply: Reply): void {
   }
 }
 
-/** Records whom this replica now considers the partition's leader, and emits trace events for the change. */
 function setLeader(draft: Draft, partition: number, leader: number | null, why: ViewEvent["why"]): void {
   const { replica } = draft;
   if (replica.leaders[partition - 1] === leader) return;
@@ -133,7 +125,6 @@ function createRequest({ replica }: Draft, partition: number): Request | null {
   return { kind: "create", session, path: leaderPath(partition), data, ephemeral: true, sequential: false };
 }
 
-/** Builds the request that reads a partition's leader znode and sets a watch on it. */
 function readRequest({ replica }: Draft, partition: number): Request | null {
   const { session } = replica.client;
   return session === null ? null : { kind: "get", session, path: leaderPath(partition), watch: true };

@@ -5,23 +5,19 @@ import type { ZnodeEvent } from "../../zookeeper-clients/algorithm/session-and-w
 import type { Store } from "../../zookeeper-clients/algorithm/znodes-and-sessions-state.ts";
 
 export interface RaceOptions {
-  /**
-   * Number of data partitions, as in a Kafka topic. Each partition elects its own leader and has a replica on every
-   * server.
-   */
+  /** Each partition elects its own leader, and has a replica on every server. */
   readonly partitions: number;
   readonly sessionTimeout: number;
 }
 
 export type RaceMessage = Request | Reply;
 
-/** A server that has a replica of every partition. */
 export interface Replica {
   readonly kind: "replica";
   readonly sid: number;
   readonly up: boolean;
   readonly client: Client;
-  /** The leader of each partition as far as this replica knows, or null if it knows none. */
+  /** By partition, as far as this replica knows. */
   readonly leaders: readonly (number | null)[];
 }
 
@@ -67,12 +63,10 @@ export type RaceEvent = ZnodeEvent | ViewEvent | WatchCountEvent | RaceRoleEvent
 export type RaceEffect = Effect<RaceMessage, RaceEvent>;
 export type RaceStep = Step<RaceState, RaceMessage, RaceEvent>;
 
-/** Returns the path of a partition's leader znode. Partitions are numbered from 1. */
 export function leaderPath(partition: number): string {
   return `/partition-${partition}/leader`;
 }
 
-/** Returns the partition number in a leader znode path, or null for any other path. */
 export function partitionOf(path: string): number | null {
   const [, digits] = /^\/partition-(\d+)\/leader$/.exec(path) ?? [];
   return digits === undefined ? null : Number(digits);

@@ -21,10 +21,6 @@ import {
 
 type RaceStep = Step<RaceTrace["events"][number]>;
 
-/**
- * Explains a simulated election in which servers race to create a znode in ZooKeeper. The first server to create the
- * znode becomes the leader.
- */
 export function explain(trace: RaceTrace): ProtocolExplanation<RaceFact> {
   const { steps } = viewOf(trace);
   const stepStatistics = steps.map(collectStepStatistics);
@@ -88,10 +84,7 @@ function raceFacts(statistics: StepStatistics): Statement<RaceFact>[] {
   });
 }
 
-/**
- * Finds the servers that believe they lead because of a leftover znode. Such a server created the leader znode in an
- * earlier ZooKeeper session, and now reads its own id there.
- */
+/** Such a server created the leader znode in an earlier session, and now reads its own id there. */
 function ownZnodeFacts({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
   return (events as readonly TracedRaceEvent[]).flatMap((event, at): Statement<RaceFact>[] => {
     if (event.type !== "view" || event.partition !== 1) return [];
@@ -127,10 +120,6 @@ function loadFacts(trace: RaceTrace, { messages, after, tried }: StepStatistics)
   return [{ fact: { kind: "load", messages, held: after, replicas, partitions }, lines: [] }];
 }
 
-/**
- * Measures one simulated run for the `compare` command. Counts how many ZooKeeper watches fired and how often a server
- * tried to create a znode.
- */
 export function summarize(trace: RaceTrace): Summary {
   let watches = 0;
   let count = 0;

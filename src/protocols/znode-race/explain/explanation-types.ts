@@ -65,34 +65,22 @@ export type RaceFact =
   | { readonly kind: "choice" }
   | { readonly kind: "kafka" };
 
-/**
- * Counts of watches, create requests and messages during one scenario step. They show the load on ZooKeeper when
- * servers compete to create a leader znode.
- */
 export interface StepStatistics {
-  /**
-   * Number of znode watches in ZooKeeper when the scenario step begins. If the step crashes a server, that server's
-   * watches are not counted.
-   */
+  /** The watches in ZooKeeper when the step begins, without those of a server that the step crashes. */
   readonly before: number;
-  /** Number of znode watches registered in ZooKeeper when the scenario step ends. */
   readonly after: number;
   readonly fired: number;
-  /** The servers that ZooKeeper notified of a change to a watched znode during this scenario step. */
   readonly woken: readonly number[];
   readonly tried: number;
   readonly refused: number;
-  /** Maps each sid to the number of leader znodes that the server created in this scenario step. */
+  /** The number of leader znodes that each server created. */
   readonly won: ReadonlyMap<number, number>;
-  /**
-   * The competitions to create the znode /partition-1/leader. Each one lists the create requests in order of arrival. A
-   * new competition starts whenever the znode is deleted.
-   */
+  /** The create requests for partition 1, in order of arrival. Each deletion of the znode starts a new race. */
   readonly races: readonly Race[];
   readonly messages: number;
-  /** The times at which the first and the last replica learned of a partition's new leader, by partition number. */
+  /** By partition: when the first and the last replica learned of the new leader. */
   readonly views: ReadonlyMap<number, LeaderDiscovery>;
-  /** The trace lines of the first and last watch that fired. Empty if none fired. */
+  /** The trace lines of the first and the last watch that fired. */
   readonly firedLines: readonly number[];
 }
 
@@ -103,7 +91,6 @@ export interface LeaderDiscovery {
   readonly last: { readonly sid: number; readonly t: number; readonly line: number };
 }
 
-/** Counts the watches, requests and messages in one scenario step. */
 export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEvent>): StepStatistics {
   let before = 0;
   let after = 0;
@@ -162,10 +149,6 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
   return { before, after, fired, woken: [...woken], tried, refused, won, races: run, messages, views, firedLines };
 }
 
-/**
- * Handles a trace event in which a server learns who leads a data partition. Updates `views`, which keeps the first and
- * the last server to learn of each partition's leader.
- */
 function recordView(
   views: Map<number, LeaderDiscovery>,
   { sid, partition, leader, t }: Traced<"view">,

@@ -1,7 +1,3 @@
-/**
- * Renders the overview table for an election in which servers compete to create a znode in ZooKeeper. The table shows
- * which server owns the znode, which servers learn of its deletion, and which server creates it next.
- */
 import { viewOf } from "../../../trace/trace-view.ts";
 import { renderProtocolElectionTable } from "../../election-table.ts";
 import { defaultLeaderTitle, type Presenter } from "../../presenter.ts";
@@ -15,7 +11,6 @@ import { partitionsOf, type RaceFact, type TracedRaceEvent } from "../explain/ex
 import { messagesOf } from "../translations.ts";
 import { shortExplanation } from "./render-short-explanation.ts";
 
-/** Selects the sentences that are printed below the election table. */
 function isShownInFooter(fact: RaceFact): boolean {
   return fact.kind === "expired" ? fact.znodes > 0 : ["herd", "spread", "fence"].includes(fact.kind);
 }

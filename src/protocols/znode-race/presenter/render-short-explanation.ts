@@ -10,9 +10,6 @@ import {
 import type { LossReason } from "../explain-short.en.ts";
 import { messagesOf } from "../translations.ts";
 
-/**
- * Renders the short explanation for the znode-race protocol, in which the first server to create the leader znode wins.
- */
 export const shortExplanation: NonNullable<Presenter<TracedRaceEvent, RaceFact>["short"]> = {
   words: (language) => messagesOf(language).short.facts,
   others(trace, language) {

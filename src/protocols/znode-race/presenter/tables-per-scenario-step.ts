@@ -16,15 +16,12 @@ import { messagesOf } from "../translations.ts";
 
 interface Line {
   readonly t: number;
-  /** The servers that this table row is about. Empty if the row is about ZooKeeper itself. */
+  /** Empty if the row is about ZooKeeper itself. */
   readonly sids: number[];
   readonly row: Row;
 }
 
-/**
- * Renders one scenario step in which servers compete to create leader znodes, one znode per data partition. The output
- * is a timeline and a table of totals. The timeline shows only partition 1, as an example.
- */
+/** Renders a timeline of partition 1, and a table of totals. */
 export function renderSection(
   part: Section<TracedRaceEvent>,
   trace: RaceTrace,
@@ -92,10 +89,7 @@ function linesOf(events: readonly TracedRaceEvent[]): Line[] {
   return lines;
 }
 
-/**
- * Converts a trace event to a table row, or returns null if the event is not shown. `sid` is null in a row about
- * ZooKeeper itself.
- */
+/** Returns null if the event is not shown. `sid` is null in a row about ZooKeeper itself. */
 function lineOf(event: TracedRaceEvent, events: readonly TracedRaceEvent[]): { sid: number | null; row: Row } | null {
   switch (event.type) {
     case "state":

@@ -15,10 +15,6 @@ const shape = objectSchema(["objectSuchAs", "{ partitions: 1000 }"], {
   sessionTimeout: optional(sessionTimeout, "Session timeout in ms; default 6000"),
 });
 
-/**
- * Defines the scenario options for an election in which servers race to create a znode. Also lists the general scenario
- * fields that have no effect on such an election.
- */
 export const znodeRaceExtension: ProtocolExtension<RaceOptions> = {
   schema: shape,
   options: (data) => ({ partitions: 1, sessionTimeout: 6000, ...(data as v.InferOutput<typeof shape> | undefined) }),

@@ -3,12 +3,7 @@ import type { Client } from "./client-session.ts";
 import { pingIntervalMs, readTimeoutMs } from "./sessions.ts";
 import type { Store } from "./znodes-and-sessions-state.ts";
 
-/**
- * Whether it is certain that no ZooKeeper session will begin or expire. Every running server must have a healthy
- * session, and no old session may be left.
- *
- * @param latencyMs the maximum message latency
- */
+/** Whether it is certain that no session will begin or expire. `latencyMs` is the maximum message latency. */
 export function areSessionsStable(
   { sessions }: Store,
   servers: readonly { readonly sid: number; readonly client: Client }[],
@@ -19,7 +14,7 @@ export function areSessionsStable(
   return (
     sessions.size === up.length &&
     up.every(({ sid, client: { session, suspended, timeoutMs } }) => {
-      // A ZooKeeper client keeps its session only if the reply to each ping arrives before its read timeout.
+      // The reply to each ping must arrive before the client's read timeout.
       const inTime = pingIntervalMs(timeoutMs) + 2 * latencyMs < readTimeoutMs(timeoutMs);
       const alive = session !== null && sessions.get(session)?.sid === sid && !suspended;
       return alive && inTime && reachable(sid, "zookeeper");

@@ -17,11 +17,9 @@ export type Znode = {
   readonly czxid: number;
 };
 
-/** A request from a client to the ZooKeeper service. */
 export type Request =
   /** Opens a session. If the client was restarted, its old session remains until it expires. */
   | { readonly kind: "connect"; readonly timeoutMs: number }
-  /** A heartbeat that keeps the session alive. */
   | { readonly kind: "ping"; readonly session: number }
   | { readonly kind: "close"; readonly session: number }
   /** Creates a znode, whose parent must exist. With `sequential`, a ten-digit counter is appended to the path. */
@@ -44,17 +42,12 @@ export type Request =
   | { readonly kind: "delete"; readonly session: number; readonly path: string }
   /** Reads a znode (getData). With `watch`, it sets a watch if the znode exists. */
   | { readonly kind: "get"; readonly session: number; readonly path: string; readonly watch: boolean }
-  /**
-   * ZooKeeper's `exists` request: checks whether a znode is there. With `watch`, it sets a watch even on a missing
-   * znode.
-   */
+  /** With `watch`, it sets a watch even on a missing znode. */
   | { readonly kind: "exists"; readonly session: number; readonly path: string; readonly watch: boolean }
   /** Removes this session's data watch from a znode. */
   | { readonly kind: "removeWatches"; readonly session: number; readonly path: string }
-  /** Lists the names of a znode's children, in order of creation. */
   | { readonly kind: "children"; readonly session: number; readonly path: string; readonly watch: boolean };
 
-/** A reply or notification from the ZooKeeper service to a client. */
 export type Reply =
   | { readonly kind: "connected"; readonly session: number }
   /** The reply to a ping. Like pings, it does not appear in the trace. */
@@ -84,7 +77,6 @@ export type Reply =
   /** The reply to `get` and `exists`. */
   | { readonly kind: "znode"; readonly path: string; readonly znode: Znode | null }
   | { readonly kind: "names"; readonly path: string; readonly names: readonly string[] }
-  /** A notification that one of the session's watches fired. */
   | { readonly kind: "watch"; readonly session: number; readonly path: string; readonly change: WatchEventType }
   /** The reply to any request in an expired session. */
   | { readonly kind: "expired"; readonly session: number };

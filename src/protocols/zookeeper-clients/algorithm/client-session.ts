@@ -1,6 +1,5 @@
 /**
- * The client side of a ZooKeeper session (ClientCnxn): it connects, pings, and notices when ZooKeeper stops answering.
- * Protocols such as Curator pass each message and timer to `clientStep` before they handle it themselves.
+ * The client side of a session (ClientCnxn). A protocol passes each input to `clientStep` before it handles it itself.
  */
 import type { Effect, Input, Message } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Reply, Request } from "./client-server-messages.ts";
@@ -8,14 +7,11 @@ import { pingIntervalMs, pingTimerKey, readTimeoutMs, remainingIntervalRange } f
 
 export interface Client {
   readonly timeoutMs: number;
-  /** The session id, or null if the client has no session or knows that it has expired. */
+  /** Null if the client has no session, or knows that it has expired. */
   readonly session: number | null;
   /** True if ZooKeeper has been silent for two thirds of the session timeout. The session may still be alive. */
   readonly suspended: boolean;
-  /**
-   * Replies that arrived while the client was `suspended`. They are held back until ZooKeeper confirms that the session
-   * is alive.
-   */
+  /** Replies that are held back while the client is `suspended`. */
   readonly late: readonly Reply[];
 }
 
@@ -28,19 +24,15 @@ export interface ClientStep {
   readonly client: Client;
   readonly effects: readonly ClientEffect[];
   readonly sessionChange: SessionChange | null;
-  /**
-   * The replies from ZooKeeper that are ready for the caller, such as Curator's election code. The caller must handle
-   * them in order.
-   */
+  /** The caller must handle these in order. */
   readonly replies: readonly Reply[];
 }
 
-/** Creates a client that has no session yet. */
 export function newClient(timeoutMs: number): Client {
   return { timeoutMs, session: null, suspended: false, late: [] };
 }
 
-/** Creates a ZooKeeper client that is already connected, for a scenario that starts with a leader. */
+/** Creates a client that is already connected, for a scenario that starts with a leader. */
 export function clientWithLeader(timeoutMs: number, session: number): Omit<ClientStep, "sessionChange" | "replies"> {
   const together = pingTimerKey(session);
   const effects: ClientEffect[] = [
@@ -50,10 +42,7 @@ export function clientWithLeader(timeoutMs: number, session: number): Omit<Clien
   return { client: { ...newClient(timeoutMs), session }, effects };
 }
 
-/**
- * Handles an input that concerns the client's ZooKeeper session, such as a ping timer or a reply. Other inputs leave
- * the client unchanged.
- */
+/** Inputs that do not concern the session leave the client unchanged. */
 export function clientStep<M extends Message>(client: Client, input: Input<M>): ClientStep {
   switch (input.kind) {
     case "start":

@@ -1,4 +1,3 @@
-/** Handles client requests in the ZooKeeper service. */
 import type { Message } from "../../../simulation/protocol-runner/protocol.ts";
 import type { Reply, Request } from "./client-server-messages.ts";
 import type { ZnodeEvent } from "./session-and-watch-trace-events.ts";
@@ -32,7 +31,6 @@ export function isRequest(message: Message): message is Request {
   return requestKinds.has(message.kind);
 }
 
-/** Handles a request and replies to it. A request in an unknown session gets an `expired` reply. */
 export function handleRequest(draft: Draft, sid: number, request: Request): void {
   if (request.kind === "connect") {
     openSession(draft, sid, request.timeoutMs);
@@ -78,7 +76,7 @@ function answer(draft: Draft, sid: number, request: Exclude<Request, { kind: "co
   }
 }
 
-/** Creates a znode and fires the watches (PrepRequestProcessor.pRequest2TxnCreate, DataTree.createNode). */
+/** Follows PrepRequestProcessor.pRequest2TxnCreate and DataTree.createNode. */
 function create(draft: Draft, sid: number, request: Extract<Request, { kind: "create" }>): void {
   const { data, ephemeral, sequential, session } = request;
   const parent = parentOf(request.path);
@@ -99,7 +97,7 @@ function create(draft: Draft, sid: number, request: Extract<Request, { kind: "cr
   triggerWatches(draft, "children", parent, "children");
 }
 
-/** Sets a znode's data if the version matches (PrepRequestProcessor.checkAndIncVersion, DataTree.setData). */
+/** Follows PrepRequestProcessor.checkAndIncVersion and DataTree.setData. */
 function set(draft: Draft, sid: number, request: Extract<Request, { kind: "set" }>): void {
   const { path, data, version } = request;
   const znode = draft.znodes.get(path);
@@ -147,7 +145,7 @@ function children(draft: Draft, sid: number, request: Extract<Request, { kind: "
   reply(draft, sid, { kind: "names", path, names });
 }
 
-/** Removes a data watch (DataTree.removeWatch). Fails if the watch has already fired (NoWatcherException). */
+/** Fails if the watch has already fired (NoWatcherException). */
 function unwatch(draft: Draft, sid: number, request: Extract<Request, { kind: "removeWatches" }>): void {
   const { path, session } = request;
   const znode = draft.znodes.get(path) ?? null;

@@ -1,9 +1,6 @@
 const shardCount = 64;
 
-/**
- * An immutable map: `with` and `without` return a new map. The entries are spread over small shards, and an update
- * copies only one shard, so it stays cheap with thousands of znodes.
- */
+/** An immutable map. An update copies only one small shard, so it stays cheap with thousands of znodes. */
 export class ShardedMap<V> {
   static readonly empty: ShardedMap<never> = new ShardedMap<never>(
     Array.from({ length: shardCount }, () => new Map<string, never>()),

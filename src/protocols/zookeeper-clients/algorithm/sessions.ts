@@ -1,15 +1,8 @@
-/**
- * Tracks client sessions. A session stays alive while the ZooKeeper ensemble hears from the client
- * (SessionTrackerImpl).
- */
 import { dropWatches } from "./watches.ts";
 import { deleteZnode } from "./znode-tree.ts";
 import { type Draft, emitEvent, reply, type Session, type StoreEffect } from "./znodes-and-sessions-state.ts";
 
-/**
- * Returns the time between an idle client's pings, in ms (ClientCnxn.SendThread.run). It is at most a third of the
- * session timeout, and at most 10 seconds.
- */
+/** The time between an idle client's pings (ClientCnxn.SendThread.run). */
 export function pingIntervalMs(timeoutMs: number): number {
   const third = Math.floor(timeoutMs / 3);
   return Math.min(third, Math.max(1000, third - 1000), 10_000);
@@ -21,20 +14,16 @@ export function readTimeoutMs(timeoutMs: number): number {
 }
 
 /**
- * Returns the least and the most time that can remain on an idle ZooKeeper session's timer, in ms. Each ping restarts
- * the timer, and the last ping was less than one ping interval ago.
- *
- * @param durationMs the timer's full duration, which must be at least the ping interval
+ * The time that can remain on a timer of an idle session, which each ping restarts. `durationMs` must be at least the
+ * ping interval.
  */
 export function remainingIntervalRange(durationMs: number, timeoutMs: number): readonly [min: number, max: number] {
   return [durationMs - pingIntervalMs(timeoutMs) + 1, durationMs];
 }
 
 /**
- * Returns a key that keeps the timers of one ZooKeeper session in step with each other.
- *
- * All of these timers count from the session's last ping. When a scenario begins, the simulator picks the time of that
- * ping at random. Timers with the same key get the same pick.
+ * All timers of a session count from its last ping, whose time is random when a scenario begins. Timers with the same
+ * key get the same pick.
  */
 export function pingTimerKey(session: number): string {
   return `ping of session ${session}`;
@@ -46,12 +35,12 @@ export function timerOf(session: number): string {
   return `${timerPrefix}${session}`;
 }
 
-/** Restarts a session's expiry timer. Called for every message from the client (SessionTrackerImpl.touchSession). */
+/** Called for every message from the client (SessionTrackerImpl.touchSession). */
 export function touchSession(number: number, { timeoutMs }: Session): StoreEffect {
   return { kind: "timer", name: timerOf(number), ms: timeoutMs };
 }
 
-/** Opens a new session for a client (SessionTrackerImpl.createSession). */
+/** Follows SessionTrackerImpl.createSession. */
 export function openSession(draft: Draft, sid: number, timeoutMs: number): void {
   const session = ++draft.lastSession;
   draft.sessions = new Map(draft.sessions).set(session, { sid, timeoutMs });
@@ -60,10 +49,7 @@ export function openSession(draft: Draft, sid: number, timeoutMs: number): void 
   reply(draft, sid, { kind: "connected", session });
 }
 
-/**
- * Ends a session and deletes its ephemeral znodes (DataTree.killSession). The session's watches are removed first, so
- * that the deletions do not fire them.
- */
+/** Follows DataTree.killSession. The session's watches are removed first, so that its deletions do not fire them. */
 export function endSession(draft: Draft, session: number, change: "expired" | "closed"): void {
   const ended = draft.sessions.get(session);
   if (ended === undefined) return;

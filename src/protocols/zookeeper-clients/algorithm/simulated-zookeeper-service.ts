@@ -19,7 +19,7 @@ import { noWatches } from "./watches.ts";
 import { addWatch, addZnode } from "./znode-tree.ts";
 import { draftOf, finishDraft, type Store, type StoreEffect, type StoreStep } from "./znodes-and-sessions-state.ts";
 
-/** Creates the state of a ZooKeeper service without sessions. `paths` lists its persistent znodes, parents first. */
+/** `paths` lists the persistent znodes, parents first. */
 export function emptyStore(paths: readonly string[] = []): Store {
   const draft = draftOf({
     sessions: new Map(),
@@ -35,10 +35,7 @@ export function emptyStore(paths: readonly string[] = []): Store {
   return finishDraft(draft).state;
 }
 
-/**
- * Returns the session id of a ZooKeeper client that is already connected when the scenario starts. The clients in `up`
- * get the ids 1, 2, 3 and so on.
- */
+/** The clients that are connected when the scenario starts get the session ids 1, 2, 3 and so on. */
 export function initialSession(up: readonly number[], sid: number): number {
   return up.indexOf(sid) + 1;
 }
@@ -46,15 +43,12 @@ export function initialSession(up: readonly number[], sid: number): number {
 export interface InitialLeadership {
   readonly up: readonly number[];
   readonly timeoutMs: number;
-  /** The ephemeral znodes with their full paths and owners, in order of creation. */
+  /** The ephemeral znodes, in order of creation. */
   readonly znodes: readonly { readonly path: string; readonly data: string; readonly owner: number }[];
   readonly watches: readonly { readonly sid: number; readonly path: string; readonly on: "data" | "children" }[];
 }
 
-/**
- * Puts the simulated ZooKeeper service into the state after a finished election. Adds the given sessions, znodes and
- * watches, so that a scenario can start with a leader in place.
- */
+/** Returns the state after a finished election, for a scenario that starts with a leader. */
 export function storeWithLeader(store: Store, leadership: InitialLeadership): StoreStep {
   const { up, timeoutMs } = leadership;
   const draft = draftOf(store);
@@ -69,9 +63,8 @@ export function storeWithLeader(store: Store, leadership: InitialLeadership): St
   return finishDraft(draft);
 }
 
-/** Handles one input of the ZooKeeper service, such as a client's request or a session's timeout. */
 export function storeStep<M extends Message>(store: Store, input: Input<M>): StoreStep {
-  // Answer a client's ping without copying the ZooKeeper service's state. Most inputs are pings, so this saves time.
+  // Most inputs are pings, so answer them without copying the state.
   if (input.kind === "message" && input.message.kind === "ping") {
     const { session: number } = input.message as Message as Extract<Request, { kind: "ping" }>;
     const session = store.sessions.get(number);

@@ -5,16 +5,13 @@ export type Watches = ShardedMap<readonly number[]>;
 
 export const noWatches: Watches = ShardedMap.empty;
 
-/** Returns a copy of `watches` in which the session watches `path`. Returns null if it already does. */
+/** Returns null if the session already watches `path`. */
 export function setWatch(watches: Watches, path: string, session: number): Watches | null {
   const sessions = watches.get(path) ?? [];
   return sessions.includes(session) ? null : watches.with(path, [...sessions, session]);
 }
 
-/**
- * Returns a copy of `watches` without the session's watch on `path` (WatchManager.removeWatcher). Returns null if there
- * is no such watch.
- */
+/** Returns null if there is no such watch (WatchManager.removeWatcher). */
 export function withoutWatch(watches: Watches, path: string, session: number): Watches | null {
   const sessions = watches.get(path) ?? [];
   if (!sessions.includes(session)) return null;
@@ -22,9 +19,7 @@ export function withoutWatch(watches: Watches, path: string, session: number): W
   return others.length > 0 ? watches.with(path, others) : watches.without(path);
 }
 
-/**
- * Removes all watches of a session (WatchManager.removeWatcher). Returns the remaining watches and the number removed.
- */
+/** Removes all watches of a session (WatchManager.removeWatcher). */
 export function dropWatches(watches: Watches, session: number): { readonly left: Watches; readonly dropped: number } {
   let left = watches;
   let dropped = 0;

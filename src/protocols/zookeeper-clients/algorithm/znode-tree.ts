@@ -1,25 +1,19 @@
-/** The znode tree and its watches (DataTree, WatchManager). */
-
 import type { WatchEventType, Znode } from "./client-server-messages.ts";
 import type { ZnodeEvent } from "./session-and-watch-trace-events.ts";
 import { setWatch, withoutWatch } from "./watches.ts";
 import { type Draft, emitEvent, reply } from "./znodes-and-sessions-state.ts";
 
-/** Returns a znode's children, in order of creation. */
+/** In order of creation. */
 export function childrenOf(draft: Draft, path: string): Znode[] {
   const found = [...draft.znodes.values()].filter((znode) => parentOf(znode.path) === path);
   return found.sort((a, b) => a.czxid - b.czxid);
 }
 
-/** Returns the parent path: `/a` for `/a/b`, and `/` for `/a`. */
 export function parentOf(path: string): string {
   return path.slice(0, Math.max(1, path.lastIndexOf("/")));
 }
 
-/**
- * Creates a znode, which is ephemeral if it has a session (DataTree.createNode). The parent must exist, and the path
- * must be free.
- */
+/** Follows DataTree.createNode. The parent must exist, and the path must be free. */
 export function addZnode(draft: Draft, path: string, data: string, session: number | null): Znode {
   const owner = session === null ? null : (draft.sessions.get(session)?.sid ?? null);
   const znode: Znode = { path, owner, session, data, version: 0, czxid: ++draft.lastZxid };
@@ -29,10 +23,7 @@ export function addZnode(draft: Draft, path: string, data: string, session: numb
   return znode;
 }
 
-/**
- * Deletes a znode and fires its watches (DataTree.deleteNode). A session that watches both the data and the children is
- * notified once.
- */
+/** Follows DataTree.deleteNode. A session that watches both the data and the children is notified once. */
 export function deleteZnode(
   draft: Draft,
   znode: Znode,
@@ -48,7 +39,7 @@ export function deleteZnode(
   triggerWatches(draft, "children", parentOf(path), "children");
 }
 
-/** Sets a watch, unless the session already has one of the same kind on that path (WatchManager.addWatch). */
+/** Follows WatchManager.addWatch. */
 export function addWatch(draft: Draft, on: "data" | "children", path: string, session: number): void {
   const watches = setWatch(on === "data" ? draft.dataWatches : draft.childWatches, path, session);
   if (watches === null) return;
@@ -71,9 +62,7 @@ export function removeWatch(draft: Draft, path: string, session: number): boolea
 }
 
 /**
- * Fires and removes the watches on a path (WatchManager.triggerWatch), and returns their sessions.
- *
- * @param notified sessions that were already notified of this change and get no second notification
+ * Follows WatchManager.triggerWatch, and returns the watching sessions. Those in `notified` get no second notification.
  */
 export function triggerWatches(
   draft: Draft,

@@ -14,7 +14,7 @@ export interface Store {
   readonly znodes: ShardedMap<Znode>;
   readonly dataWatches: Watches;
   readonly childWatches: Watches;
-  /** The total number of data watches and child watches that the simulated ZooKeeper service holds. */
+  /** The number of data watches and child watches. */
   readonly held: number;
   /**
    * Number of children ever created under each path (StatPersisted.cversion). It becomes the next sequential znode's
@@ -29,15 +29,10 @@ export type StoreEffect = Effect<Reply, ZnodeEvent>;
 
 export type StoreStep = Step<Store, Reply, ZnodeEvent>;
 
-/**
- * A mutable copy of the ZooKeeper service's state, used while one input is handled. `effects` collects the replies,
- * timers and trace events.
- */
+/** A mutable copy of the service's state while it handles one input. */
 export type Draft = { -readonly [K in keyof Store]: Store[K] } & { readonly effects: StoreEffect[] };
 
-/**
- * Creates a mutable copy of the service's state. It names every field, because `...store` is many times slower in V8.
- */
+/** Names every field, because `...store` is many times slower in V8. */
 export function draftOf(store: Store): Draft {
   const { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid } = store;
   return { sessions, znodes, dataWatches, childWatches, held, cversions, lastSession, lastZxid, effects: [] };

@@ -1,4 +1,3 @@
-/** Explains expired sessions, two leaders at once, and periods without a leader, for protocols that use ZooKeeper. */
 import type { StepAction } from "../../../trace/format/events.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Leadership } from "../../../trace/query/leadership-periods.ts";
@@ -90,7 +89,6 @@ function findCrashIndex<E extends OwnEvent>(events: readonly ProtocolEvent<E>[],
   });
 }
 
-/** Reports the servers that learned in this scenario step that their session had expired. */
 export function expiryNoticeFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   { events, from, start }: Step<ProtocolEvent<E>>,
@@ -114,21 +112,17 @@ export function expiryNoticeFacts<E extends OwnEvent>(
   });
 }
 
-/** Sorts an explanation's sentences by time. Sentences that have no trace line, or report a split brain, come last. */
+/** Sorts by time. Sentences that have no trace line, or report a split brain, come last. */
 export function sortFacts<F extends { readonly kind: string }>(statements: readonly Statement<F>[]): Statement<F>[] {
   const lineOf = ({ fact, lines }: Statement<F>) => {
-    // A sentence about an expired session cites up to two trace lines: the crash, then the expiry. Sort it by the
-    // expiry.
+    // An expiry cites the crash first, if there was one.
     const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
     return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
   };
   return [...statements].sort((a, b) => (lineOf(a) < lineOf(b) ? -1 : lineOf(a) > lineOf(b) ? 1 : 0));
 }
 
-/**
- * Finds the split brains that begin in this scenario step. A split brain begins when a server becomes leader while
- * another server still leads.
- */
+/** Finds the split brains that begin in this scenario step. */
 export function leaderOverlapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -151,10 +145,6 @@ export function leaderOverlapFacts<E extends OwnEvent>(
   });
 }
 
-/**
- * Reports the split brains (two leaders at once) that begin in this scenario step. If there are any, adds advice on
- * fencing, which blocks writes from the old leader.
- */
 export function overlapAndFencingFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,
@@ -175,10 +165,7 @@ function linesOf({ began, ended }: Leadership): number[] {
   return [began, ended].flatMap((moment) => (moment ? [moment.line] : []));
 }
 
-/**
- * Reports how long the cluster had no leader before a new leader took over in this scenario step. The wait for the very
- * first leader is not reported.
- */
+/** The wait for the very first leader is not reported. */
 export function leaderlessGapFacts<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
   step: Step<ProtocolEvent<E>>,

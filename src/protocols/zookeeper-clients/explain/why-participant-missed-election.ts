@@ -1,19 +1,10 @@
-/**
- * Finds out why an application server could not take part in a leader election. For example, it was down, paused or cut
- * off from ZooKeeper.
- */
-
 import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
 import type { TraceView } from "../../../trace/trace-view.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 
 export type Absence = "off" | "down" | "stopped" | "paused" | "cut-off";
 
-/**
- * Returns why a server cannot take part in the election, such as "down" or "paused". Returns undefined if it can.
- *
- * @param index the server's state is taken from just before this trace event
- */
+/** Returns why a server cannot take part in the election just before event `index`, or undefined if it can. */
 export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): Absence | undefined {
   const status = view.servers.of(sid, index);
   if (!status) return "off";
@@ -22,10 +13,7 @@ export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, i
   return presence === "failed" ? "down" : presence;
 }
 
-/**
- * Returns whether a client can reach the simulated ZooKeeper service. In a network partition, only the largest group of
- * clients can. On a tie, the group that is listed first counts as the largest.
- */
+/** In a network partition, only the largest group can. On a tie, the group that is listed first wins. */
 function reachesZooKeeper<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): boolean {
   const change = view.steps.findLast(({ from, step: { action } }) => from < index && (action.partition || action.heal));
   const sides = change?.step.action.partition;

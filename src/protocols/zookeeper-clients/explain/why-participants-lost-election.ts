@@ -4,13 +4,7 @@ import { viewOf, type WholeTrace } from "../../../trace/trace-view.ts";
 import type { ServerGroupFact } from "../../presenter.ts";
 import { type Absence, absenceOf } from "./why-participant-missed-election.ts";
 
-/**
- * Explains why the other servers lost, in an application that elects its leader through ZooKeeper. Servers with the
- * same reason are grouped.
- *
- * @param whyNot returns the reason for a server that was able to take part
- * @param whyAbsent returns the reason for a server that is not running or cannot reach ZooKeeper
- */
+/** Groups the other servers by why they lost. `whyNot` is for those that were able to take part. */
 export function explainNonLeaders<E extends AnyEvent>(
   trace: WholeTrace<E>,
   whyNot: (sid: number) => string,

@@ -2,10 +2,8 @@ import type { ArrowLabel } from "../../../render/mermaid.ts";
 import type { MessageEvent } from "../../../trace/format/protocol-events.ts";
 
 /**
- * Returns the sequence diagram's label for a message to or from a ZooKeeper client, such as "NodeExists". Returns
- * undefined for messages that the diagram leaves out.
- *
- * @param onlyPath if given, messages about other znodes get no label
+ * Returns undefined for messages that the sequence diagram leaves out, such as those about other znodes than
+ * `onlyPath`.
  */
 export function labelZnodeMessage({ kind, content = {} }: MessageEvent, onlyPath?: string): ArrowLabel | undefined {
   const { path, change, reason } = content;
@@ -19,7 +17,7 @@ export function labelZnodeMessage({ kind, content = {} }: MessageEvent, onlyPath
   return kind === "failed" && reason === "exists" ? { text: "NodeExists", kind: "reply" } : undefined;
 }
 
-/** Shortens a list of child znodes to `[first, ...]`, because only the first one decides who leads. */
+/** Only the first child decides who leads. */
 function abbreviateNames(names: unknown): string {
   const [first = "", ...rest] = Array.isArray(names) ? names : [];
   return `[${first}${rest.length > 0 ? ", ..." : ""}]`;

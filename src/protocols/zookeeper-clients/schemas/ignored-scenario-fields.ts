@@ -1,9 +1,6 @@
 import { type IgnorableField, zookeeperOnlyFields } from "../../../scenario/model/protocol-specific-fields.ts";
 
-/**
- * Scenario fields that the Curator and znode-race protocols ignore. Their servers are only clients of ZooKeeper, and
- * store no data themselves.
- */
+/** Curator and znode-race ignore these fields, because their servers store no data themselves. */
 export const serverOnlySettings: readonly IgnorableField[] = [
   "zxid",
   "epoch",

@@ -1,4 +1,3 @@
-/** Schemas of the ZooKeeper service's trace events, shared by the protocols that use it. */
 import * as v from "valibot";
 import { count, sid, time as t } from "../../../trace/format/common-field-schemas.ts";
 

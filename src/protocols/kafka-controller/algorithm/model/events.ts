@@ -1,4 +1,3 @@
-/** The trace events of Kafka brokers. Events of the ZooKeeper service are defined in `zookeeper-clients/`. */
 import type { ZnodeEvent } from "../../../zookeeper-clients/algorithm/session-and-watch-trace-events.ts";
 import type { Selector } from "./partition-leader-selectors.ts";
 
@@ -34,10 +33,7 @@ export type PartitionKeptReason =
 
 export type KafkaEvent =
   | ZnodeEvent
-  /**
-   * A trace event that lists the initial partitions and each broker's number of records. It is emitted once, in the
-   * first scenario step.
-   */
+  /** The initial partitions and each broker's number of records. Emitted once, in the first scenario step. */
   | {
       readonly type: "partitions";
       readonly partitions: readonly PartitionEntry[];
@@ -160,7 +156,6 @@ export type KafkaEvent =
   /** A broker completed a controlled shutdown. `remaining` lists the partitions that it still led. */
   | { readonly type: "left"; readonly sid: number; readonly remaining: readonly string[] };
 
-/** A broker's state change, in the format shared by all protocols. */
 export interface StateEvent {
   readonly type: "state";
   readonly sid: number;

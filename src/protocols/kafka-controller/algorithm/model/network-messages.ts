@@ -1,4 +1,4 @@
-/** The messages that brokers exchange with each other and with ZooKeeper. RPCs use the names from Kafka's protocol. */
+/** RPCs have the names of Kafka's protocol. */
 import type { Reply, Request } from "../../../zookeeper-clients/algorithm/client-server-messages.ts";
 import type { PartitionChangeReason } from "./events.ts";
 import type { Selector } from "./partition-leader-selectors.ts";
@@ -13,15 +13,13 @@ export interface AnnouncedPartition {
   readonly replicas: readonly number[];
   readonly version: number;
   readonly controllerEpoch: number;
-  /** The brokers to which the partition is being reassigned, or null if no reassignment is in progress. */
+  /** The new replicas, while the partition is being reassigned. */
   readonly target: readonly number[] | null;
 }
 
 export interface PartitionFetchRequest {
   readonly partition: string;
-  /** The leader epoch that the follower knows. */
   readonly epoch: number;
-  /** The offset of the next record that the Kafka follower needs. */
   readonly offset: number;
   readonly last: number;
 }
@@ -31,7 +29,7 @@ export interface PartitionFetchResponse {
   readonly epoch: number;
   readonly records?: Batch;
   readonly highWatermark: number;
-  /** Set if the follower's log conflicts with the leader's. It tells the follower where to truncate. */
+  /** Tells a follower whose log conflicts with the leader's where to truncate. */
   readonly diverging?: { readonly epoch: number; readonly end: number };
 }
 
@@ -59,7 +57,7 @@ export type BrokerMessage =
   | { readonly kind: "StaleControllerEpoch"; readonly rpc: ControllerRpc["kind"]; readonly epoch: number }
   | { readonly kind: "ControlledShutdown" }
   | { readonly kind: "ControlledShutdownResponse"; readonly remaining: readonly string[] }
-  /** A Kafka follower asks its leader for new records. A request without partitions is just a heartbeat. */
+  /** A request without partitions is just a heartbeat. */
   | { readonly kind: "Fetch"; readonly partitions: readonly PartitionFetchRequest[] }
   | {
       readonly kind: "FetchResponse";
@@ -67,10 +65,7 @@ export type BrokerMessage =
       readonly refused: readonly string[];
     };
 
-/**
- * Why the controller changed a partition's state. It is attached to the ZooKeeper request only so that the trace can
- * show it.
- */
+/** Attached to the ZooKeeper request only so that the trace can show it. */
 export interface StateWriteReason {
   readonly selector: Selector | null;
   readonly reason: PartitionChangeReason;

@@ -1,33 +1,26 @@
 /**
- * The five rules by which Kafka's controller picks a partition's leader.
- *
- * The code follows the PartitionLeaderSelector classes of Kafka 1.0. Later versions have the same rules in
+ * The rules that pick a partition's leader: the PartitionLeaderSelector classes of Kafka 1.0, which later became
  * PartitionLeaderElectionAlgorithms. Kafka 0.8.1 differs: it tries the replicas in the order of the in-sync list.
  */
 
 export interface PartitionState {
-  /** The brokers that hold a replica of the partition, preferred leader first. */
+  /** Preferred leader first. */
   readonly replicas: readonly number[];
-  /** The in-sync replicas, in the same order as `replicas`. */
+  /** In the same order as `replicas`. */
   readonly isr: readonly number[];
-  /** The sid of the partition's leader, or null if the partition is offline. */
+  /** Null if the partition is offline. */
   readonly leader: number | null;
 }
 
 export type Selector = "offline" | "reassigned" | "preferred-replica" | "controlled-shutdown" | "no-op";
 
-/** The new leader and in-sync replicas, or the reason why no leader was chosen. */
 export type Choice<Why extends string> =
   | { readonly leader: number; readonly isr: readonly number[]; readonly unclean?: true }
   | { readonly none: Why };
 
 type Live = ReadonlySet<number>;
 
-/**
- * Replaces a failed leader with the first replica that is live and in sync (OfflinePartitionLeaderSelector).
- *
- * @param unclean whether an out-of-sync replica may lead as a last resort, although records may then be lost
- */
+/** OfflinePartitionLeaderSelector. With `unclean`, an out-of-sync replica leads as a last resort. */
 export function selectOffline(
   { replicas, isr }: PartitionState,
   live: Live,
@@ -41,10 +34,7 @@ export function selectOffline(
   return unclean ? { leader: stale, isr: [stale], unclean: true } : { none: "no-isr-live" };
 }
 
-/**
- * Selects a leader for a partition that is moving to the brokers in `target`. The first of them that is live and in
- * sync wins (ReassignedPartitionLeaderSelector).
- */
+/** ReassignedPartitionLeaderSelector. */
 export function selectReassigned(
   { isr }: PartitionState,
   target: readonly number[],
@@ -54,10 +44,7 @@ export function selectReassigned(
   return leader === undefined ? { none: "no-target-in-sync" } : { leader, isr };
 }
 
-/**
- * Gives leadership back to the partition's preferred (first) replica, if it is live and in sync
- * (PreferredReplicaPartitionLeaderSelector).
- */
+/** PreferredReplicaPartitionLeaderSelector. */
 export function selectPreferred(
   { replicas, isr, leader }: PartitionState,
   live: Live,
@@ -68,10 +55,7 @@ export function selectPreferred(
   return isr.includes(preferred) ? { leader: preferred, isr } : { none: "not-in-sync" };
 }
 
-/**
- * Chooses a new leader for a Kafka partition whose leader is shutting down (ControlledShutdownLeaderSelector). The
- * first replica that is live and in sync wins. Brokers that are shutting down do not count as in sync.
- */
+/** ControlledShutdownLeaderSelector. */
 export function selectControlledShutdown(
   { replicas, isr }: PartitionState,
   live: Live,
@@ -82,15 +66,12 @@ export function selectControlledShutdown(
   return leader === undefined ? { none: "no-other-in-sync" } : { leader, isr: left };
 }
 
-/** Leaves a partition's leader and in-sync replicas unchanged (Kafka's NoOpLeaderSelector). */
+/** NoOpLeaderSelector. */
 export function selectNoOp({ leader, isr }: PartitionState): Choice<"offline"> {
   return leader === null ? { none: "offline" } : { leader, isr };
 }
 
 /**
- * Updates a Kafka partition after the brokers in `gone` have died. They leave the list of in-sync replicas. If one of
- * them was the leader, the leader becomes null.
- *
  * The last in-sync replica is never removed, so that it can lead when it returns
  * (ReplicaStateMachine.removeReplicasFromIsr, since Kafka 1.1).
  */

@@ -1,9 +1,6 @@
-/**
- * A replica's log. Simulated records have no content, only an offset and a leader epoch (LeaderEpochFileCache, since
- * Kafka 0.11).
- */
+/** Simulated records have no content, only an offset and a leader epoch (LeaderEpochFileCache, since Kafka 0.11). */
 
-/** The offset (`from`) of the first record that was appended in a leader epoch. */
+/** `from` is the offset of the epoch's first record. */
 export interface EpochStart {
   readonly epoch: number;
   readonly from: number;
@@ -12,35 +9,28 @@ export interface EpochStart {
 export interface ReplicaLog {
   /** Offset of the next record (log end offset). */
   readonly end: number;
-  /** The start of each leader epoch, in ascending order. */
+  /** In ascending order. */
   readonly epochs: readonly EpochStart[];
 }
 
-/** Creates an initial log with `count` records in leader epoch 0. */
 export function logOf(count: number): ReplicaLog {
   return { end: count, epochs: count > 0 ? [{ epoch: 0, from: 0 }] : [] };
 }
 
-/** Returns the log with `count` more records from the given leader epoch. */
 export function appendRecords({ end, epochs }: ReplicaLog, epoch: number, count: number): ReplicaLog {
   const begins = epochs.at(-1)?.epoch !== epoch;
   return { end: end + count, epochs: begins ? [...epochs, { epoch, from: end }] : epochs };
 }
 
-/** Returns the leader epoch of the last record, or -1 if the log is empty. */
 export function lastEpoch({ epochs }: ReplicaLog): number {
   return epochs.at(-1)?.epoch ?? -1;
 }
 
-/** Returns the log without the records at offset `end` and later. */
 export function truncateLog(log: ReplicaLog, end: number): ReplicaLog {
   return end >= log.end ? log : { end, epochs: log.epochs.filter(({ from }) => from < end) };
 }
 
-/**
- * Returns the offset at which leader epoch `epoch` ends in the log (endOffsetFor). If the log lacks that epoch, uses
- * the nearest earlier one.
- */
+/** Follows endOffsetFor. If the log lacks that epoch, uses the nearest earlier one. */
 export function endOfEpoch(
   { end, epochs }: ReplicaLog,
   epoch: number,
@@ -52,7 +42,7 @@ export function endOfEpoch(
   return found;
 }
 
-/** A range of records. Offset `from` is inclusive and `to` is exclusive. */
+/** `from` is inclusive and `to` is exclusive. */
 export interface Batch {
   readonly from: number;
   readonly to: number;
@@ -65,18 +55,15 @@ export function recordsFrom(log: ReplicaLog, from: number): Batch {
   return { from, to: log.end, epochs: first ? [{ epoch: first.epoch, from }, ...later] : later };
 }
 
-/** Returns the log with the batch appended. The batch must start at the log's end offset. */
+/** The batch must start at the log's end offset. */
 export function appendBatch(log: ReplicaLog, batch: Batch): ReplicaLog {
   const fresh = batch.epochs.filter(({ epoch }) => epoch > lastEpoch(log));
   return { end: batch.to, epochs: [...log.epochs, ...fresh] };
 }
 
 /**
- * Checks whether a follower has records that conflict with the leader's log. Returns null if it has none. Otherwise
- * returns the epoch and offset that tell the follower where to truncate its log.
- *
- * @param epoch the leader epoch of the follower's last record
- * @param end the follower's log end offset
+ * Returns where a follower must truncate its log, or null. `epoch` and `end` describe the follower's last record and
+ * log end offset.
  */
 export function findDivergence(leader: ReplicaLog, epoch: number, end: number): { epoch: number; end: number } | null {
   if (epoch < 0) return null;

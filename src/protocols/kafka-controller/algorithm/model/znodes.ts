@@ -15,13 +15,11 @@ export function statePath(partition: string): string {
   return topicsPath + partition + stateSuffix;
 }
 
-/** Returns <name> from the path /brokers/topics/<name>/state, or null for any other path. */
 export function partitionOf(path: string): string | null {
   if (!path.startsWith(topicsPath) || !path.endsWith(stateSuffix)) return null;
   return path.slice(topicsPath.length, -stateSuffix.length);
 }
 
-/** Returns <sid> from the path /brokers/ids/<sid>, or null for any other path. */
 export function brokerOf(path: string): number | null {
   return path.startsWith(`${brokersPath}/`) ? Number(path.slice(brokersPath.length + 1)) : null;
 }
@@ -30,7 +28,7 @@ export function brokerOf(path: string): number | null {
 export interface StoredPartition extends PartitionState {
   readonly leaderEpoch: number;
   readonly controllerEpoch: number;
-  /** The brokers to which the partition is being reassigned. Absent if no reassignment is in progress. */
+  /** The new replicas, while the partition is being reassigned. */
   readonly target?: readonly number[];
 }
 

@@ -5,11 +5,7 @@ import type { TraceView } from "../../../../trace/trace-view.ts";
 import type { ZnodeElectionTableMessages } from "../../election-table.en.ts";
 import { absenceOf } from "../../explain/why-participant-missed-election.ts";
 
-/**
- * Returns a running server's cell in the election table, or undefined for the default cell.
- *
- * @param roleCells how this protocol shows a leader and a follower
- */
+/** Returns undefined for the default cell. */
 export function runningCell<E extends AnyEvent>(
   view: TraceView<E>,
   { sid, state, index }: { readonly sid: number; readonly state: ServerState; readonly index: number },

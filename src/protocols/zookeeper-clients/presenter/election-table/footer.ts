@@ -1,7 +1,6 @@
 import type { Block } from "../../../../render/document.ts";
 import type { Fact, ProtocolExplanation, ShortFactMessages } from "../../../presenter.ts";
 
-/** Renders the explanation's sentences for the given scenario `steps`, to be printed below the election table. */
 export function renderFooterSentences<F extends Fact>(
   { parts }: ProtocolExplanation<F>,
   words: ShortFactMessages<F>,

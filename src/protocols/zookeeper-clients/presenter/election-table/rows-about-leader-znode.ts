@@ -1,7 +1,3 @@
-/**
- * Builds the election table's rows about a leader znode: who owns it, who is notified of its deletion, and who creates
- * it next.
- */
 import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
 import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
 import type { Range, TraceView } from "../../../../trace/trace-view.ts";
@@ -24,12 +20,7 @@ export function serviceEventsOfType<E extends AnyEvent, T extends ZnodeEvent["ty
   return (view as unknown as TraceView<AnyEvent>).ofType(type, range) as unknown as IndexedEvent<T>[];
 }
 
-/**
- * Returns the sid that owns the znode at `path` just before trace event `index`. Returns null if the znode does not
- * exist.
- *
- * @param initialOwner the owner at the start of the trace
- */
+/** Returns the znode's owner just before event `index`, or null if the znode does not exist. */
 export function ownerAt<E extends AnyEvent>(
   view: TraceView<E>,
   path: string,
@@ -43,9 +34,6 @@ export function ownerAt<E extends AnyEvent>(
   return last.event.change === "created" ? last.event.owner : null;
 }
 
-/**
- * Builds election table rows about the znode at `path`: one when it is deleted, and one when servers race to create it.
- */
 export function buildZnodeRows<E extends AnyEvent>(
   view: TraceView<E>,
   range: Range,
@@ -59,7 +47,6 @@ export function buildZnodeRows<E extends AnyEvent>(
   });
 }
 
-/** Builds the election table's row for the deletion of a znode, marking the servers whose watches fired. */
 export function buildDeletionRow<E extends AnyEvent>(
   view: TraceView<E>,
   { event, index }: IndexedEvent<"znode">,
@@ -73,10 +60,7 @@ export function buildDeletionRow<E extends AnyEvent>(
   return { index: first, at: last + 1, label: words.ends(event.owner ?? 0, event.why), cells: new Map(woken) };
 }
 
-/**
- * Returns the range of trace events that happen in the same millisecond as event `index`. The range stays within one
- * scenario step.
- */
+/** The events in the same millisecond and scenario step as event `index`. */
 function findSimultaneousEvents<E extends AnyEvent>(
   view: TraceView<E>,
   index: number,
@@ -89,10 +73,7 @@ function findSimultaneousEvents<E extends AnyEvent>(
   return { first, last };
 }
 
-/**
- * Builds a table row for a race to create the leader znode. The row marks the winner and the servers that were too
- * late. Returns no row if only one server tried.
- */
+/** Returns no row if only one server tried to create the znode. */
 function raceRow<E extends AnyEvent>(
   view: TraceView<E>,
   range: Range,
