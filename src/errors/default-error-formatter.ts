@@ -2,10 +2,7 @@ import type { ErrorCode } from "./error-codes.ts";
 
 let formatter = (fault: ErrorCode): string => JSON.stringify(fault);
 
-/**
- * Sets the function that turns an error code into `Error.message`. The library uses this to get English messages. The
- * CLI does not need it, because it translates errors when it prints them.
- */
+/** Only the library needs English in `Error.message`. The CLI translates errors when it prints them. */
 export function setErrorFormatter(format: (fault: ErrorCode) => string): void {
   formatter = format;
 }

@@ -1,8 +1,7 @@
-/** Suggests corrections for mistyped names. */
 import type { ErrorCode, UnknownNameKind } from "./error-codes.ts";
 import { quote } from "./quote-value.ts";
 
-/** Returns the known word closest to a mistyped word, allowing one mistake per three letters. */
+/** Allows one mistake per three letters. */
 export function findClosestWord(word: string, known: readonly string[]): string | undefined {
   const typed = word.slice(0, 100).toLowerCase();
   let best: string | undefined;
@@ -14,7 +13,7 @@ export function findClosestWord(word: string, known: readonly string[]): string 
   return best;
 }
 
-/** Words that a user might type instead of a zk-elect name. Example: "crash" leads to the suggestion `fail`. */
+/** For each zk-elect name, the words that a user might type instead. */
 const synonyms: Readonly<Record<string, string>> = {
   fail: "crash crashes kill stop down die dead shutdown terminate failure fault",
   start: "up boot launch begin",
@@ -44,7 +43,7 @@ const synonyms: Readonly<Record<string, string>> = {
   messages: "verbose details debug",
 };
 
-/** Maps systems that are not simulated to the protocol they use for elections. */
+/** Systems that are not simulated, and the protocol that they elect by. */
 const protocolOfSystem = new Map(Object.entries({ kraft: "raft", etcd: "raft", consul: "raft" }));
 
 const protocolAbbreviations = new Map([
@@ -55,13 +54,13 @@ const protocolAbbreviations = new Map([
   ["elastic", "elasticsearch"],
 ]);
 
-/** Resolves an abbreviation or a system's name to a protocol name. Other words are returned unchanged. */
+/** Other words than abbreviations and systems' names are returned unchanged. */
 export function resolveProtocolAlias(word: string): string {
   const name = word.trim().toLowerCase();
   return protocolOfSystem.get(name) ?? protocolAbbreviations.get(name) ?? word;
 }
 
-/** Builds the error for an unknown name. It suggests similar names, or lists the known ones if none is similar. */
+/** Suggests similar names, or lists the known ones if none is similar. */
 export function unknownNameErrorCode(kind: UnknownNameKind, word: string, known: readonly string[]): ErrorCode {
   const protocol = kind === "protocol" ? protocolOfSystem.get(word.toLowerCase()) : undefined;
   if (protocol !== undefined && known.includes(protocol)) return ["electsBy", quote(word), protocol];
@@ -74,12 +73,11 @@ function isSynonym(word: string, name: string): boolean {
   return Object.hasOwn(synonyms, name) && synonyms[name]?.split(" ").includes(word.toLowerCase()) === true;
 }
 
-/** Minimum length of an unknown word for "did you mean" to suggest the known words that contain it. */
 const minPartialLength = 2;
-/** The maximum number of suggestions. If more words match, none is suggested. */
+/** If more words match, none is suggested. */
 const maxSuggestions = 3;
 
-/** Returns the known words that start with `word`, or else those that contain it. Returns none if too many match. */
+/** The known words that start with `word`, or else those that contain it. */
 function findPartialMatches(word: string, known: readonly string[]): string[] {
   const typed = word.toLowerCase();
   if (typed.length < minPartialLength) return [];
@@ -89,10 +87,7 @@ function findPartialMatches(word: string, known: readonly string[]): string[] {
   return found.length > maxSuggestions ? [] : found;
 }
 
-/**
- * Counts the edits that turn `a` into `b` (optimal string alignment). An edit inserts, deletes or replaces a letter, or
- * swaps two adjacent letters.
- */
+/** Optimal string alignment: an edit inserts, deletes or replaces a letter, or swaps two adjacent ones. */
 function editDistance(a: string, b: string): number {
   let before: number[] = [];
   let above = Array.from({ length: b.length + 1 }, (_, column) => column);

@@ -17,12 +17,9 @@ export type UnknownNameKind =
 /** A list of server ids, shortened for a message: either a range ("1 to 9") or the first few ids. */
 export type SidSummary = { from: number; to: number } | { first: readonly number[]; more: boolean };
 
-/**
- * Every kind of input error, as a code followed by its parameters, such as `["noStep", 5, 3]`. Each language's
- * `errors.ts` has the messages.
- */
+/** Every kind of input error, as a code followed by its parameters, such as `["noStep", 5, 3]`. */
 export type ErrorCode = Readonly<
-  // The following error codes are about a whole file.
+  // A whole file
   | ["empty"]
   | ["ownMessage"]
   | ["notUtf8"]
@@ -59,7 +56,7 @@ export type ErrorCode = Readonly<
   | ["notWritten", reason: MessagePart]
   | ["cannotWrite", reason: MessagePart]
 
-  // The following error codes are mostly about the syntax of JSON, YAML and tables.
+  // The syntax of JSON, YAML and tables
   | ["badJson", expected: MessagePart, found: MessagePart]
   | ["badJsonText"]
   | ["deepJson", max: number]
@@ -92,7 +89,7 @@ export type ErrorCode = Readonly<
   /** A table of servers has no zxid column, but an unrecognized column (`column`) has numbers that may be zxids. */
   | ["maybeZxids", column: string]
 
-  // The following error codes are about a scenario's fields and values.
+  // A scenario's fields and values
   | ["unknown", kind: UnknownNameKind, word: string]
   | ["unknownOf", kind: UnknownNameKind, word: string, known: readonly string[]]
   | ["unknownNear", kind: UnknownNameKind, word: string, words: readonly string[]]
@@ -120,7 +117,7 @@ export type ErrorCode = Readonly<
   | ["slowHeartbeat", heartbeat: number, least: number]
   | ["intervalsReversed", min: number, max: number]
 
-  // The following error codes are mostly about a scenario's servers and their data.
+  // A scenario's servers and their data
   | ["noRound", round: number, last: number]
   | ["noStep", step: number, of: number]
   | ["noServer", sid: number, known: SidSummary]
@@ -142,16 +139,16 @@ export type ErrorCode = Readonly<
   | ["committedShort", zxid: string, have: number, of: number, need: number]
   | ["committedAhead", zxid: string, leader: number]
 
-  // The following error codes are about Kafka partitions.
+  // Kafka partitions
   | ["partitionTaken", name: string, index: number]
   | ["notReplica", sid: number, replicas: SidSummary]
   | ["noInSync", replicas: SidSummary]
   | ["tooFewBrokers", factor: number, brokers: number]
 
-  // The following error code is about Elasticsearch's master election.
+  // Elasticsearch
   | ["tooFewEligible", need: number, have: number]
 
-  // The following error codes are about zoo.cfg files.
+  // zoo.cfg
   | ["noServerLine"]
   /** A zoo.cfg contains a key that is a field of zk-elect's scenario files, not a ZooKeeper setting. */
   | ["notInZooCfg"]
@@ -166,7 +163,7 @@ export type ErrorCode = Readonly<
   | ["inOtherGroup", sid: number, group: number]
   | ["weightAgain", sid: number]
 
-  // The following error codes are about containers in Compose files and Kubernetes manifests.
+  // Containers in Compose files and Kubernetes manifests
   /**
    * Several containers have the same server id. `isUnset` is true if one of the containers sets no id, and so gets the
    * default id of its Docker image.
@@ -177,7 +174,7 @@ export type ErrorCode = Readonly<
   | ["listsDiffer", containers: readonly string[], sids: readonly number[]]
   | ["podsUnlisted", replicas: number, listed: number]
 
-  // The following error codes are about a scenario's steps and its initial leader.
+  // A scenario's steps and its initial leader
   | ["listedTwice", sid: number]
   /** A `start` step has a string such as "1,2" instead of a list. It is unclear whether the servers start together. */
   | ["startUnclear", found: MessagePart]
@@ -229,7 +226,7 @@ export type ErrorCode = Readonly<
   | ["waitTooLong", step: number, ms: number, maxEvents: number]
   | ["waitTraceTooLong", step: number, ms: number, maxLines: number]
 
-  // The following error codes are about command-line arguments and the files that they name.
+  // Command-line arguments, and the files that they name
   | ["noServers"]
   | ["flagTwice", first: string, second: string]
   | ["valueCount", values: number, servers: number, sids: SidSummary]
@@ -320,7 +317,7 @@ export type ErrorCode = Readonly<
   | ["tooManyArguments", command: string, expected: number, found: number]
   | ["wrongUsage", text: string]
 
-  // The following error codes are about the status command.
+  // The status command
   | ["noAddress"]
   | ["tooManyAddresses", found: number, max: number]
   | ["notWithWatch", option: string]
@@ -330,7 +327,7 @@ export type ErrorCode = Readonly<
   /** OpenSSL rejected the client certificate or its key with this error code. */
   | ["unusableKey", code: string]
 
-  // The following error codes are about traces, except for `internalError`.
+  // Traces
   | ["notTrace", header: string]
   /** The trace starts with an event instead of its header. */
   | ["headless", header: string]

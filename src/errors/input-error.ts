@@ -26,7 +26,6 @@ export interface LocatedError extends InputLocation {
   fault: ErrorCode;
 }
 
-/** The fallback if a bug creates an `InputError` without any problems. */
 const noReason: LocatedError = { fault: ["internalError", "the input was rejected without a reason"] };
 
 /** Invalid input (exit code 2). One error can hold several problems. */
@@ -45,7 +44,7 @@ export class InputError extends Error {
   }
 }
 
-/** Formats a problem as `file:line:column: path: message`, omitting unknown parts. The result is always one line. */
+/** Returns one line, `file:line:column: path: message`, without the unknown parts. */
 export function formatProblem(problem: Problem): string {
   const { file, line, column, path, message } = problem;
   const place = [file, line, column].filter((part) => part !== undefined).join(":");

@@ -23,7 +23,7 @@ export class TraceError extends Error {
   }
 }
 
-/** Converts a `TraceError` into an `InputError` for this file. Other errors are returned unchanged. */
+/** Other errors than a `TraceError` are returned unchanged. */
 export function addFileToError(file: string, error: unknown): unknown {
   if (!(error instanceof TraceError)) return error;
   const { line, path, fault } = error;

@@ -1,13 +1,11 @@
-/** Hides passwords and other secrets when an error message quotes the user's input. */
 import { createExcerptMasker, maskSecrets, maskSecretsIn } from "../text/mask-secrets.ts";
 import { escapeControlCharacters } from "./quote-value.ts";
 
-/** Returns a copy of an error, with passwords and other secrets hidden. */
 export function maskFault<T>(fault: T): T {
   return maskSecretsIn(fault, (text) => withinQuotes(text, maskSecrets) ?? maskSecrets(text));
 }
 
-/** Hides secrets that errors quote from the input, such as "abc" if the input contains `password=abc`. */
+/** Hides secrets that errors quote without their key, such as "abc" if the input contains `password=abc`. */
 export function maskFaultsBySource<T extends { readonly line?: number; readonly column?: number }>(
   faults: readonly T[],
   source: string,
@@ -22,9 +20,7 @@ export function maskFaultsBySource<T extends { readonly line?: number; readonly 
   });
 }
 
-/**
- * Applies `change` to the text between the quotes of a JSON string. Returns undefined if `text` is not a JSON string.
- */
+/** Returns undefined if `text` is not a JSON string. */
 function withinQuotes(text: string, change: (content: string) => string): string | undefined {
   if (!text.startsWith('"')) return undefined;
   let content: string;

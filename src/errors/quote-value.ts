@@ -1,4 +1,3 @@
-/** Formats values for error messages: short, on one line, and without control characters or secrets. */
 import { maskSecrets } from "../text/mask-secrets.ts";
 import type { SidSummary } from "./error-codes.ts";
 import type { MessagePart } from "./message-parts.ts";
@@ -6,7 +5,6 @@ import type { MessagePart } from "./message-parts.ts";
 const maxQuotedLength = 60;
 const maxShownSids = 20;
 
-/** Describes a value for an error message. A list or an object is described by its type, not its content. */
 export function describeValue(value: unknown): MessagePart {
   if (value === null || value === undefined) return ["nothing"];
   if (Array.isArray(value)) return value.length === 0 ? ["emptyList"] : ["list"];
@@ -18,7 +16,6 @@ export function formatScalar(value: unknown): string {
   return typeof value === "string" ? quote(value) : shorten(String(value));
 }
 
-/** Quotes a string as JSON does, shortening it if it is very long. */
 export function quote(text: string): string {
   return escapeControlCharacters(JSON.stringify(shorten(text)));
 }
@@ -44,7 +41,7 @@ function shorten(written: string): string {
   return text.length > maxQuotedLength ? `${text.slice(0, maxQuotedLength)}…` : text;
 }
 
-/** Shortens sorted server ids for a message: to a range if they are consecutive, otherwise to the first few. */
+/** `sids` must be sorted. */
 export function summarizeSids(sids: readonly number[]): SidSummary {
   const [first, last] = [sids[0], sids.at(-1)];
   if (first !== undefined && last !== undefined && sids.length > 2 && last - first === sids.length - 1) {
@@ -53,10 +50,7 @@ export function summarizeSids(sids: readonly number[]): SidSummary {
   return { first: sids.slice(0, maxShownSids), more: sids.length > maxShownSids };
 }
 
-/**
- * Removes `type` and `version` from a JSON document. Some commands, such as `rules --json`, leave them out to stay
- * compatible with zk-elect 0.1.
- */
+/** For documents such as `rules --json`, which stay compatible with zk-elect 0.1. */
 export function omitTypeAndVersion<T extends { readonly type: string; readonly version: number }>({
   type,
   version,

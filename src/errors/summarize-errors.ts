@@ -1,10 +1,9 @@
 import type { LocatedError } from "./input-error.ts";
 
-/** If more than this many files have the same problem, only the first few are listed. */
 const maxListedFiles = 10;
 const sampleSize = 3;
 
-/** Shortens a list of errors: if many files have the same problem, keeps the first few and adds a count of the rest. */
+/** If many files have the same problem, keeps the first few and adds a count of the rest. */
 export function summarizeErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
   const kindOf = ({ file, line, path, fault }: LocatedError) =>
     file === undefined || line !== undefined || path !== undefined ? undefined : JSON.stringify(fault);

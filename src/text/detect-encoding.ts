@@ -1,14 +1,9 @@
-/** Detects the encoding of input and decodes it. Used for logs, scenarios, traces and configuration files. */
-
-/** The sample size for detecting an encoding: bytes for UTF-16, and two-byte characters for GBK and Big5. */
+/** The sample size: bytes for UTF-16, and two-byte characters for GBK and Big5. */
 const headLength = 4096;
 
 /**
- * Decodes a byte stream to text, without its byte order mark. UTF-16 is recognized by that mark or by its zero bytes.
- * Input that is not valid UTF-8 is decoded as GBK or Big5 if it looks like Chinese text. Any other invalid bytes become
- * U+FFFD, so decoding never throws.
- *
- * @param chunks the input; each is consumed before the next is requested
+ * Decodes UTF-8 and UTF-16, and GBK or Big5 if invalid UTF-8 looks like Chinese text. Other invalid bytes become
+ * U+FFFD, so it never throws. Each chunk is consumed before the next is requested.
  */
 export async function* decodeStream(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   const strict = new TextDecoder("utf-8", { fatal: true });
@@ -40,14 +35,13 @@ export async function* decodeStream(chunks: AsyncIterable<Uint8Array>): AsyncGen
   if (rest !== "") yield rest;
 }
 
-/** Decodes part of a file, detecting the encoding like {@link decodeStream}. */
 export function decodeBytes(bytes: Uint8Array): string {
   const text = new TextDecoder(detectUtf16(bytes) ?? "utf-8").decode(bytes);
   const chineseEncoding = text.includes("\ufffd") ? detectChineseEncoding(bytes) : undefined;
   return chineseEncoding ? new TextDecoder(chineseEncoding).decode(bytes) : text;
 }
 
-/** Detects UTF-16 by its byte order mark or by alternating zero bytes. Returns undefined for other encodings. */
+/** By the byte order mark, or by alternating zero bytes. */
 export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefined {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return "utf-16be";
@@ -56,14 +50,12 @@ export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefi
   const zeros = [0, 0];
   for (const [at, byte] of head.entries()) if (byte === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
   const [even = 0, odd = 0] = zeros;
-  // Treat the input as UTF-16 even if only 5% of its bytes are zero. ASCII text in UTF-16 has 50% zeros, but Chinese
-  // text has far fewer.
+  // ASCII text in UTF-16 has 50% zeros, but Chinese text has far fewer.
   const minZeros = Math.max(1, head.length / 20);
   if (odd >= minZeros && odd > 4 * even) return "utf-16le";
   return even >= minZeros && even > 4 * odd ? "utf-16be" : undefined;
 }
 
-/** Guesses whether the bytes are Chinese text in GBK or Big5. Returns undefined if neither fits. */
 export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | undefined {
   let [pairs, gbk, big5] = [0, 0, 0];
   for (let at = 0; at + 1 < bytes.length && pairs < headLength; at++) {
@@ -71,10 +63,7 @@ export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | u
     if (lead < 0x81) continue;
     at++;
     pairs++;
-    // Count the two-byte characters that are common in GBK, and those that are common in Big5. The ranges of the first
-    // byte are:
-    // - GBK: 0xa1 to 0xa3 (punctuation), and 0xb0 to 0xd7
-    // - Big5: 0xa1 to 0xc6
+    // Count the characters that are common in each encoding. In GBK, 0xa1 to 0xa3 begin punctuation.
     if (trail >= 0xa1 && ((lead >= 0xb0 && lead <= 0xd7) || (lead >= 0xa1 && lead <= 0xa3))) gbk++;
     if ((trail >= 0xa1 || (trail >= 0x40 && trail < 0x7f)) && lead >= 0xa1 && lead <= 0xc6) big5++;
   }
@@ -95,10 +84,7 @@ function incompleteCharOffset(bytes: Uint8Array): number {
   return bytes.length;
 }
 
-/**
- * Buffers the start of a stream, so that the first chunk has at least `count` bytes. It stops waiting if the stream
- * ends, or if an empty chunk signals that no more data is available yet.
- */
+/** Stops waiting for `count` bytes if the stream ends, or if an empty chunk signals that no more data is there yet. */
 export async function* withMinFirstChunk(chunks: AsyncIterable<Uint8Array>, count: number): AsyncGenerator<Uint8Array> {
   let head: Uint8Array | undefined = new Uint8Array(0);
   for await (const chunk of chunks) {
@@ -115,10 +101,7 @@ export async function* withMinFirstChunk(chunks: AsyncIterable<Uint8Array>, coun
   if (head && head.length > 0) yield head;
 }
 
-/**
- * Copies two byte arrays into a new one. A copy is needed because a stream may reuse a chunk's memory for the next
- * chunk.
- */
+/** Always copies, because a stream may reuse a chunk's memory. */
 function concatBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
   const both = new Uint8Array(a.length + b.length);
   both.set(a);
@@ -126,11 +109,10 @@ function concatBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
   return both;
 }
 
-/** Checks whether a chunk has line breaks and few control bytes. */
 export function looksLikeText(chunk: Uint8Array): boolean {
   if (!chunk.includes(10)) return false;
   const sample = chunk.subarray(-4096);
   const controlBytes = sample.filter((byte) => byte < 32 && byte !== 27 && (byte < 9 || byte > 13));
-  // Also accept a chunk whose only control bytes are zeros, as in UTF-16 text.
+  // UTF-16 text has zeros.
   return controlBytes.length * 20 < sample.length || controlBytes.every((byte) => byte === 0);
 }

@@ -1,15 +1,9 @@
-/**
- * This file finds passwords and other secrets in text. To stay fast on long input, the search looks back only a fixed
- * number of characters from each setting's name.
- */
-
-/** A range of offsets; `to` is exclusive. */
 export interface Span {
   readonly from: number;
   readonly to: number;
 }
 
-/** A quick test for whether a text may contain a secret. Most texts do not match, and are not scanned further. */
+/** Most texts do not match, and are not scanned further. */
 const mayContainSecret = /pass|pwd|secret|token|credential|digest|key|auth|user|:\/\/|-u |密码/i;
 
 /**
@@ -23,10 +17,7 @@ const secretOrTokenKey =
 /** In a JAAS file, `user_NAME="…"` sets the password of NAME. */
 const jaasKey = /^user_./;
 
-/**
- * How many characters the search for secrets may look back from a setting such as `password=`. It also limits how much
- * of the setting's name is examined.
- */
+/** To stay fast on long input, the search examines only this many characters of a setting's name, and before it. */
 const lookBehind = 80;
 
 const separator = /(?:\\?["'])?[ \t]*[=:：][ \t]*/y;
@@ -34,12 +25,9 @@ const spaces = /[ \t]+(?![ \t-])/y;
 /** Matches `, value: ` in `name: DB_PASSWORD, value: x`. Kubernetes writes environment variables this way. */
 const pairedValue = /(?:\\?["'])?[\s,]+(?:\\?["'])?value(?:\\?["'])?[ \t]*:[ \t]*/y;
 const xmlValue = /(?:<\/name>\s*<value)?>/y;
-/**
- * Matches a Kubernetes environment variable whose value comes first, as in `value: x, name: DB_PASSWORD`. The match
- * begins right after the word `value`, and captures `x` and `DB_PASSWORD`.
- */
+/** Matches what follows `value` in `value: x, name: DB_PASSWORD`, and captures `x` and `DB_PASSWORD`. */
 const valueThenName = /["']?: ?([^\r\n]{1,200}?)(?:,|\r?\n)\s{0,80}["']?name["']?: ?["']?([\w.-]{1,80})/dy;
-/** Matches `user:password` after the words `digest`, `-u` and `--user`. Each pattern captures the password. */
+/** Each pattern captures the password of `user:password`. */
 const credentials: ReadonlyMap<string, RegExp> = new Map([
   ["digest", /[ :]["']?[^\s:]{1,80}:(\S+)/dy],
   ["-u", / ["']?[^\s:]{1,80}:(?!\d+\s)(\S+)/dy],
@@ -57,8 +45,7 @@ const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|[\r\n]/g;
 /** Matches the end of an unquoted value inside braces: a line break, or `, sid: ` in `{ password: a, sid: 1 }`. */
 const nextField = /, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
 const closingQuotes: Readonly<Record<string, RegExp>> = {
-  // Each key is an opening quote, and its regex finds the end of the quoted value. A quote in the middle of a word does
-  // not end the value.
+  // By opening quote. A quote in the middle of a word does not end the value.
   '"': /(?<!\\)"(?![^\s,;)\]}\\"])|[\r\n]/g,
   "'": /(?<![\\'])'(?![^\s,;)\]}"])|[\r\n]/g,
   '\\"': /(?<!\\)\\"|[\r\n]/g,
@@ -67,7 +54,7 @@ const closingQuotes: Readonly<Record<string, RegExp>> = {
 };
 const nextLine = /\r?\n([ \t]*)/y;
 
-/** Returns where the secrets in a text are, in order and without overlaps. A secret can span several lines. */
+/** The spans are in order and do not overlap. A secret can span several lines. */
 export function findSecrets(text: string): Span[] {
   if (!mayContainSecret.test(text)) return [];
   const spans: Span[] = [];
@@ -86,7 +73,6 @@ function isSecretKey(word: string): boolean {
   return passwordKey.test(end) || secretOrTokenKey.test(end) || jaasKey.test(word);
 }
 
-/** Returns the position of the secret after `word`, as in "password=…", or undefined. `word` is at offset `start`. */
 function secretAfter(text: string, word: string, start: number): Span | undefined {
   const end = start + word.length;
   if (isSecretKey(word)) return valueOfKey(text, word, start);
@@ -94,15 +80,10 @@ function secretAfter(text: string, word: string, start: number): Span | undefine
   const [from, to] = found?.indices?.[1] ?? [];
   if (from === undefined || to === undefined) return undefined;
   if (word !== "value") return { from, to };
-  // Accept `value: x, name: DB_PASSWORD` only if `- ` or `{` comes right before `value`. Otherwise the name may belong
-  // to the next variable in the Kubernetes `env` list.
+  // Without `- ` or `{` before `value`, the name may belong to the next variable in the `env` list.
   return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;
 }
 
-/**
- * Returns the position of the value in a setting such as `password=…`, or undefined if `key` has no value there. `key`
- * is at offset `start`.
- */
 function valueOfKey(text: string, key: string, start: number): Span | undefined {
   const end = start + key.length;
   const before = textBefore(text, start);
@@ -123,8 +104,7 @@ function valueOfKey(text: string, key: string, start: number): Span | undefined 
   const isOption = key.startsWith("-");
   const prefix = /(?:^|[\r\n])([ \t\ufeff]*(?:[-#] *|export )?)["']?$/.exec(before)?.[1];
   const beginsLine = prefix !== undefined && !isOption;
-  // Find where the secret setting's value starts: after `=` or `:`, or after a space in command-line options and Java
-  // properties.
+  // In command-line options and Java properties, a space can separate the value too.
   const from = after(separator) ?? (isOption || (beginsLine && /\w[._]\w/.test(key)) ? after(spaces) : undefined);
   if (from === undefined || matchAt(javaException, text, from)) return undefined;
   const separatorText = text.slice(end, from);
@@ -132,27 +112,21 @@ function valueOfKey(text: string, key: string, start: number): Span | undefined 
   if (separatorText.startsWith(":") && isPathOrHost) return undefined;
 
   if (beginsLine) return blockValue(text, from, separatorText.includes(":") ? prefix.length : Number.POSITIVE_INFINITY);
-  // If a quote opens before the key, as in `-e "KEY=two words"`, the value extends to the matching closing quote.
+  // In `-e "KEY=two words"`, the value extends to the closing quote.
   const enclosing = /^\\?["']/.test(separatorText) ? undefined : closingQuotes[/\\?["']$/.exec(before)?.[0] ?? ""];
   const isShellWord = isOption || /(?:^|\s)(?:-e|--env|--set)[ =]$/.test(before);
   const unquotedEnd = isInBraces && separatorText.includes(":") ? nextField : nextSetting;
   return inlineValue(text, from, enclosing ?? (isShellWord ? wordEnd : unquotedEnd));
 }
 
-/**
- * Returns the position of a single-line value that starts at `from`. A quoted value ends at its closing quote, and an
- * unquoted one at the next match of `terminator`.
- */
+/** A quoted value ends at its closing quote, and an unquoted one at `terminator`. */
 function inlineValue(text: string, from: number, terminator: RegExp): Span {
   const quote = matchAt(openingQuote, text, from)?.[0] ?? "";
   const start = from + quote.length;
   return { from: start, to: search(closingQuotes[quote] ?? terminator, text, start) };
 }
 
-/**
- * Returns the position of a value that may span several lines. The value continues on lines that are indented by more
- * than `indent`, and after a trailing backslash.
- */
+/** The value continues on lines that are indented by more than `indent`, and after a trailing backslash. */
 function blockValue(text: string, from: number, indent: number): Span {
   let to = search(lineEnd, text, from);
   for (let next = matchAt(nextLine, text, to); next; next = matchAt(nextLine, text, to)) {
@@ -166,13 +140,13 @@ function textBefore(text: string, offset: number): string {
   return text.slice(Math.max(0, offset - lookBehind), offset);
 }
 
-/** Runs a regular expression from `offset`. It must have the `y` or `g` flag. */
+/** `pattern` needs the `y` or `g` flag. */
 function matchAt(pattern: RegExp, text: string, offset: number): RegExpExecArray | null {
   pattern.lastIndex = offset;
   return pattern.exec(text);
 }
 
-/** Returns the offset of the next match, or `text.length` if there is none. `pattern` needs the `g` flag. */
+/** `pattern` needs the `g` flag. */
 function search(pattern: RegExp, text: string, offset: number): number {
   return matchAt(pattern, text, offset)?.index ?? text.length;
 }

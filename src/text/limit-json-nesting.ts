@@ -1,11 +1,9 @@
-/** Limits the nesting of input, because JSON.stringify and every recursive reader overflow the stack on deep values. */
-
-/** Maximum number of lists and objects inside each other, in JSON and in YAML. */
+/**
+ * Of lists and objects, in JSON and YAML. JSON.stringify and every recursive reader overflow the stack on deep values.
+ */
 export const maxDepth = 64;
 
-/** Returns whether the brackets of a JSON text nest deeper than `maxDepth`. Brackets in strings do not count. */
 export function isJsonTooDeep(text: string): boolean {
-  // Fast path: JSON with few brackets cannot be nested too deeply.
   if (countBrackets(text, "{") + countBrackets(text, "[") <= maxDepth) return false;
   let depth = 0;
   let isInString = false;
@@ -19,14 +17,14 @@ export function isJsonTooDeep(text: string): boolean {
   return false;
 }
 
-/** Counts how often `bracket` appears in the text. Counting stops once the count exceeds `maxDepth`. */
+/** Stops once the count exceeds `maxDepth`. */
 function countBrackets(text: string, bracket: string): number {
   let count = 0;
   for (let at = text.indexOf(bracket); at >= 0 && count <= maxDepth; at = text.indexOf(bracket, at + 1)) count++;
   return count;
 }
 
-/** Parses JSON. Returns undefined if the text is not JSON or nests deeper than `maxDepth`. */
+/** Returns undefined if the text is not JSON or is too deep. */
 export function parseShallowJson(text: string): unknown {
   try {
     return isJsonTooDeep(text) ? undefined : JSON.parse(text);
@@ -35,10 +33,7 @@ export function parseShallowJson(text: string): unknown {
   }
 }
 
-/**
- * Returns true if a value is nested deeper than `maxDepth`, or contains itself. For speed, an object that is referenced
- * several times is measured only once.
- */
+/** Also true if the value contains itself. An object that is referenced several times is measured only once. */
 export function isValueTooDeep(value: unknown): boolean {
   const heights = new Map<object, number>();
   const measure = (part: unknown, depth: number): number => {

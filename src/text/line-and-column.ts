@@ -9,7 +9,6 @@ export function positionAt(text: string, offset: number): { line: number; column
   return { line, column: offset - lineStart + 1 };
 }
 
-/** Splits a text at Unix, Windows and classic Mac line ends. */
 export function splitLines(text: string): string[] {
   return text.split(/\r\n|\r|\n/);
 }

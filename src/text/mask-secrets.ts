@@ -1,22 +1,14 @@
-/**
- * Replaces passwords and other secrets with `***` before the user's input is printed. Always mask a text before
- * shortening or escaping it: without `password=` in front, a password is not detected.
- */
 import { findSecrets, type Span } from "./find-secrets.ts";
 
-/** The text that replaces a secret. Its length is fixed, so that it does not reveal the secret's length. */
+/** Its length is fixed, so that it does not reveal the secret's. */
 const mask = "***";
 
-/** Returns the text with each secret replaced by `***`. Line numbers stay the same. */
+/** Line numbers stay the same. Mask before shortening or escaping: without `password=`, a password is not detected. */
 export function maskSecrets(text: string): string {
   return maskSpans(text, findSecrets(text));
 }
 
-/**
- * Returns a deep copy of plain data in which the secrets in every string are masked.
- *
- * @param maskText the function that masks one string; {@link maskSecrets} by default
- */
+/** Returns a deep copy of plain data. */
 export function maskSecretsIn<T>(data: T, maskText: (text: string) => string = maskSecrets): T {
   if (typeof data === "string") return maskText(data) as T;
   if (Array.isArray(data)) return data.map((item) => maskSecretsIn(item, maskText)) as T;
@@ -25,10 +17,8 @@ export function maskSecretsIn<T>(data: T, maskText: (text: string) => string = m
 }
 
 /**
- * Returns a function that masks the secrets in any excerpt of `source`, or undefined if `source` has no secrets.
- *
- * Secrets are located in the full text. So `hunter2` from `password=hunter2` is masked even in an excerpt that lacks
- * `password=`.
+ * Locates the secrets in the whole source, so that `hunter2` is masked even in an excerpt that lacks `password=`.
+ * Returns undefined if the source has no secrets.
  */
 export function createExcerptMasker(source: string): ((excerpt: string, offset: number) => string) | undefined {
   const secrets = findSecrets(source);

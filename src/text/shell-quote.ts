@@ -1,6 +1,3 @@
-/** This file formats zk-elect command lines, quoted so that the user can paste them into a shell. */
-
-/** Formats a zk-elect command with its arguments quoted for a shell. */
 export function formatShellCommand(words: readonly string[], isWindows = false): string {
   return ["zk-elect", ...words.map(isWindows ? windowsQuote : shellQuote)].join(" ");
 }
@@ -12,12 +9,7 @@ function windowsQuote(text: string): string {
   return /["$`%\p{C}\p{Zl}\p{Zp}]|\\$/u.test(text) ? shellQuote(text) : `"${text}"`;
 }
 
-/**
- * Formats the `explain --what-if` command that reruns a scenario with changes.
- *
- * @param input the scenario, either as command-line arguments or as text for standard input
- * @param changes the value for `--what-if`
- */
+/** `input` is the scenario, as arguments or as text for standard input. */
 export function formatWhatIfCommand(input: readonly string[] | string, changes: string): string {
   const piped = typeof input === "string";
   const words = piped ? ["-"] : input.map(shellQuote);

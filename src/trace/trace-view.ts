@@ -1,8 +1,6 @@
 /**
- * This file provides fast lookups in a trace, such as all events of one type, or the leaders at a given moment. Each
- * lookup table is built on first use.
- *
- * A moment is given as an `index`: the time just before `events[index]`. Use `events.length` for the end of the trace.
+ * Lookups in a trace, each built on first use. An `index` means the moment just before `events[index]`, and
+ * `events.length` the end of the trace.
  */
 
 import { countLeading } from "../binary-search.ts";
@@ -20,11 +18,10 @@ import type { Occurrence } from "./query/numbered-event.ts";
 import { type ServerStatus, trackServerStatuses } from "./trackers/server-status.ts";
 import { ServerTimeline } from "./trackers/value-history.ts";
 
-/** A trace of any protocol that has been read into memory. */
 export interface WholeTrace<E extends AnyEvent = AnyEvent> {
   readonly header: Header;
   readonly events: readonly E[];
-  /** The trace's final `result` line. Undefined if the trace is truncated. */
+  /** Undefined if the trace is truncated. */
   readonly result: AnyResult | undefined;
 }
 
@@ -34,37 +31,29 @@ export interface Range {
   readonly to: number;
 }
 
-/** The trace events of one scenario step, or the events before the first step. */
+/** The events of one scenario step, or those before the first step. */
 export interface Segment<E extends AnyEvent = AnyEvent> extends Range {
-  /**
-   * The `step` event that begins this range of trace events. Undefined for the events before the first scenario step,
-   * and in a trace made from logs.
-   */
+  /** Undefined before the first scenario step, and in a trace made from logs. */
   readonly step: StepEvent | undefined;
-  /** The 1-based number of the scenario step that these events belong to, or 0 if they belong to none. */
+  /** The step's number from 1, or 0 if there is no step. */
   readonly number: number;
   readonly events: readonly E[];
-  /** Returns the line number in the trace file of `events[at]`. */
+  /** The line in the trace file of `events[at]`. */
   readonly lineOf: (at: number) => number;
-  /** The time of the first trace event in this range of events, in ms. */
   readonly start: number;
-  /** The time at which the next scenario step starts or the trace ends, in ms. */
+  /** When the next step starts or the trace ends, in ms. */
   readonly end: number;
-  /**
-   * The `settled` event, which says that the simulation found nothing new happening after the step. Undefined if there
-   * is none, for example because the step ran for a fixed time.
-   */
+  /** Undefined if, for example, the step ran for a fixed time. */
   readonly settled: Occurrence<SettledEvent> | undefined;
 }
 
-/** The trace events of one scenario step, starting with its `step` event. */
 export interface Step<E extends AnyEvent = AnyEvent> extends Segment<E> {
   readonly step: StepEvent;
 }
 
 type EventOf<E extends AnyEvent, T extends string> = Extract<E, { readonly type: T }>;
 
-/** Converts an event's index to its line number in the trace file, where line 1 is the header. */
+/** Line 1 is the header. */
 export function lineOf(index: number): number {
   return index + 2;
 }
@@ -76,15 +65,10 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
   readonly #byType = new Map<string, readonly Occurrence<E>[]>();
   #cachedLeaderships: Leaderships | undefined = undefined;
   #servers: ServerTimeline<ServerStatus> | undefined = undefined;
-  /** The cluster after each membership change. `index` is the index of the `members` event. */
   #clusters: readonly { readonly index: number; readonly cluster: TraceCluster }[] | undefined = undefined;
   readonly #lines: readonly number[] | undefined;
 
-  /**
-   * Indexes a trace for queries. Prefer `viewOf`, which caches the result.
-   *
-   * @param lines each event's line number, if some events were omitted
-   */
+  /** Prefer `viewOf`, which caches. `lines` has each event's line number, if some events were omitted. */
   constructor(trace: WholeTrace<E>, lines?: readonly number[]) {
     this.trace = trace;
     this.#lines = lines;
@@ -94,7 +78,6 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return this.#lines?.[index] ?? lineOf(index);
   }
 
-  /** Returns the line number of the event before `index`, or 1 (the header) if there is none. */
   lineBefore(index: number): number {
     return index === 0 ? 1 : this.lineOf(index - 1);
   }
@@ -105,18 +88,15 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return { event, index, line: this.lineOf(index) };
   }
 
-  /** All events of the trace, split into one range per scenario step, plus one for any events before the first step. */
   get segments(): readonly Segment<E>[] {
     this.#segments ??= this.#splitIntoSegments();
     return this.#segments;
   }
 
-  /** The trace's events, grouped by scenario step. Events before the first step are left out. */
   get steps(): readonly Step<E>[] {
     return this.segments.filter((segment): segment is Step<E> => segment.step !== undefined);
   }
 
-  /** Returns the events of one type in order, optionally within a range. */
   ofType<T extends E["type"]>(
     type: T,
     { from, to }: Range = { from: 0, to: this.trace.events.length },
@@ -127,25 +107,21 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return (first === 0 && end === all.length ? all : all.slice(first, end)) as readonly Occurrence<EventOf<E, T>>[];
   }
 
-  /** Every period in which a server was leader, in the order they began. */
+  /** In the order they began. */
   get leaderships(): readonly Leadership[] {
     return this.#leaderships.all;
   }
 
-  /** The periods of at least 1 ms with more than one leader. */
   get overlaps(): readonly Overlap[] {
     return this.#leaderships.overlaps;
   }
 
-  /**
-   * The periods of at least 1 ms in which the cluster has no leader. If the trace begins with all servers down, that
-   * initial period is not included.
-   */
+  /** The periods of at least 1 ms without a leader. The time before the first server runs does not count. */
   get vacancies(): readonly Span[] {
     return this.#leaderships.vacancies;
   }
 
-  /** Returns the leadership periods that are in progress just before the event at `index`, oldest first. */
+  /** Oldest first. */
   leadersAt(index: number): Leadership[] {
     return this.leaderships.filter(
       ({ began, ended }) => (began?.index ?? -1) < index && (ended?.index ?? Number.POSITIVE_INFINITY) >= index,
@@ -157,12 +133,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return this.#servers;
   }
 
-  /**
-   * Tracks a custom value for each server, such as its last zxid, through the trace.
-   *
-   * @param before the initial values, by sid
-   * @param change returns the fields that an event changes, or undefined for no change
-   */
+  /** Tracks a value per server, such as its last zxid. `change` returns the fields that an event changes, if any. */
   trackPerServer<T extends object>(
     before: ReadonlyMap<number, T>,
     change: (event: E & { readonly sid: number }, now: T) => Partial<T> | undefined,
@@ -182,7 +153,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
     return timeline;
   }
 
-  /** Returns the cluster as it is just before the event at `index`, with earlier membership changes applied. */
+  /** With earlier membership changes applied. */
   clusterAt(index: number): TraceCluster {
     if (!this.#clusters) {
       let { cluster } = this.trace.header;
@@ -231,7 +202,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
   }
 }
 
-/** Caches a function's result per trace. The trace must not change after the first call. */
+/** The trace must not change after the first call. */
 export function oncePerTrace<T extends WholeTrace, R>(make: (trace: T) => R): (trace: T) => R {
   const made = new WeakMap<T, R>();
   return (trace) => {
@@ -242,10 +213,6 @@ export function oncePerTrace<T extends WholeTrace, R>(make: (trace: T) => R): (t
 
 const views = oncePerTrace((trace) => new TraceView(trace));
 
-/**
- * Returns a `TraceView`, which indexes the trace for lookups such as "all vote events". It is created once per trace
- * and then cached.
- */
 export function viewOf<E extends AnyEvent>(trace: WholeTrace<E>): TraceView<E> {
   return views(trace) as unknown as TraceView<E>;
 }
@@ -260,7 +227,6 @@ function indexesByType(events: readonly AnyEvent[]): Map<string, number[]> {
   return indexes;
 }
 
-/** Counts the events in `all` that come before the event at `index`, using binary search. */
 function countBeforeIndex(all: readonly Occurrence[], index: number): number {
   return countLeading(all, (occurrence) => occurrence.index < index);
 }

@@ -1,46 +1,30 @@
-/**
- * Defines how a protocol such as Raft adds its own options and steps to the scenario format. Callers pass these
- * additions in, so the scenario code imports no protocol.
- */
 import type { GenericSchema } from "valibot";
 import type { Action, Cluster, Network, Server, Timing } from "./cluster.ts";
 
-/** What a protocol adds to the scenario format: a field for its options, such as `raft:`, and its own kinds of step. */
+/** What a protocol adds to the scenario format. Callers pass it in, so that this folder imports no protocol. */
 export interface ProtocolExtension<Options> {
-  /**
-   * The schema of the protocol's options in a scenario, such as the `raft:` field. Build it with
-   * `scenario/schema/valibot-helpers.ts`.
-   */
+  /** The schema of the protocol's own field, such as `raft:`. */
   readonly schema: GenericSchema;
   /**
-   * Returns the protocol's options with all defaults applied.
-   *
-   * @param written the schema-checked options field, or undefined if the scenario has none
-   * @throws {InputError} if the protocol does not support this cluster; the error has the path of the offending field
+   * Applies the defaults to that field, which has passed the schema and may be undefined.
+   * @throws {InputError} if the protocol does not support this cluster
    */
   options(written: unknown, cluster: Cluster): Options;
-  /** The protocol's extra commands, by name. A scenario step runs one with `command: { name: argument }`. */
+  /** A step runs one with `command: { name: argument }`. */
   readonly commands?: Readonly<Record<string, StepCommand>>;
-  /**
-   * The scenario fields and step kinds that have no effect under this protocol. The user is warned if a scenario uses
-   * one.
-   */
+  /** The user is warned if a scenario uses one of these. */
   readonly ignores: readonly IgnorableField[];
 }
 
-/** Protocol extensions, keyed by protocol name. ZooKeeper's own protocol has none. */
+/** By protocol name. ZooKeeper's own protocol has none. */
 export type ProtocolExtensions = Readonly<Record<string, ProtocolExtension<unknown>>>;
 
 export interface StepCommand {
   readonly argument: GenericSchema;
-  /**
-   * Set if the command stops the servers in its argument, like Kafka's `shut-down`. Validation then allows a later
-   * scenario step to restart them.
-   */
+  /** Set if the command stops the servers in its argument, so that a later step may restart them. */
   readonly stopsServers?: true;
 }
 
-/** A scenario feature that some protocols ignore: a field name, a kind of step, or "observer". */
 export type IgnorableField =
   | keyof Cluster
   | keyof Server
@@ -50,7 +34,6 @@ export type IgnorableField =
   | "at"
   | "observer";
 
-/** The scenario fields that only ZooKeeper's own protocol uses. */
 export const zookeeperOnlyFields: readonly IgnorableField[] = [
   "electionEpoch",
   "acceptedEpoch",

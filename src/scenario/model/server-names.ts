@@ -1,6 +1,4 @@
-/** Converts server names such as `S3`, `zk-3` or `C` to sids. */
-
-/** The letters and Chinese characters that can name a server, in sid order. For example, A is sid 1 and J is sid 10. */
+/** The characters that can name a server, in sid order from 1. */
 const letterSequences = ["abcdefghij", "甲乙丙丁戊己庚辛壬癸", "一二三四五六七八九十"] as const;
 
 const serverNoun = "(?:server|zookeeper|zk|node|host|machine|peer|no\\.|服务器|伺服器|节点|節點|机器|機器|主机|主機)";
@@ -16,10 +14,7 @@ function sidOfLetter(name: string): string {
   return String(1 + Math.max(...letterSequences.map((order) => order.indexOf(name.toLowerCase()))));
 }
 
-/**
- * Replaces each server name in the text with its sid: `S3`, `zk-3` and `3号` all become 3. Letters are numbered
- * alphabetically, so `A` becomes 1 and `C` becomes 3.
- */
+/** `S3`, `zk-3`, `3号` and `C` all become 3. */
 export function replaceNamesWithSids(text: string): string {
   return text
     .replace(namePrefix, "")
@@ -30,19 +25,18 @@ export function replaceNamesWithSids(text: string): string {
 /** Captures the number in a host name such as `zk3.example.com` or `zk3:2181`. IPv4 addresses do not match. */
 const hostNamePattern = /^[^\d:=.]*[^\d:=.-]-?(\d{1,16})(?:[.:][\w.:-]*)?$/u;
 
-/** Returns the sid in a server name, as a string of digits. Returns undefined if the name implies no sid. */
+/** Returns undefined if the name implies no sid. */
 export function sidFromName(name: string): string | undefined {
   const plain = replaceNamesWithSids(name);
   return /^\d{1,16}$/.test(plain) ? plain : hostNamePattern.exec(name)?.[1];
 }
 
-/** A server's name in the input, and the sid that it was given. */
 export interface NamedServer {
   readonly name: string;
   readonly sid: string;
 }
 
-/** Picks out server names such as "A" or "Server B", and pairs each with its sid (A is 1, B is 2). */
+/** Picks out names such as "A" or "Server B". */
 export function findLetteredServers(names: readonly unknown[]): NamedServer[] {
   return names.flatMap((name) => {
     const sid = typeof name === "string" && !/\d/.test(name) ? sidFromName(name) : undefined;

@@ -1,14 +1,11 @@
-/** Parses a server's status in a table or list: whether it is the leader, an observer, LOOKING or down. */
-
 export interface ReportedStatus {
   readonly role?: "leader" | "participant" | "observer";
-  /** Whether the server is down. Undefined if the input does not say. */
+  /** Undefined if the input does not say. */
   readonly isDown?: boolean;
-  /** True if the input lists the server as LOOKING. */
   readonly isLooking?: boolean;
 }
 
-/** The table columns that describe a status. All contain yes or no, except `type`, which contains a role name. */
+/** All contain yes or no, except `type`, which contains a role name. */
 export const statusColumns = ["isLeader", "isObserver", "isVoter", "isUp", "type"] as const;
 export type StatusColumn = (typeof statusColumns)[number];
 
@@ -24,7 +21,7 @@ const statusPatterns: readonly (readonly [RegExp, ReportedStatus])[] = [
   ],
 ];
 
-/** Patterns for yes and no in a table's "leader" or "observer" column. They reject 1 and 0, which could be sids. */
+/** These reject 1 and 0, which could be sids. */
 const checkmarkPatterns = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
 const booleanPatterns = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
 const yesNoPatternsByColumn = {
@@ -42,21 +39,16 @@ const statusByAnswer: Readonly<
   isUp: { yes: { isDown: false }, no: { isDown: true } },
 };
 
-/** The server statuses that an error message suggests when the user wrote an unknown one. */
+/** Suggested in an error message. */
 export const statusWords = ["participant", "observer", "leader", "follower", "up", "down"] as const;
 
-/** Matches filler words, which are ignored when a server's status is parsed ("is now down"). */
 const filler = /^(?:is|are|the|and|but|now|has|have|goes|went|是|为|為|已|已经|和|的)$/;
 
 const wasLeader = /\bwas\s+(?:the\s+)?lead|(?:原来|原本|之前|此前|曾经?)是?\s*(?:leader|领导|領導|主)/;
 
-/**
- * Matches a word such as "former", "old" or "was" before "leader", as in the server status "former leader, down".
- * `parseStatusWords` rejects a former leader that is not also marked as down.
- */
+/** A former leader is accepted only if it is also marked as down. */
 const formerPrefix = /(?:\b(?:was|old|former|previous)\s+(?:the\s+)?|\bex-|原|旧|舊|前)(?=lead|领导|領導|主)/;
 
-/** Matches word boundaries: whitespace, or a change between Latin and Chinese script. */
 const wordBoundary = /\s+|(?<=[a-z])(?=\p{Script=Han})|(?<=\p{Script=Han})(?=[a-z])/u;
 
 /** Parses status words such as `LEADING（宕机）` or `was leader, crashed`. Returns undefined if any word is unknown. */
@@ -73,18 +65,12 @@ export function parseStatusWords(cell: string): ReportedStatus | undefined {
   return formerPrefix.test(text) && !status.isDown ? undefined : status;
 }
 
-/**
- * Turns the server status "was the leader" into "was the leader, down". A user who writes this is assumed to mean that
- * the leader has crashed.
- */
+/** "Was the leader" alone is taken to mean that the leader has crashed. */
 export function markFormerLeaderDown(words: string): string {
   return wasLeader.test(words.toLowerCase()) && !parseStatusWords(words) ? `${words}, down` : words;
 }
 
-/**
- * Parses space-separated status words such as `leader down`. Returns undefined if they are unknown or contradict each
- * other, as in `following leader`.
- */
+/** Returns undefined if the words are unknown or contradict each other, as in `following leader`. */
 function parseStatusPhrase(part: string): ReportedStatus | undefined {
   const significant = part
     .replace(/^\s*[是为為](?=\p{Script=Han})/u, "")
@@ -97,9 +83,7 @@ function parseStatusPhrase(part: string): ReportedStatus | undefined {
   return isClear ? Object.assign({}, ...found) : undefined;
 }
 
-/**
- * Parses a cell of a status column. An empty yes/no cell means no. Returns undefined if the value is not recognized.
- */
+/** An empty yes/no cell means no. Returns undefined if the value is not recognized. */
 export function parseStatusCell(column: StatusColumn, cell: string): ReportedStatus | undefined {
   if (column === "type") return parseStatusWords(cell);
   const text = cell.normalize("NFKC").trim().toLowerCase();

@@ -1,4 +1,3 @@
-/** The changes that `--what-if` can make to a cluster, and their text form. */
 import { shortZxid } from "../../zxid.ts";
 import type { Server } from "./cluster.ts";
 
@@ -21,7 +20,7 @@ export type Change =
   /** Sets the start order. Example: `--what-if start=1,2+3` starts S1, then S2 and S3 together: `[[1], [2, 3]]`. */
   | { readonly field: "start"; readonly order: readonly (readonly number[])[] };
 
-/** Formats a change in `--what-if` syntax. The result needs no shell quoting. */
+/** The result is in `--what-if` syntax, and needs no shell quoting. */
 export function formatChange(change: Change): string {
   switch (change.field) {
     case "start":
@@ -40,10 +39,7 @@ export function formatChanges(changes: readonly Change[]): string {
   return changes.map(formatChange).join(" ");
 }
 
-/**
- * Returns the name of the setting that a `--what-if` change modifies: "4.zxid" for `4.zxid=9`. `4.up` and `4.down`
- * modify the same setting, so both give "4.up".
- */
+/** Returns "4.zxid" for `4.zxid=9`. `4.up` and `4.down` change the same setting, so both give "4.up". */
 export function targetOf(change: Change): string {
   if (change.field === "start") return "start";
   return `${change.sid}.${change.field === "down" ? "up" : change.field}`;

@@ -1,11 +1,6 @@
 import type { Release } from "./cluster.ts";
 
-/**
- * Maps ZooKeeper 3.8.x and 3.9.x versions to the release that zk-elect simulates for them. The first matching row
- * applies.
- *
- * For example, `[[4, 1], "3.8.0"]` means that 3.8.0 to 3.8.4 and 3.9.0 to 3.9.1 are simulated as 3.8.0.
- */
+/** The first matching row applies. `[[4, 1], "3.8.0"]` covers 3.8.0 to 3.8.4 and 3.9.0 to 3.9.1. */
 const releaseRanges: readonly (readonly [upTo: readonly [eight: number, nine: number], first: Release])[] = [
   [[4, 1], "3.8.0"],
   [[6, 2], "3.8.5"],
@@ -13,11 +8,8 @@ const releaseRanges: readonly (readonly [upTo: readonly [eight: number, nine: nu
 ];
 
 /**
- * Returns the release that zk-elect simulates for a ZooKeeper version. For example, "3.8.4" gives "3.8.0". Versions 3.0
- * to 3.7 also give "3.8.0", and 3.10 or later gives "3.9.3".
- *
- * zk-elect knows the 3.8 series only up to 3.8.6. A later 3.8.x version is returned unchanged, and so is an incomplete
- * version such as "3.9".
+ * Returns the release that is simulated for a version: "3.8.4" gives "3.8.0". An incomplete version such as "3.9" is
+ * returned unchanged, and so is an unknown one after 3.8.6.
  */
 export function findEquivalentRelease(version: unknown): unknown {
   const numbers = typeof version === "string" ? /^3\.(\d+)\.(\d+)$/.exec(version.trim()) : null;

@@ -2,10 +2,7 @@ import type { MembersEvent, TraceCluster, TraceServer } from "../format/events.t
 
 type MemberLists = Pick<MembersEvent, "voters" | "observers">;
 
-/**
- * Updates the servers' roles after the ensemble was reconfigured. A removed server stays in the list with `member:
- * false`. It gets the role "observer", because it no longer votes.
- */
+/** A removed server stays in the list with `member: false`, as an observer, because it no longer votes. */
 export function applyMembership<Server extends Pick<TraceServer, "sid" | "role" | "member">>(
   servers: readonly Server[],
   { voters, observers = [] }: MemberLists,

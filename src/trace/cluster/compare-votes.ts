@@ -1,12 +1,9 @@
 /**
- * Compares the votes in traces and logs, like FastLeaderElection.totalOrderPredicate but without weights.
- *
- * zookeeper/election/vote.ts repeats this logic, so that the election code needs no outside imports. A test checks that
- * both files agree.
+ * Like FastLeaderElection.totalOrderPredicate, but without weights. zookeeper/election/vote.ts repeats this logic, so
+ * that it needs no outside imports. A test checks that both agree.
  */
 import type { Vote } from "../format/events.ts";
 
-/** Returns the field that decides between two votes: peerEpoch, then zxid, then the sid of the proposed leader. */
 export function firstDifference(a: Vote, b: Vote): "peerEpoch" | "zxid" | "sid" | "equal" {
   if (a.peerEpoch !== b.peerEpoch) return "peerEpoch";
   if (a.zxid !== b.zxid) return "zxid";
@@ -19,7 +16,6 @@ export function isBetterVote(a: Vote, b: Vote): boolean {
   return (a.leader ?? -1) > (b.leader ?? -1);
 }
 
-/** Returns whether two votes have the same leader, zxid and peerEpoch, or are both null. */
 export function sameVote(a: Vote | null, b: Vote | null): boolean {
   if (a === null || b === null) return a === b;
   return a.leader === b.leader && a.zxid === b.zxid && a.peerEpoch === b.peerEpoch;

@@ -1,6 +1,5 @@
 import type { Header } from "../format/events.ts";
 
-/** Returns the sid in the scenario's `expect.leader`. Returns null if that field is null or missing. */
 export function expectedLeader({ cluster }: Header): number | null {
   const expect = cluster["expect"];
   if (typeof expect !== "object" || expect === null || !("leader" in expect)) return null;

@@ -1,11 +1,6 @@
 import type { ServerState, TraceCluster } from "../format/events.ts";
 
-/**
- * Returns each server's state before the first trace event. A state given in the trace header is used as it is.
- *
- * Otherwise, a trace without an initial leader begins with all servers DOWN. With a leader, only the servers that have
- * a `start` step begin DOWN.
- */
+/** Without an initial leader, all servers begin DOWN. With one, only those that have a `start` step do. */
 export function initialServerStates({ servers, leader, steps }: TraceCluster): Map<number, ServerState> {
   const late = startedLater(steps);
   return new Map(
@@ -18,7 +13,6 @@ export function initialServerStates({ servers, leader, steps }: TraceCluster): M
   );
 }
 
-/** Returns the sids in the scenario's `start` steps. These servers are down until their step. */
 function startedLater(steps: unknown): Set<number> {
   if (!Array.isArray(steps)) return new Set();
   return new Set(steps.flatMap((step) => (Array.isArray(step?.start) ? step.start : [])));

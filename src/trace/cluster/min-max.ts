@@ -1,13 +1,9 @@
-/**
- * Safe replacements for `Math.max(...list)` and `Math.min(...list)`, which overflow the stack at about 120,000 items.
- */
-
-/** Returns the largest number, or -Infinity for an empty list. */
+/** `Math.max(...list)` overflows the stack at about 120,000 items. An empty list gives -Infinity. */
 export function maxOf(numbers: readonly number[]): number {
   return numbers.reduce((max, number) => Math.max(max, number), Number.NEGATIVE_INFINITY);
 }
 
-/** Returns the smallest number, or Infinity for an empty list. */
+/** An empty list gives Infinity. */
 export function minOf(numbers: readonly number[]): number {
   return numbers.reduce((min, number) => Math.min(min, number), Number.POSITIVE_INFINITY);
 }

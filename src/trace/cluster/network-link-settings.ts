@@ -1,13 +1,12 @@
-/** Reads per-link network settings, such as latency, from a trace's header. Invalid entries are skipped. */
 import type { TraceCluster } from "../format/events.ts";
 
-/** A one-way network link between two sids. If `from` or `to` is omitted, it stands for any server. */
+/** One direction. An omitted end stands for any server. */
 export interface Link {
   readonly from?: number;
   readonly to?: number;
 }
 
-/** Parses a JSON list of network links, such as `[{ "from": 1, "to": 2 }]`. Invalid items are skipped. */
+/** Invalid items are skipped. */
 export function parseLinks(value: unknown): Link[] {
   return objectsIn(value).flatMap(({ from, to }) => {
     const link = { ...(typeof from === "number" && { from }), ...(typeof to === "number" && { to }) };
@@ -15,7 +14,7 @@ export function parseLinks(value: unknown): Link[] {
   });
 }
 
-/** Returns the links that deliver nothing: those in `network.cut`, and those with 100% loss in `network.slow`. */
+/** Those in `network.cut`, and those with 100% loss in `network.slow`. */
 export function initiallyCutLinks(cluster: TraceCluster): Link[] {
   const { cut, slow } = networkOf(cluster);
   const sids = cluster.servers.map(({ sid }) => sid);
@@ -30,7 +29,6 @@ export function initiallyCutLinks(cluster: TraceCluster): Link[] {
   return [...parseLinks(cut), ...lossy];
 }
 
-/** Lists the pairs of servers that `link` connects and `removed` does not. */
 function subtractLink(link: Link, removed: Link, sids: readonly number[]): Link[] {
   const senders = link.from === undefined ? sids : [link.from];
   const receivers = link.to === undefined ? sids : [link.to];
@@ -42,7 +40,7 @@ export function linkConnects(link: Link, from: number, to: number): boolean {
   return (link.from ?? from) === from && (link.to ?? to) === to;
 }
 
-/** Returns a link's minimum and maximum latency in ms, or undefined if the link uses the network's default. */
+/** The minimum and maximum in ms, or undefined if the link uses the network's default. */
 export function linkLatency(cluster: TraceCluster, from: number, to: number): readonly [number, number] | undefined {
   const slow = objectsIn(networkOf(cluster)["slow"]).filter(({ latency }) => latency !== undefined);
   const own = slow.findLast((entry) => parseLinks([entry]).some((link) => linkConnects(link, from, to)));

@@ -33,16 +33,12 @@ export interface GroupSupport {
   readonly of: number;
 }
 
-/**
- * The sids that can vote in an ensemble without quorum groups. `guessed` is set if they were guessed from logs, so the
- * list may be wrong.
- */
 interface MajorityVoters {
   readonly voters: readonly number[];
   readonly guessed: Support["guessed"];
 }
 
-/** Caches the voters of each cluster. The value is null if the cluster uses a hierarchical quorum. */
+/** Null for a cluster with a hierarchical quorum. */
 const majorityVotersCache = new WeakMap<TraceCluster, MajorityVoters | null>();
 
 function findMajorityVoters({ servers }: TraceCluster): MajorityVoters | null {
@@ -54,17 +50,15 @@ function findMajorityVoters({ servers }: TraceCluster): MajorityVoters | null {
   return { voters: voters.map(({ sid }) => sid), guessed };
 }
 
-/** Returns the smallest integer that is more than half of `total`. */
 export function majorityOf(total: number): number {
   return Math.floor(total / 2) + 1;
 }
 
-/** Checks whether there are enough votes for a quorum. For a trace from logs, the required number may be a guess. */
 export function isQuorum({ have, need }: Support): boolean {
   return have >= need;
 }
 
-/** Counts how many votes `supporters` have in the cluster, and how many a quorum needs. Non-voters are ignored. */
+/** Non-voters are ignored. */
 export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): Support {
   const supporting = new Set(supporters);
   const cached = majorityVotersCache.get(cluster);
@@ -82,10 +76,7 @@ export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): 
   return { unit: "groups", have, need: majorityOf(groups.length), of: groups.length };
 }
 
-/**
- * Returns the weight of `supporters` in each group of a hierarchical quorum, or undefined if there are no groups. The
- * result is sorted by group and omits groups of weight 0.
- */
+/** Returns undefined if there are no groups. The result is sorted by group, and omits groups of weight 0. */
 export function groupSupportOf(cluster: TraceCluster, supporters: Iterable<number>): GroupSupport[] | undefined {
   const voters = cluster.servers.filter((server) => server.role === "participant");
   if (voters.every((voter) => voter.group === undefined)) return undefined;

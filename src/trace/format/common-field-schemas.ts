@@ -1,4 +1,3 @@
-/** Schemas for the fields that many trace events share, such as sids, times and zxids. */
 import * as v from "valibot";
 
 export const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -23,7 +22,7 @@ export const notMember = v.pipe(
 );
 export const serverState = v.picklist(["LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "DOWN"]);
 
-/** Optional event fields that are present only in traces made from real logs. */
+/** Only traces made from real logs have these. */
 export const logOnlyFields = {
   inferred: v.optional(
     v.pipe(v.literal(true), v.description("the event was not logged, but inferred from other servers' logs")),

@@ -12,8 +12,7 @@ export function encodeLine(line: TraceLine | AnyLine): string {
 
 /** Converts a trace line of any protocol into plain JSON data, with zxids as `"0x…"`. */
 export function toJson(line: TraceLine | AnyLine): object {
-  // The zxids must become hex strings. For the most common ZooKeeper events, convert the known zxid fields directly.
-  // That is twice as fast as searching the whole event with `zxidsToHex`.
+  // Converting the known fields of the most common events is twice as fast as searching them with `zxidsToHex`.
   const event = line as TraceEvent;
   switch (event.type) {
     case "vote":
@@ -40,7 +39,7 @@ function phaseJson({ leader, epoch, zxid, mode, ...more }: PhaseEvent["detail"])
   return { leader, epoch, zxid: zxid === undefined ? undefined : hexZxid(zxid), mode, ...(zxidsToHex(more) as object) };
 }
 
-/** Converts every bigint inside a value into a hexadecimal string. A value without bigints is not copied. */
+/** A value without bigints is not copied. */
 export function zxidsToHex(value: unknown): unknown {
   if (typeof value === "bigint") return hexZxid(value);
   if (!holdsBigint(value)) return value;

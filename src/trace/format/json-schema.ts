@@ -1,11 +1,6 @@
 import * as v from "valibot";
 import { type LineSchema, sharedSchemas } from "./schema.ts";
 
-/**
- * Builds the JSON Schema (draft 2020-12) for one line of a trace.
- *
- * @param own the schemas of the protocol-specific lines
- */
 export async function traceJsonSchema(own: readonly LineSchema[]): Promise<object> {
   const { toJsonSchema } = await import("@valibot/to-json-schema");
   const line = v.union([...sharedSchemas, ...own]);

@@ -1,12 +1,10 @@
 /**
- * The schemas of the trace lines that all protocols share. They validate traces and generate the JSON Schema.
- *
- * Unknown fields are allowed, because format version 1 may gain fields. The field order matches the trace output.
+ * The lines that all protocols share. Unknown fields are allowed, because format version 1 may gain fields. The field
+ * order matches the trace output.
  */
 import * as v from "valibot";
 import { logOnlyFields, nonNegativeInteger, notMember, serverState, sid, time, zxid } from "./common-field-schemas.ts";
 
-/** The valibot schema for one type of trace line: an object that has a literal `type` and allows unknown fields. */
 export type LineSchema = v.GenericSchema & { readonly entries: { readonly type: { readonly literal: string } } };
 
 const header = v.looseObject({
@@ -105,14 +103,9 @@ const result = v.looseObject({
   servers: v.array(v.looseObject({ sid, state: serverState, leader: v.nullable(sid) })),
 });
 
-/** The schemas of the lines that every protocol uses. */
 export const sharedSchemas: readonly LineSchema[] = [header, step, settled, stateEventSchema, message, result];
 
-/**
- * Maps each type of trace line to its schema. Lines of any other type are skipped when a trace is read.
- *
- * @param own the protocol-specific schemas, which override shared ones of the same type
- */
+/** A protocol's `own` schemas override shared ones of the same type. */
 export function lineSchemas(own: readonly LineSchema[]): ReadonlyMap<string, LineSchema> {
   return new Map([...sharedSchemas, ...own].map((schema) => [schema.entries.type.literal, schema]));
 }

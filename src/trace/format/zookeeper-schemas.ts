@@ -1,7 +1,3 @@
-/**
- * This file has the schemas of the trace events that are specific to ZooKeeper. The trace header, and the events that
- * all protocols have, are in schema.ts.
- */
 import * as v from "valibot";
 import {
   integerFrom,
@@ -238,7 +234,7 @@ const result = v.looseObject({
   ),
 });
 
-/** The schemas of ZooKeeper's trace lines. They include extended versions of the shared `state` and `result` lines. */
+/** They include extended versions of the shared `state` and `result` lines. */
 export const zookeeperSchemas: readonly LineSchema[] = [
   ...[state, voteEvent, send, receive, tally, timeout, decide, phase],
   ...[epochEvent, refuse, propose, loggedEvent, commit, members, result],

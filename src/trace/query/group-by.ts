@@ -1,4 +1,4 @@
-/** Groups items by key. The groups are in the order of their first items. */
+/** The groups are in the order of their first items. */
 export function groupBy<T>(items: readonly T[], key: (item: T) => string): [T, ...T[]][] {
   const groups = new Map<string, [T, ...T[]]>();
   for (const item of items) {

@@ -3,25 +3,19 @@ import { sidsOf } from "../cluster/sort-server-ids.ts";
 import type { AnyEvent, AnyResult } from "../format/protocol-events.ts";
 import { TraceView } from "../trace-view.ts";
 
-/**
- * The same trace, cut off at two points: just before a scenario step, and at the end of that step. Comparing the two
- * shows what the step caused.
- */
+/** The same trace, cut off at the end of a scenario step (`view`) and at its start (`before`). */
 export interface Excerpt<E extends AnyEvent = AnyEvent> {
-  /** The trace up to the end of the scenario step. */
   readonly view: TraceView<E>;
-  /** The trace up to the start of the scenario step. */
   readonly before: TraceView<E>;
 }
 
-/** Returns two views of the trace: up to the start of scenario step `number` (1-based), and up to its end. */
+/** `number` counts from 1. */
 export function excerptStep<E extends AnyEvent>(view: TraceView<E>, number: number): Excerpt<E> {
   const step = view.steps[number - 1];
   if (!step) throw new RangeError(`no step ${number} of ${view.steps.length}`);
   return { view: viewUntil(view, step.to), before: viewUntil(view, step.from) };
 }
 
-/** Returns a view of the trace that ends just before the step event at `index`. */
 function viewUntil<E extends AnyEvent>(view: TraceView<E>, index: number): TraceView<E> {
   const { header, events, result } = view.trace;
   if (index === events.length) return view;
@@ -34,7 +28,7 @@ function viewUntil<E extends AnyEvent>(view: TraceView<E>, index: number): Trace
   );
 }
 
-/** Returns the leader that can reach a quorum just before the event at `index`, or null. */
+/** The leader that can reach a quorum. */
 function leaderAt<E extends AnyEvent>(view: TraceView<E>, index: number): number | null {
   const settled = view.segments.find(({ to }) => to === index)?.settled;
   if (settled) return settled.event.leader;

@@ -2,17 +2,13 @@ import { initialServerStates } from "../cluster/initial-states.ts";
 import type { ServerState } from "../format/events.ts";
 import { type AnyLine, isHeader, isResult, type RoleEvent } from "../format/protocol-events.ts";
 
-/** A place where a trace file lacks events of server `sid`, for example because the user filtered it with grep. */
 interface ServerGap {
   readonly sid: number;
-  /** The line number at which the trace stops being consistent. Some earlier lines must have been removed. */
+  /** The line at which the trace stops being consistent. */
   readonly place: number;
 }
 
-/**
- * Reports that a trace file has too few `receive` events. `votes` is the number found in the file. `of` is the number
- * that the trace's result line states.
- */
+/** The file has only `votes` of the `receive` events that its result line states. */
 interface VoteGap {
   readonly votes: number;
   readonly of: number;
@@ -21,44 +17,34 @@ interface VoteGap {
 export type Gap = ServerGap | VoteGap;
 
 /**
- * Detects lines that were removed from a trace, for example by grep. It checks that:
- *
- * - each state change starts from the server's previous state;
- * - a ZooKeeper server votes before it decides;
- * - the trace has as many `receive` events as its result line reports.
+ * Detects lines that were removed from a trace, for example by grep. It checks that each state change starts from the
+ * server's previous state, that a ZooKeeper server votes before it decides, and the number of `receive` events.
  */
 export class GapFinder {
   #states = new Map<number, ServerState>();
   readonly #awaitingInitialVote = new Set<number>();
   #isZooKeeper = false;
-  /**
-   * True if the trace comes from a simulation. Only such a trace is checked for completeness, because real logs are
-   * never complete.
-   */
+  /** Real logs are never complete, so they are not checked. */
   #isSimulation = false;
   #receiveCount = 0;
   #first: Gap | undefined;
 
-  /** The first place where trace lines are missing, or undefined if there is none. Read it after adding all lines. */
   get first(): Gap | undefined {
     return this.#first;
   }
 
-  /** Checks the next trace line for signs that earlier lines are missing. `place` is its line number. */
   add(line: AnyLine, place: number): void {
     if (isHeader(line)) {
       this.#states = initialServerStates(line.cluster);
       this.#isSimulation = line.source === "simulation";
       this.#isZooKeeper = line.protocol === "zookeeper";
-      // Protocols other than ZooKeeper may run an observer as an ordinary server, so its initial state is unknown. If
-      // we assumed OBSERVING, its first state change could wrongly suggest that trace lines are missing.
+      // Other protocols may run an observer as an ordinary server, so its initial state is unknown.
       for (const { sid, role } of line.cluster.servers)
         if (!this.#isZooKeeper && role === "observer") this.#states.delete(sid);
     } else if (isResult(line)) {
       for (const { sid, state } of line.servers) this.#recordGapUnless(sid, this.#matchesState(sid, state), place);
       const count = "notifications" in line ? Number(line.notifications) : 0;
-      // The result line says how many `receive` events the trace should have. Fewer means that lines were removed. Zero
-      // is fine, because a trace can be written without these events.
+      // Zero is fine, because a trace can be written without `receive` events.
       if (this.#isSimulation && this.#receiveCount > 0 && this.#receiveCount < count)
         this.#first ??= { votes: this.#receiveCount, of: count };
     } else if (line.type === "receive") {
@@ -88,7 +74,7 @@ export class GapFinder {
   }
 }
 
-/** Yields the batches of trace lines unchanged. At the end, calls `onGap` if lines have been removed from the trace. */
+/** Yields the batches unchanged, and calls `onGap` at the end. */
 export async function* watchForGaps<Line extends { readonly line: AnyLine; readonly place: number }>(
   batches: AsyncIterable<readonly Line[]>,
   onGap: (gap: Gap) => void,

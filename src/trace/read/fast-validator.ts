@@ -1,15 +1,9 @@
-/**
- * This file is a fast path for validating trace lines. It collects no error details, which makes it twice as fast as
- * the valibot library. Unusual or invalid lines are still passed to valibot.
- */
+/** Twice as fast as valibot, because it collects no error details. */
 import { type JsonSchema, toJsonSchema } from "@valibot/to-json-schema";
 import { zxidTransform } from "../format/common-field-schemas.ts";
 import type { LineSchema } from "../format/schema.ts";
 
-/**
- * Quickly validates a trace value and converts its zxids to bigints, possibly in place. Returns undefined if the slower
- * valibot library must check the value.
- */
+/** Converts zxids to bigints, possibly in place. Returns undefined if valibot must check the value. */
 export type FastValidator = (value: unknown) => unknown;
 
 const deferToValibot: FastValidator = () => undefined;
@@ -17,14 +11,14 @@ const deferToValibot: FastValidator = () => undefined;
 export function createFastValidator(schema: LineSchema): FastValidator {
   const json = toJsonSchema(schema, {
     target: "draft-2020-12",
-    // Tag zxid fields with `format: "zxid"`, because JSON Schema cannot express a conversion to bigint.
+    // JSON Schema cannot express a conversion to bigint, so tag these fields.
     overrideAction: ({ valibotAction, jsonSchema }) =>
       valibotAction === zxidTransform ? { ...jsonSchema, format: "zxid" } : undefined,
   });
   return buildValidator(json);
 }
 
-/** The supported JSON Schema keywords. A schema with any other keyword is left to valibot. */
+/** A schema with any other keyword is left to valibot. */
 const keywords = new Set([
   ...["$schema", "description", "type", "const", "enum", "anyOf", "minimum", "maximum", "pattern", "format"],
   ...["items", "properties", "required", "propertyNames", "additionalProperties"],
@@ -55,8 +49,7 @@ function buildValidator(schema: JsonSchema): FastValidator {
 }
 
 function anyOf(schemas: readonly JsonSchema[]): FastValidator {
-  // Leave a union of several object or array types to the valibot library. A fast validator for such a type can modify
-  // the value before rejecting it. The next type in the union would then be checked against the modified value.
+  // A validator of objects or arrays can modify the value before rejecting it, which would mislead the next one.
   if (schemas.filter(({ type }) => type === "object" || type === "array").length > 1) return deferToValibot;
   const checks = schemas.map(buildValidator);
   return (value) => {
@@ -101,7 +94,7 @@ function array(check: FastValidator): FastValidator {
   };
 }
 
-/** Builds a check for an object that has only the fields named in the schema. */
+/** Rejects unknown fields. */
 function object({ properties = {}, required = [] }: JsonSchema): FastValidator {
   const fields = Object.entries(properties).map(([key, schema]) => {
     return { key, isRequired: required.includes(key), check: buildValidator(schema as JsonSchema) };
@@ -125,7 +118,6 @@ function object({ properties = {}, required = [] }: JsonSchema): FastValidator {
   };
 }
 
-/** Builds a validator for an object that may have any keys, like TypeScript's `Record<string, unknown>`. */
 function record({ additionalProperties }: JsonSchema): FastValidator {
   const isAny = additionalProperties !== undefined && Object.keys(additionalProperties).length === 0;
   const unsafe = ["__proto__", "prototype", "constructor"];

@@ -4,27 +4,19 @@ import { extractJsonLines, stripPasteArtifacts } from "../../text/clean-copied-t
 export interface JsonFragment {
   readonly text: string;
   readonly line: number;
-  /**
-   * True if this JSON value is at the very end of the input and may have been cut off. In NDJSON, that means a last
-   * line without a line break.
-   */
+  /** True if the value is at the very end of the input, and may have been cut off. */
   readonly isUnterminated: boolean;
 }
 
-/**
- * Splits a stream of text into its top-level JSON values, without parsing them. A chunk may end in the middle of a
- * value. The values are returned in batches.
- */
+/** Splits text into batches of top-level JSON values, without parsing them. A chunk may end within a value. */
 export interface Splitter {
   take(chunk: string): Iterable<JsonFragment[]>;
-  /** Call this at the end of the input. Returns the JSON values that `take` has not returned yet. */
   end(): Iterable<JsonFragment[]>;
 }
 
-/** Limits the size of a batch, because one chunk of input may hold a whole trace. */
+/** One chunk of input may hold a whole trace. */
 const maxValuesPerBatch = 1000;
 
-/** Splits NDJSON into its non-empty lines. */
 export class LineSplitter implements Splitter {
   #rest = "";
   #line = 1;
@@ -57,7 +49,6 @@ export class LineSplitter implements Splitter {
   }
 }
 
-/** Buffers the whole input and splits it at the end. */
 class BufferingSplitter implements Splitter {
   readonly #split: (text: string) => JsonFragment[];
   #text = "";
@@ -79,17 +70,10 @@ class BufferingSplitter implements Splitter {
 
 export const arraySplitter = (): Splitter => new BufferingSplitter(splitArray);
 
-/**
- * Creates a splitter for consecutive JSON objects in any layout: pretty-printed by `jq .`, all on one line, separated
- * by commas, or wrapped by a terminal.
- */
+/** For objects in any layout: pretty-printed, all on one line, separated by commas, or wrapped by a terminal. */
 export const objectSplitter = (): Splitter => new BufferingSplitter(splitObjects);
 
-/**
- * Creates a splitter for a trace pasted from a web page or an email. It first removes extras such as `>` quote marks.
- *
- * @param splitterOf chooses the splitter for the cleaned text
- */
+/** For a trace from a web page or an email. `splitterOf` chooses the splitter for the cleaned text. */
 export const pastedTextSplitter = (splitterOf: (text: string) => Splitter): Splitter =>
   new BufferingSplitter((copied) => {
     const text = extractJsonLines(stripPasteArtifacts(copied));
@@ -97,7 +81,7 @@ export const pastedTextSplitter = (splitterOf: (text: string) => Splitter): Spli
     return [...splitter.take(text), ...splitter.end()].flat();
   });
 
-/** Removes the line breaks from JSON text, because a terminal may have inserted one in the middle of a word. */
+/** A terminal may have inserted one in the middle of a word. */
 function removeLineBreaks(text: string): string {
   return text.replace(/\r?\n/g, "");
 }

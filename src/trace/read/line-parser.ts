@@ -10,7 +10,6 @@ import type { LineSchema } from "../format/schema.ts";
 import type { FastValidator } from "./fast-validator.ts";
 import type { JsonFragment } from "./json-stream.ts";
 
-/** Parses trace lines and validates each against the schema for its type. */
 export class LineParser {
   readonly #schemas: ReadonlyMap<string, LineSchema>;
   #fastValidators: ReadonlyMap<string, FastValidator> = new Map();
@@ -19,7 +18,6 @@ export class LineParser {
     this.#schemas = schemas;
   }
 
-  /** Builds the fast validators. This takes a few ms, and halves the time per line. */
   async enableFastValidation(): Promise<void> {
     if (this.#fastValidators.size > 0) return;
     const { createFastValidator } = await import("./fast-validator.ts");
@@ -27,11 +25,8 @@ export class LineParser {
   }
 
   /**
-   * Parses and validates one line.
-   *
+   * Returns undefined for an unknown type, which a newer zk-elect may have written.
    * @param mayBeTruncated if true, invalid JSON is reported as a truncated trace
-   * @returns undefined if the line's type is unknown; a newer zk-elect may have written it
-   * @throws TraceError if the line is invalid
    */
   parse(fragment: JsonFragment, mayBeTruncated: boolean): TraceLine | undefined {
     const value = parseJson(fragment, mayBeTruncated);
@@ -41,18 +36,14 @@ export class LineParser {
     if (!schema) return undefined;
     const check = this.#fastValidators.get(type);
     if (!check) return maskInput(validate(schema, value, fragment.line));
-    // `check` is quick but gives no error details, so a line that it rejects goes to `validate`. Parse the JSON again
-    // for that, because `check` may already have converted some zxids in `value`.
+    // Only `validate` gives error details. It needs the JSON parsed again, because `check` may have changed `value`.
     return maskInput(
       (check(value) as TraceLine | undefined) ?? validate(schema, JSON.parse(fragment.text), fragment.line),
     );
   }
 }
 
-/**
- * Masks secrets in the scenario's title and source, and in an event's `detail` field, which quotes a server's log.
- * Traces written by earlier versions of zk-elect may contain unmasked secrets there.
- */
+/** Earlier versions wrote secrets unmasked into the title, the source, and `detail`, which quotes a server's log. */
 function maskInput(line: TraceLine): TraceLine {
   if (line.type === "trace") return { ...line, cluster: maskSecretsIn(line.cluster) };
   return line.type === "state" && typeof line.detail === "string"
@@ -75,7 +66,7 @@ function validate(schema: LineSchema, value: unknown, line: number): TraceLine {
   return restoreFieldOrder(output, value) as TraceLine;
 }
 
-/** Restores the original field order of a validated value, because valibot puts the known fields first. */
+/** valibot puts the known fields first. */
 function restoreFieldOrder(validated: unknown, original: unknown): unknown {
   if (validated === original || typeof validated !== "object" || validated === null) return validated;
   const [validatedFields, originalFields] = [validated as Record<string, unknown>, original as Record<string, unknown>];
@@ -84,7 +75,6 @@ function restoreFieldOrder(validated: unknown, original: unknown): unknown {
   return Object.fromEntries(keys.map((key) => [key, restoreFieldOrder(validatedFields[key], originalFields[key])]));
 }
 
-/** Formats the location of a validation error, such as `cluster.servers[0].zxid`. */
 function fieldPath(issue: v.BaseIssue<unknown>): string {
   const keys = (issue.path ?? []).map(({ key }) => (typeof key === "number" ? `[${key}]` : `.${key}`));
   return keys.join("").replace(/^\./, "");

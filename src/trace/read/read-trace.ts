@@ -19,37 +19,24 @@ import { LineParser } from "./line-parser.ts";
 /** Below this many lines, building the fast validators costs more than it saves. */
 const fastValidationThreshold = 5000;
 
-/** A trace line and its position in the input. */
 export interface NumberedTraceLine<Line extends AnyLine = TraceLine> {
   readonly line: Line;
-  /**
-   * The 1-based line number in the input. If several JSON objects are on one line, each counts as a line of its own.
-   */
+  /** The 1-based line number. If several JSON objects are on one line, each counts as a line of its own. */
   readonly place: number;
 }
 
-/**
- * Given a protocol name such as "raft", returns the schemas of that protocol's trace events. Returns an error code if
- * the protocol is unknown.
- */
+/** Gives an error code if the protocol is unknown. */
 export type EventSchemas = (protocol: string) => Promise<{ own: readonly LineSchema[] } | { fault: ErrorCode }>;
 
-/**
- * Returns the trace event schemas for the protocol "zookeeper", and an error for any other protocol. It is used unless
- * the caller supplies its own lookup.
- */
 const onlyZooKeeper: EventSchemas = async (protocol) =>
   protocol === "zookeeper"
     ? { own: zookeeperSchemas }
     : { fault: ["expected", ["written", '"zookeeper"'], describeValue(protocol)] };
 
 /**
- * Streams a trace in NDJSON or as a JSON array, skipping lines of unknown type. Lines come in batches, because one
- * `await` per line would be slower than the parsing.
- *
- * @param unwanted event types to validate but not yield, such as the numerous `send` events of a ZooKeeper trace
- * @param schemasOf looks up a protocol's schemas; by default, only ZooKeeper traces are accepted
- * @returns the numbered lines in order; a batch may be empty
+ * Streams a trace in NDJSON or as a JSON array, skipping lines of unknown type. Lines come in batches, which may be
+ * empty, because one `await` per line would be slower than the parsing.
+ * @param unwanted event types to validate but not yield
  * @throws TraceError if a line is invalid or the trace is truncated; all earlier lines are yielded first
  */
 export function readTraceInBatches(
@@ -99,17 +86,15 @@ class LineReader {
   #previousType: TraceLine["type"] | undefined = undefined;
   #lastLineNumber = 0;
 
-  /** Adds the protocol's own schemas, once the header has named the protocol. */
   useProtocolSchemas(own: readonly LineSchema[]): void {
     this.#parser = new LineParser(lineSchemas(own));
   }
 
-  /** Switches to faster line validators, which take a few ms to build. Call it once the trace turns out to be long. */
   async enableFastValidation(): Promise<void> {
     await this.#parser.enableFastValidation();
   }
 
-  /** Parses the next line. Returns undefined for a type that this version does not know. */
+  /** Returns undefined for an unknown type. */
   read(piece: JsonFragment): TraceLine | undefined {
     this.#lastLineNumber = piece.line;
     const previous = this.#previousType;
@@ -125,7 +110,6 @@ class LineReader {
     return line;
   }
 
-  /** Throws at the end of the input if the trace is empty or has no result. */
   end(): void {
     if (this.#previousType === undefined) {
       throw new TraceError(1, "", ["emptyTrace"]);
@@ -135,13 +119,12 @@ class LineReader {
     }
   }
 
-  /** Checks whether this JSON fragment may be the incomplete last line of a truncated trace. */
   #mayBeTruncated({ text, isUnterminated }: JsonFragment): boolean {
     return isUnterminated && this.#previousType !== undefined && (this.#previousType !== "result" || text === "");
   }
 }
 
-/** Matches the start of a trace's header line, even a truncated one. */
+/** Matches even a truncated header. */
 const headerStart = /^\s*\{.*"type"\s*:\s*"trace"/s;
 
 const header = '{"type":"trace","version":1,…}';
@@ -173,7 +156,7 @@ async function* splitIntoFragments(chunks: AsyncIterable<string> | Iterable<stri
     if (head.trim() === "") continue;
     const isObject = /^\s*\{/.test(head);
     if (!/^\s*[{[]/.test(head) && head.length < maxPreambleLength) continue;
-    // Wait for the whole first line. It shows whether the input has one JSON object per line or is pretty-printed.
+    // The whole first line shows whether the input has one object per line or is pretty-printed.
     if (isObject && !head.trimStart().includes("\n") && head.length < maxFirstLineLength) continue;
     splitter = splitterOf(stripByteOrderMark(head));
     yield* splitter.take(stripByteOrderMark(head));
@@ -186,12 +169,9 @@ async function* splitIntoFragments(chunks: AsyncIterable<string> | Iterable<stri
   if (splitter) yield* splitter.end();
 }
 
-/** The maximum length of other text before a pasted trace, in UTF-16 units. */
+/** Of other text before a pasted trace. */
 const maxPreambleLength = 4096;
-/**
- * Maximum number of UTF-16 units to buffer while waiting for the input's first line break. The reader needs the first
- * line to distinguish NDJSON from pretty-printed JSON.
- */
+/** How much to buffer while waiting for the first line break. */
 const maxFirstLineLength = 1 << 16;
 
 function stripByteOrderMark(begin: string): string {
@@ -205,13 +185,12 @@ function splitterOf(head: string): Splitter {
 }
 
 function plainSplitterOf(head: string): Splitter {
-  // Fail at once if the input does not start like JSON. It may be endless or have no line breaks, so do not read more.
+  // Fail at once, because the input may be endless or have no line breaks.
   if (!/^\s*[{[]/.test(head)) throw notATrace(1);
   if (head.trimStart().startsWith("[")) return arraySplitter();
   return isCompleteJson(head.trimStart().split("\n", 1)[0] ?? "") ? new LineSplitter() : objectSplitter();
 }
 
-/** Checks whether a line is one complete JSON value. A line longer than `maxFirstLineLength` is assumed to be one. */
 function isCompleteJson(line: string): boolean {
   if (line.length >= maxFirstLineLength) return true;
   try {

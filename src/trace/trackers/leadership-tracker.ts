@@ -2,19 +2,16 @@ import type { StepEvent } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 
 /**
- * Tracks which servers are leaders, in a trace of any protocol.
- *
- * A server counts as a leader while it is LEADING, except when it is paused. So a leader that was replaced during a
- * pause counts again after it resumes, until it steps down.
+ * A server counts as a leader while it is LEADING and not paused. So a leader that was replaced during a pause counts
+ * again after it resumes, until it steps down.
  */
 export class LeadershipTracker {
-  /** The servers whose last state is LEADING, including paused ones. */
+  /** Includes paused servers. */
   readonly #inLeadingState: Set<number>;
   readonly #paused = new Set<number>();
   readonly #leaders: Set<number>;
   #hasStarted: boolean;
 
-  /** Starts tracking with `initial` as the sids of the servers that lead before the first trace event. */
   constructor(initial: Iterable<number>) {
     this.#inLeadingState = new Set(initial);
     this.#leaders = new Set(this.#inLeadingState);
@@ -25,12 +22,11 @@ export class LeadershipTracker {
     return this.#leaders.size;
   }
 
-  /** The current leaders, in sid order. */
   get leaders(): number[] {
     return [...this.#leaders].sort((a, b) => a - b);
   }
 
-  /** True if the cluster has no leader. Always false until the first server is running. */
+  /** False until the first server is running. */
   get isVacant(): boolean {
     return this.#hasStarted && this.#leaders.size === 0;
   }
@@ -66,7 +62,6 @@ export class LeadershipTracker {
   }
 }
 
-/** Returns the sids in a scenario step, such as `[3, 5]` in `{ pause: [3, 5] }`, or `[]` if `value` is not a list. */
 export function parseSidList(value: unknown): readonly number[] {
   return Array.isArray(value) ? value.filter((sid) => typeof sid === "number") : [];
 }

@@ -1,5 +1,3 @@
-/** Finds the periods in a ZooKeeper trace in which no write could be committed. */
-
 import { applyMembershipToCluster } from "../cluster/apply-membership-change.ts";
 import { supportOf } from "../cluster/quorum.ts";
 import type {
@@ -15,50 +13,32 @@ import type {
 import { ActiveTimeClock } from "./active-time.ts";
 import { Reachability } from "./reachability.ts";
 
-/**
- * A period in which the ensemble could commit no writes. It lasts from a failure until a leader serves clients again.
- *
- * After each scenario step, the simulation runs on to confirm that nothing more changes. The durations here exclude
- * that time.
- */
+/** A period from a failure until a leader serves clients again. Its durations are measured by `ActiveTimeClock`. */
 export interface Outage {
   /** The leader that serves clients after the outage. */
   readonly leader: number;
-  /**
-   * The trace timestamp of the election that restored service. Undefined if the old leader resumed serving without a
-   * new election.
-   */
+  /** The timestamp of the election that restored service. Undefined if the old leader resumed without one. */
   readonly decided: number | undefined;
-  /** The trace timestamp at which the outage began, in ms. */
+  /** A trace timestamp, like `ended`. */
   readonly began: number;
   readonly ended: number;
   readonly ms: number;
-  /**
-   * The 1-based number of the scenario step, such as a restart, that ended the outage. Null if the cluster recovered by
-   * itself.
-   */
+  /** The number (from 1) of the scenario step that ended the outage. Null if the cluster recovered by itself. */
   readonly endedBy: number | null;
   /**
-   * Set if the cluster recovered only after a scenario step, such as a restart. Holds that step, and the ms from the
-   * step until clients were served again.
-   *
-   * It is omitted if the outage included a `wait` step, because the scenario then sets the outage's length on purpose.
+   * That step, and the ms from it until clients were served. Omitted if the outage included a `wait` step, because the
+   * scenario then sets its length on purpose.
    */
   readonly revival?: RecoveryStep;
-  /**
-   * The first phase of the outage: the ms until some server noticed the failure and started an election.
-   *
-   * Some outages end only after a scenario step such as a restart (see `revival`). For those, all phases are measured
-   * from that step, not from the failure.
-   */
+  /** Until some server started an election. With `revival`, all phases are measured from that step. */
   readonly noticedMs: number;
-  /** The reason for the first change to LOOKING in this outage, such as "leader-lost". */
+  /** Of the first change to LOOKING. */
   readonly reason: StateEvent["reason"] | undefined;
-  /** The ms spent waiting until enough servers for a quorum were running and connected. */
+  /** Until enough servers for a quorum were running and connected. */
   readonly tooFewMs: number;
-  /** The ms wasted on leaders that were elected but never served clients. */
+  /** Wasted on leaders that were elected but never served clients. */
   readonly vainMs: number;
-  /** The voting phase of a ZooKeeper outage: the ms that the new leader needed to collect a quorum of votes. */
+  /** Until the new leader had a quorum of votes. */
   readonly votesMs: number;
   readonly waitMs: number;
   readonly servingMs: number;
@@ -69,23 +49,15 @@ export interface RecoveryStep {
   readonly ms: number;
 }
 
-/** Two moments in a server's latest election: when its vote got a quorum, and when it became the leader. */
+/** When a server's vote got a quorum, and when it became the leader, on the `ActiveTimeClock`. */
 interface ElectionProgress {
-  /**
-   * The time at which the server's vote reached a quorum. It is a reading of `ActiveTimeClock` in ms, not a trace
-   * timestamp.
-   */
   readonly quorum?: number;
   readonly decided?: number;
-  /** The trace timestamp at which the server decided that it is the leader. */
+  /** `decided` as a trace timestamp. */
   readonly decidedAt?: number;
 }
 
-/**
- * Finds the outages in a ZooKeeper trace. An outage is a period in which no leader can serve clients.
- *
- * A scenario with `until: elected` has no outages, because its simulation stops before any leader serves clients.
- */
+/** For ZooKeeper traces. A scenario with `until: elected` has no outages, because no leader gets to serve clients. */
 export class OutageTracker {
   #cluster: TraceCluster;
   readonly #clock = new ActiveTimeClock();
@@ -93,39 +65,27 @@ export class OutageTracker {
   readonly #following = new Map<number, number>();
   readonly #serving = new Set<number>();
   readonly #electionProgress = new Map<number, ElectionProgress>();
-  /**
-   * Maps each sid to the leader that this server elected during the current outage. The value "3 5" means leader S3, in
-   * electionEpoch 5.
-   */
+  /** The leader that each server elected during this outage. "3 5" means S3, in electionEpoch 5. */
   readonly #choices = new Map<number, string>();
   readonly #failedChoices = new Set<string>();
-  /** The times at which newly elected leaders failed before serving clients, during the current outage. */
+  /** When elected leaders failed before serving clients, during this outage. */
   #failureTimes: number[] = [];
   #noticed: { readonly at: number; readonly reason: StateEvent["reason"] } | undefined;
   #quorumPossibleAt: number | undefined;
   #isQuorumPossible = true;
   readonly #outages: Outage[] = [];
   #servingLeader: number | undefined;
-  /**
-   * The start of the current outage, or undefined if there is no outage. `t` is the trace timestamp. `at` is the same
-   * moment on `#clock`, which is used to calculate durations.
-   */
+  /** `at` is on `#clock`, and `t` is the trace timestamp. */
   #outageStart: { readonly at: number; readonly t: number } | undefined;
-  /** The timestamp of the latest event. Events with the same timestamp are evaluated together. */
+  /** Of the latest event. Events with the same timestamp are evaluated together. */
   #t = Number.NEGATIVE_INFINITY;
-  /** The current scenario step, with its 1-based number and its start time. */
   #step: { readonly number: number; readonly action: StepAction; readonly at: number } | undefined;
-  /** True if the cluster did not recover by itself: a scenario step ended while the outage was still going on. */
+  /** True if a scenario step ended while the outage was still going on. */
   #needsScenarioStep = false;
-  /**
-   * True if a `wait` step ran during the current outage. In that case, the scenario's author made the outage longer on
-   * purpose.
-   */
   #hadWaitStep = false;
   #changed = true;
   #reachChanged = false;
 
-  /** @param states each server's state before the first event, by sid */
   constructor(cluster: TraceCluster, states: ReadonlyMap<number, ServerState>) {
     this.#cluster = cluster;
     this.#reachability = new Reachability(cluster, states);
@@ -140,12 +100,12 @@ export class OutageTracker {
     return this.#outages;
   }
 
-  /** Removes and returns the finished outages. */
+  /** Removes the outages that it returns. */
   take(): Outage[] {
     return this.#outages.splice(0);
   }
 
-  /** True during an outage: a leader has served before, but none does now. */
+  /** A leader has served before, but none does now. */
   get isInOutage(): boolean {
     return this.#outageStart !== undefined;
   }
@@ -155,7 +115,7 @@ export class OutageTracker {
   }
 
   add(event: TraceEvent): void {
-    // Ignore `send`, `receive` and `timeout` events. Some traces omit them, and must still give the same outages.
+    // Some traces omit these events, and must still give the same outages.
     const { type } = event;
     if (type === "send" || type === "receive" || type === "timeout") return;
     const { t } = event;
@@ -189,16 +149,12 @@ export class OutageTracker {
     }
   }
 
-  /** Marks a server as unreachable, from now until its next state change. */
   silence(sid: number): void {
     this.#reachability.silence(sid);
     this.#reachChanged = true;
   }
 
-  /**
-   * Processes the latest events, which may still begin or end an outage. Call this before reading the outages, for
-   * example at the end of the trace.
-   */
+  /** Call this before reading the outages, because the latest events may still begin or end one. */
   finish(): void {
     this.#updateOutage();
   }
@@ -216,8 +172,8 @@ export class OutageTracker {
     const choice = this.#choices.get(sid);
     if (choice === undefined) return;
     this.#choices.delete(sid);
-    // Several servers give up on the same failed leader, so record only the first. The exception is the leader's own
-    // timeout ("quorum-never"). It can come much later than the others, so it is recorded too.
+    // Several servers give up on the same leader, so record only the first. The leader's own timeout ("quorum-never")
+    // can come much later, so it is recorded too.
     if (this.#failedChoices.has(choice) && reason !== "quorum-never") return;
     this.#failedChoices.add(choice);
     this.#failureTimes.push(now);
@@ -228,8 +184,7 @@ export class OutageTracker {
   }
 
   #handleDecision({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
-    // Server `sid` has just chosen a leader, which may give that leader a quorum. So if no leader is serving clients,
-    // check again whether the outage is over.
+    // The choice may give that leader a quorum, and so end the outage.
     if (this.#servingLeader === undefined) this.#changed = true;
     this.#following.set(sid, leader);
     if (via !== "quorum") return;
@@ -244,7 +199,6 @@ export class OutageTracker {
     this.#serving.add(sid);
   }
 
-  /** Starts or ends an outage, depending on whether a leader is serving clients now. */
   #updateOutage(): void {
     const { now } = this.#clock;
     if (this.#changed || this.#reachChanged) {
@@ -270,7 +224,6 @@ export class OutageTracker {
     return have >= need;
   }
 
-  /** Records whether the running servers could form a quorum, and since when. */
   #updateQuorumPossible(now: number, isNew: boolean): void {
     const isEnough = this.#reachability.sides.some((sids) => this.#isQuorum(sids));
     if (isNew) this.#quorumPossibleAt = undefined;
@@ -287,7 +240,7 @@ export class OutageTracker {
     ];
     const step = this.#needsScenarioStep ? this.#step : undefined;
     const recoveryStep = this.#hadWaitStep ? undefined : step;
-    // The start time of the outage's next phase. Each phase begins where the previous one ended.
+    // Each phase begins where the previous one ended.
     let { at } = recoveryStep ?? outageStart;
     const [noticedMs = 0, tooFewMs = 0, vainMs = 0, votesMs = 0, waitMs = 0] = phaseEndTimes.map((moment = at) => {
       const begun = at;
@@ -315,7 +268,6 @@ export class OutageTracker {
     this.#hadWaitStep = false;
   }
 
-  /** Clears what was recorded about the last election, so that it does not affect the next outage. */
   #clearElectionData(): void {
     this.#noticed = undefined;
     this.#quorumPossibleAt = undefined;

@@ -3,17 +3,17 @@ import { sortUnique } from "../cluster/sort-server-ids.ts";
 import type { StepAction, TraceCluster } from "../format/events.ts";
 import { parseSidList } from "./leadership-tracker.ts";
 
-/** Returns the side of a network partition that can reach the ZooKeeper service: the largest, or the first on a tie. */
+/** The side of a partition that can reach the ZooKeeper service: the largest, or the first on a tie. */
 export function findZooKeeperSide(groups: readonly (readonly number[])[]): readonly number[] {
   return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []);
 }
 
-/** Describes which servers can reach each other, given a trace's partitions and cut links. Immutable. */
+/** Which servers can reach each other, given partitions and cut links. Immutable. */
 export class NetworkSplit {
   readonly #cluster: TraceCluster;
   readonly #groups: readonly (readonly number[])[] | undefined;
   readonly #cut: readonly Link[];
-  /** Caches the results of `sideOf`, so that all servers on one side of a partition share one array. */
+  /** All servers on one side share one array. */
   readonly #sides = new Map<string, readonly number[]>();
 
   private constructor(cluster: TraceCluster, groups: readonly (readonly number[])[] | undefined, cut: readonly Link[]) {
@@ -26,7 +26,7 @@ export class NetworkSplit {
     return new NetworkSplit(cluster, undefined, initiallyCutLinks(cluster));
   }
 
-  /** Returns the network's connectivity after a scenario step, or this same object if the step does not affect it. */
+  /** Returns this same object if the step does not affect the network. */
   after({ partition, heal, cut }: StepAction): NetworkSplit {
     if (heal) return NetworkSplit.atFirst(this.#cluster);
     if (Array.isArray(partition)) return new NetworkSplit(this.#cluster, partition.map(parseSidList), this.#cut);
@@ -34,14 +34,11 @@ export class NetworkSplit {
     return links.length === 0 ? this : new NetworkSplit(this.#cluster, this.#groups, [...this.#cut, ...links]);
   }
 
-  /** True if there is no partition and no cut link. */
   get isWhole(): boolean {
     return this.#groups === undefined && this.#cut.length === 0;
   }
 
-  /**
-   * Returns the sorted sids on the side of the partition that contains `sid`, or undefined if there is no partition.
-   */
+  /** Sorted. Undefined if there is no partition. */
   sideOf(sid: number): readonly number[] | undefined {
     const groups = this.#groups;
     if (!groups) return undefined;
@@ -55,7 +52,7 @@ export class NetworkSplit {
     return this.#groups === undefined || findZooKeeperSide(this.#groups).includes(sid);
   }
 
-  /** Returns the servers that `sid` can reach in both directions, including itself. Undefined means all servers. */
+  /** The servers that `sid` can reach in both directions, including itself. Undefined means all. */
   reachedBy(sid: number): readonly number[] | undefined {
     const side = this.sideOf(sid);
     if (this.#cut.length === 0) return side;
@@ -63,7 +60,7 @@ export class NetworkSplit {
     return others.filter((other) => other === sid || (this.#carries(sid, other) && this.#carries(other, sid)));
   }
 
-  /** Checks whether the link in this direction is cut, regardless of any partition. */
+  /** Regardless of any partition. */
   isCut(from: number, to: number): boolean {
     return !this.#carries(from, to);
   }

@@ -10,49 +10,37 @@ export class Reachability {
   readonly #silent = new Set<number>();
   #split: NetworkSplit;
 
-  /** @param states each server's state before the first event, by sid */
   constructor(cluster: TraceCluster, states: ReadonlyMap<number, ServerState>) {
     this.#split = NetworkSplit.atFirst(cluster);
     this.#up = new Set([...states].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid])));
   }
 
-  /** Processes a trace event, and returns true if it may have changed which servers can reach each other. */
+  /** Returns true if the event may have changed which servers can reach each other. */
   add(event: AnyEvent): boolean {
     if (event.type === "state") return this.#handleState(event as RoleEvent);
     return event.type === "step" && this.#handleStep(event as StepEvent);
   }
 
-  /**
-   * Marks a server as unreachable until its next state change.
-   *
-   * A trace made from real logs has no events for pauses or network partitions. So the caller has to detect these
-   * itself and report them here.
-   */
+  /** Marks a server as unreachable until its next state change. Real logs have no events for pauses or partitions. */
   silence(sid: number): void {
     this.#silent.add(sid);
   }
 
-  /** Returns true if a server is up and not paused. A server that was passed to `silence()` counts as paused. */
   isRunning(sid: number): boolean {
     return this.#up.has(sid) && !this.#paused.has(sid) && !this.#silent.has(sid);
   }
 
-  /** Returns the running servers that `sid` can reach, including itself. Empty if it is not running. */
+  /** Only running servers, including `sid` itself. Empty if it is not running. */
   reachedBy(sid: number): number[] {
     if (!this.isRunning(sid)) return [];
     return (this.#split.reachedBy(sid) ?? [...this.#up]).filter((other) => this.isRunning(other));
   }
 
-  /** Checks whether a server is running and can reach the external ZooKeeper that some protocols use. */
   reachesZooKeeper(sid: number): boolean {
     return this.isRunning(sid) && this.#split.reachesZooKeeper(sid);
   }
 
-  /**
-   * The running servers, in groups that can reach each other. For example, a network partition gives `[[1, 2], [3]]`,
-   * and an intact network gives `[[1, 2, 3]]`. If single links are cut, each server has its own group: the servers that
-   * it can reach.
-   */
+  /** The running servers, in groups that reach each other. If single links are cut, each server has its own group. */
   get sides(): number[][] {
     const running = [...this.#up].filter((sid) => this.isRunning(sid));
     if (this.#split.isWhole) return [running];

@@ -1,5 +1,3 @@
-/** Tracks each server's status through a trace: whether it is running, its state, and which servers it can reach. */
-
 import { initialServerStates } from "../cluster/initial-states.ts";
 import { supportOf } from "../cluster/quorum.ts";
 import type { Header, ServerState, StepEvent, TraceCluster } from "../format/events.ts";
@@ -17,33 +15,21 @@ export type Presence = "off" | "stopped" | "failed" | "paused" | "up";
 
 export interface ServerStatus {
   readonly presence: Presence;
-  /** The state in the server's last `state` event. A paused server keeps the state that it had. */
+  /** A paused server keeps the state that it had. */
   readonly state: ServerState;
-  /** Why the server entered its current state, from its last `state` event. Absent for the initial state. */
+  /** Absent for the initial state. */
   readonly reason?: string;
-  /** The server's current term or controller epoch, if its `state` events have one. */
+  /** The term or controller epoch, if the `state` events have one. */
   readonly term?: number;
-  /**
-   * The sorted sids on this server's side of a network partition, including its own. Absent if there is no partition.
-   */
+  /** The sorted sids on this server's side, including its own. Absent if there is no partition. */
   readonly reaches?: readonly number[];
-  /**
-   * True if a partition or cut links keep this server from reaching a quorum. Only the network matters here: crashed
-   * servers still count as reachable.
-   */
+  /** True if the network keeps this server from a quorum. Crashed servers still count as reachable. */
   readonly isCutOff: boolean;
-  /**
-   * True if real logs suggest that the server is frozen or cut off, because the other servers receive nothing from it.
-   * Never set in simulations.
-   */
+  /** Real logs suggest that the server is frozen or cut off, because the others receive nothing from it. */
   readonly isUnheard?: true;
 }
 
-/**
- * Builds the timeline of every server's status in a trace.
- *
- * @param end the end time of the trace in ms, or undefined if it is truncated
- */
+/** `end` is in ms, and undefined if the trace is truncated. */
 export function trackServerStatuses(
   header: Header,
   events: readonly AnyEvent[],
@@ -56,8 +42,7 @@ export function trackServerStatuses(
   const silences = findSilentServers(header, events, states, end);
   const now = new Map(
     [...states].map(([sid, state]): [number, ServerStatus] => {
-      // Real logs can begin with two LEADING servers: the current leader, and an old one that has not noticed its
-      // replacement. Treat the old leader as frozen or cut off from the other servers.
+      // Real logs can begin with an old leader that has not noticed its replacement.
       const isReplacedLeader =
         header.source === "log" && state === "LEADING" && cluster.leader != null && sid !== cluster.leader;
       const presence = state === "DOWN" ? "off" : "up";
@@ -100,10 +85,7 @@ export function trackServerStatuses(
   return timeline;
 }
 
-/**
- * Returns each server's state at the start of a trace: DOWN if its first state change is from DOWN, otherwise as in the
- * trace header.
- */
+/** As in the header, or DOWN if a server's first state change is from DOWN. */
 function findInitialStates(cluster: TraceCluster, events: readonly AnyEvent[]): Map<number, ServerState> {
   const states = initialServerStates(cluster);
   const seenSids = new Set<number>();
@@ -135,17 +117,12 @@ function presenceAfter({ presence }: ServerStatus, to: ServerState, reason: stri
   return presence === "paused" ? "paused" : "up";
 }
 
-/**
- * Returns a lookup from a sid to that server's side of a network partition, and whether the server is cut off from a
- * quorum.
- */
 function createReachLookup(
   split: NetworkSplit,
   cluster: TraceCluster,
 ): (sid: number) => Pick<ServerStatus, "reaches" | "isCutOff"> {
   if (split.isWhole) return () => ({ isCutOff: false });
-  // Caches whether each side of a network partition is too small for a quorum. The key is the side's array of sids,
-  // which all servers on that side share unless links are cut.
+  // All servers on one side share one array of sids, unless links are cut.
   const isCutOffBySide = new Map<readonly number[], boolean>();
   return (sid) => {
     const [reaches, reached] = [split.sideOf(sid), split.reachedBy(sid)];

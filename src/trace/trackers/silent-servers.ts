@@ -1,39 +1,21 @@
-/**
- * This file detects, from real logs, the servers that stopped responding without logging a shutdown. A frozen process
- * is one example.
- */
-
 import { applyMembershipToCluster } from "../cluster/apply-membership-change.ts";
 import { isQuorum, supportOf } from "../cluster/quorum.ts";
 import type { DecideEvent, Header, PhaseEvent, ServerState, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 
-/**
- * Records that server `sid` stopped responding to the other servers, according to real logs. It counts as unresponsive
- * until it next changes its state.
- */
+/** A server stopped responding without logging a shutdown. This lasts until it next changes its state. */
 export interface Silence {
   readonly sid: number;
-  /**
-   * Why the other servers receive nothing from this server: it was frozen or cut off ("unheard"), or it had crashed
-   * ("gone").
-   */
+  /** "unheard": frozen or cut off. "gone": crashed. */
   readonly kind: "unheard" | "gone";
 }
 
-/**
- * A healthy server notices within this many ms that it lost its leader or its quorum. A slower server is treated as
- * frozen or cut off.
- */
+/** A healthy server notices within this time that it lost its leader or its quorum. */
 const maxNoticeDelayMs = 1000;
 
 /**
- * Infers from real logs which servers were frozen or cut off, such as a leader that keeps leading after its followers
- * have left.
- *
- * @param states each server's state before the first event, by sid
- * @param end the end time of the trace, in ms
- * @returns these servers, keyed by the index of the event at which they stop responding
+ * Infers silences from real logs, such as a leader that keeps leading after its followers have left. They are keyed by
+ * the index of the event at which they begin.
  */
 export function findSilentServers(
   { source, cluster }: Header,
@@ -77,17 +59,15 @@ export function findSilentServers(
   return found;
 }
 
-/** Tracks which leader each server follows. */
 class FollowedLeaders {
   #cluster: TraceCluster;
   readonly #states: Map<number, ServerState>;
   readonly #leaders = new Map<number, number>();
-  /** The current leaders that have had a quorum of followers at some point. */
   readonly #leadersThatHadQuorum = new Set<number>();
   readonly #leadersThatLostFollower = new Set<number>();
-  /** The leaders that were elected in this trace and have not started serving clients yet. */
+  /** The leaders that were elected in this trace and do not serve clients yet. */
   readonly #starting = new Set<number>();
-  /** The followers that have not noticed that their leader stopped leading. */
+  /** They have not noticed that their leader stopped leading. */
   readonly #staleFollowers = new Set<number>();
 
   constructor(cluster: TraceCluster, states: ReadonlyMap<number, ServerState>) {
@@ -98,10 +78,7 @@ class FollowedLeaders {
     this.#recordLeadersWithQuorum();
   }
 
-  /**
-   * Processes a trace event to track which leader each server follows. Returns false if the event's type is irrelevant
-   * to that.
-   */
+  /** Returns false if the event's type is irrelevant. */
   add(any: AnyEvent): boolean {
     const event = any as RoleEvent | DecideEvent | PhaseEvent;
     if (event.type === "decide") this.#handleDecision(event);
@@ -114,11 +91,8 @@ class FollowedLeaders {
   }
 
   /**
-   * Returns the servers that should have gone back to LOOKING but have not done so yet:
-   *
-   * - the followers of a leader that has stepped down
-   * - a leader that has lost its quorum
-   * - the remaining followers of such a leader
+   * The servers that should be LOOKING by now: the followers of a leader that has stepped down, and a leader that has
+   * lost its quorum, with its remaining followers.
    */
   findUnawareServers(): number[] {
     const serversWithoutQuorum = [...this.#leadersThatHadQuorum].flatMap((leader) => {
@@ -155,8 +129,7 @@ class FollowedLeaders {
     this.#leadersThatLostFollower.delete(sid);
     if (reason === "elected") this.#starting.add(sid);
     else this.#starting.delete(sid);
-    // If a reconfiguration made this server leader, mark all servers as following it, because no trace event will say
-    // so.
+    // No trace event will say that the others follow this leader.
     if (reason === "reconfigured") for (const other of this.#leaders.keys()) this.#leaders.set(other, sid);
   }
 
