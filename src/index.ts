@@ -1,6 +1,6 @@
 /** The public API of the zk-elect library, which offers the main commands as functions. */
 
-import { setErrorFormatter } from "./errors/default-error-formatter.ts";
+import { setErrorFormatter } from "./errors/input-error.ts";
 import { formatErrorCode } from "./messages/format-error.ts";
 
 // Make the library's errors show English messages instead of raw error codes.
@@ -8,8 +8,7 @@ setErrorFormatter(formatErrorCode);
 
 export type { RunEvent } from "./app/protocols/events.ts";
 export { builtin, readScenario } from "./app/protocols/parse-scenario.ts";
-export { InputError, type Problem } from "./errors/input-error.ts";
-export { TraceError } from "./errors/invalid-trace-error.ts";
+export { InputError, type Problem, TraceError } from "./errors/input-error.ts";
 export { type CheckOptions, check } from "./library/check.ts";
 export { type CompareOptions, compare } from "./library/compare.ts";
 export {

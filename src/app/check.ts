@@ -1,6 +1,5 @@
-import type { ErrorCode } from "../errors/error-codes.ts";
+import type { ErrorCode, MessagePart } from "../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../errors/input-error.ts";
-import type { MessagePart } from "../errors/message-parts.ts";
 import { quote } from "../errors/quote-value.ts";
 import { isMapping } from "../formats/object-type-guards.ts";
 import type { Style } from "../render/style.ts";

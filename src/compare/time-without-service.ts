@@ -1,4 +1,4 @@
-import { initialServerStates } from "../trace/cluster/initial-states.ts";
+import { initialServerStates } from "../trace/cluster/servers.ts";
 import type { AnyEvent, ProtocolTrace, RoleEvent } from "../trace/format/protocol-events.ts";
 import { ActiveTimeClock } from "../trace/trackers/active-time.ts";
 import { Reachability } from "../trace/trackers/reachability.ts";

@@ -1,5 +1,3 @@
-import type { MessagePart } from "./message-parts.ts";
-
 /** The kinds of name that an "unknown …" error can be about. */
 export type UnknownNameKind =
   | "command"
@@ -340,4 +338,101 @@ export type ErrorCode = Readonly<
   | ["secondHeader"]
   | ["afterResult"]
   | ["internalError", text: string]
+>;
+
+/**
+ * A phrase to insert into an error message, such as "a list" in "expected a number, found a list". It is stored as a
+ * code with arguments, so that it can be translated.
+ */
+export type MessagePart = Readonly<
+  /** Text that an error message includes without translation, such as a value from the user's input. */
+  | ["written", text: string]
+  /** In an error message, refers to a line of the input, counted from 1. */
+  | ["line", number: number]
+  | ["nothing"]
+  | ["emptyList"]
+  | ["list"]
+  | ["object"]
+  /**
+   * In an error message, describes an object by the names of its first fields. `more` is true if it has further fields.
+   */
+  | ["objectWith", fields: readonly string[], more: boolean]
+  /** In an error message, names a JSON type or value, such as `number` or `null`. */
+  | ["json", name: string]
+  | ["value"]
+  | ["fieldName"]
+  | ["commaOr", close: string]
+  | ["end"]
+  | ["clusterDescription"]
+  /** The phrase "a field and its value, such as `leader: 3`", for an error message. `example` is the field to show. */
+  | ["field", example: string]
+  | ["columnNames", example: string]
+  | ["tableRow"]
+  | ["integer", min: number, max: number]
+  | ["sid", min: number, max: number]
+  | ["sidOrNull", min: number, max: number]
+  | ["serverCount", min: number, max: number]
+  | ["transactions", min: number, max: number]
+  | ["milliseconds", min: number, max: number]
+  | ["ticks", min: number, max: number]
+  | ["probability"]
+  | ["latency"]
+  | ["latencyRange"]
+  | ["zxid"]
+  | ["text"]
+  | ["title"]
+  | ["englishTitle"]
+  | ["either", one: string, other: string]
+  | ["oneOf", words: readonly string[]]
+  | ["server", example: string]
+  | ["step", example: string]
+  | ["objectSuchAs", example: string]
+  | ["links", example: string]
+  | ["sidPair", example: string]
+  | ["servers"]
+  | ["serversOrCount"]
+  | ["steps", example: string]
+  | ["sidList", example: string]
+  | ["partitionName", example: string]
+  | ["partitionNames", example: string]
+  | ["partitions", example: string]
+  | ["zxidList", example: string]
+  | ["sidLists", example: string]
+  | ["anySid"]
+  | ["anySidOrNull"]
+  | ["anyInteger"]
+  | ["countOrSids"]
+  | ["zxidForAll"]
+  | ["epochForAll"]
+  | ["startOrder"]
+  | ["moment"]
+  | ["electionNumber"]
+  | ["sids", example: string]
+  | ["sides", example: string]
+  | ["change", example: string]
+  | ["setting"]
+  | ["latencyFlag"]
+  | ["rounds"]
+  | ["zone"]
+  | ["fileName"]
+  | ["serverAddress"]
+  | ["seconds", min: number, max: number]
+  | ["hexZxid"]
+  | ["fromZero"]
+
+  /** The operating system's own error text. It is used if the error code (such as ENOENT) has no translation. */
+  | ["system", text: string]
+  | ["ENOENT"]
+  | ["EISDIR"]
+  | ["EACCES"]
+  | ["EPERM"]
+  | ["ENOSPC"]
+  | ["ENOTDIR"]
+  | ["EROFS"]
+  | ["EMFILE"]
+  | ["EIO"]
+  | ["ENAMETOOLONG"]
+  | ["ELOOP"]
+  | ["EDQUOT"]
+  | ["EFBIG"]
 >;

@@ -1,6 +1,5 @@
 import { maskSecrets } from "../text/mask-secrets.ts";
-import type { SidSummary } from "./error-codes.ts";
-import type { MessagePart } from "./message-parts.ts";
+import type { MessagePart, SidSummary } from "./error-codes.ts";
 
 const maxQuotedLength = 60;
 const maxShownSids = 20;

@@ -3,9 +3,8 @@
  * large integers exact.
  */
 
-import type { ErrorCode } from "../errors/error-codes.ts";
+import type { ErrorCode, MessagePart } from "../errors/error-codes.ts";
 import type { Path } from "../errors/field-path.ts";
-import type { MessagePart } from "../errors/message-parts.ts";
 import { quote } from "../errors/quote-value.ts";
 import { maxDepth } from "../text/limit-json-nesting.ts";
 

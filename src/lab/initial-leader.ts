@@ -3,7 +3,7 @@
  * followers catch up right after the election. So the election comes first, and real writes then produce the zxids.
  */
 import type { Cluster, Server } from "../scenario/model/cluster.ts";
-import { sidsOf } from "../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../trace/lists.ts";
 import { counterOf, epochOf, makeZxid } from "../zxid.ts";
 import type { Disk } from "./data-files.ts";
 import { canReach, formsQuorum } from "./detect-stable-ensemble.ts";

@@ -5,7 +5,7 @@ import { isMapping } from "../formats/object-type-guards.ts";
 import { canonicalize } from "../scenario/importers/aliases/expand-shorthand-fields.ts";
 import { builtinDescription } from "../scenario/importers/builtin-scenarios.ts";
 import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/cluster.ts";
-import type { Description } from "../scenario/model/unvalidated-scenario.ts";
+import type { Description } from "../scenario/model/description.ts";
 import { serializeCluster } from "../scenario/normalize/to-json.ts";
 import { isValueTooDeep, maxDepth } from "../text/limit-json-nesting.ts";
 import { normalizeSettings, type Settings } from "./options.ts";

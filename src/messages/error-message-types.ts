@@ -1,5 +1,4 @@
-import type { ErrorCode } from "../errors/error-codes.ts";
-import type { MessagePart } from "../errors/message-parts.ts";
+import type { ErrorCode, MessagePart } from "../errors/error-codes.ts";
 
 /** A message in no language yet. */
 type CodedMessage = readonly [kind: string, ...data: unknown[]];

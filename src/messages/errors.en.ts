@@ -1,5 +1,4 @@
-import type { SidSummary } from "../errors/error-codes.ts";
-import type { MessagePart } from "../errors/message-parts.ts";
+import type { MessagePart, SidSummary } from "../errors/error-codes.ts";
 import { type ErrorMessages, formatByCode } from "./error-message-types.ts";
 import { phrases } from "./error-parts.en.ts";
 import { flagExample } from "./example-simulate-command.ts";

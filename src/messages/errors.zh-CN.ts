@@ -1,5 +1,4 @@
-import type { SidSummary, UnknownNameKind } from "../errors/error-codes.ts";
-import type { MessagePart } from "../errors/message-parts.ts";
+import type { MessagePart, SidSummary, UnknownNameKind } from "../errors/error-codes.ts";
 import { type ErrorMessages, formatByCode } from "./error-message-types.ts";
 import { phrasesZhCN } from "./error-parts.zh-CN.ts";
 import { flagExample } from "./example-simulate-command.ts";

@@ -1,5 +1,5 @@
 import { escapeJsonForTerminal } from "../errors/quote-value.ts";
-import { expectedLeader } from "../trace/cluster/expected-leader.ts";
+import { expectedLeader } from "../trace/cluster/servers.ts";
 import type { StepAction } from "../trace/format/events.ts";
 import type { ProtocolResult, ProtocolTrace } from "../trace/format/protocol-events.ts";
 import { hexZxid } from "../zxid.ts";

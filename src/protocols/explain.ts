@@ -1,4 +1,4 @@
-import { addFileToError, TraceError } from "../errors/invalid-trace-error.ts";
+import { addFileToError, TraceError } from "../errors/input-error.ts";
 import type { ExplanationMessages } from "../messages/headings.en.ts";
 import type { Language } from "../messages/languages.ts";
 import type { ProtocolMessages } from "../messages/protocols.en.ts";
@@ -9,8 +9,7 @@ import { renderBlocks } from "../render/text-or-markdown.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
-import { expectedLeader } from "../trace/cluster/expected-leader.ts";
-import { sidsOf, sortUnique } from "../trace/cluster/sort-server-ids.ts";
+import { expectedLeader } from "../trace/cluster/servers.ts";
 import {
   isHeader,
   isResult,
@@ -18,6 +17,7 @@ import {
   type ProtocolResult,
   type ProtocolTrace,
 } from "../trace/format/protocol-events.ts";
+import { sidsOf, sortUnique } from "../trace/lists.ts";
 import { viewOf } from "../trace/trace-view.ts";
 import { renderExplanationJson } from "./explain-json.ts";
 import type {

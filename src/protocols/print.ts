@@ -11,7 +11,7 @@ import { groupByState } from "../render/servers-by-state.ts";
 import { type Style, type Symbols, symbolsFor } from "../render/style.ts";
 import { renderBlocks } from "../render/text-or-markdown.ts";
 import { sanitize, stripControlCharacters } from "../text/strip-control-characters.ts";
-import { expectedLeader } from "../trace/cluster/expected-leader.ts";
+import { expectedLeader } from "../trace/cluster/servers.ts";
 import { toJson } from "../trace/format/encode-as-ndjson.ts";
 import type { Header } from "../trace/format/events.ts";
 import {

@@ -4,7 +4,7 @@ import type { Language } from "../messages/languages.ts";
 import type { PictureFormat } from "../render/picture/picture-formats.ts";
 import type { Style } from "../render/style.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
-import type { Description } from "../scenario/model/unvalidated-scenario.ts";
+import type { Description } from "../scenario/model/description.ts";
 import type { Change } from "../scenario/model/what-if-change.ts";
 import type { AnyEvent, AnyLine, AnyResult } from "../trace/format/protocol-events.ts";
 import type { NumberedTraceLine } from "../trace/read/read-trace.ts";

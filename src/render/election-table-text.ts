@@ -1,4 +1,4 @@
-import { maxOf } from "../trace/cluster/min-max.ts";
+import { maxOf } from "../trace/lists.ts";
 import {
   dropShortOnlyRows,
   type HeaderJoiner,

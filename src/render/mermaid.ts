@@ -2,7 +2,7 @@
 
 import type { ElectionTableMessages } from "../messages/election-table.en.ts";
 import type { Party } from "../trace/format/protocol-events.ts";
-import { groupBy } from "../trace/query/group-by.ts";
+import { groupBy } from "../trace/lists.ts";
 import type { Block } from "./document.ts";
 import { dropShortOnlyRows, findEqualColumns, mergeEqualColumns } from "./election-table/merge-equal-columns.ts";
 import {

@@ -1,4 +1,4 @@
-import { expectedLeader } from "../trace/cluster/expected-leader.ts";
+import { expectedLeader } from "../trace/cluster/servers.ts";
 import type { WholeTrace } from "../trace/trace-view.ts";
 import type { Block } from "./document.ts";
 

@@ -1,5 +1,3 @@
-import { findSecrets, type Span } from "./find-secrets.ts";
-
 /** Its length is fixed, so that it does not reveal the secret's. */
 const mask = "***";
 
@@ -42,4 +40,157 @@ function maskSpans(text: string, spans: readonly Span[]): string {
     end = to;
   }
   return masked + text.slice(end);
+}
+
+interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Most texts do not match, and are not scanned further. */
+const mayContainSecret = /pass|pwd|secret|token|credential|digest|key|auth|user|:\/\/|-u |密码/i;
+
+/**
+ * Matches the names of password settings: `ssl.keyStore.password`, `ZOO_SERVER_PASSWORDS`, `DB_PASSWORD_2`,
+ * `-storepass`, but not `PASSWORD_FILE` or `passwordPath`.
+ */
+const passwordKey =
+  /(?:pass(?:word|wd|phrase)s?(?:_(?!file|path|dir)[a-z\d]+)?|pwd|(?:^|[_.-]|store|key)pass|密码)\d*$/i;
+const secretOrTokenKey =
+  /(?:secret|token|credential|super_?digest|authorization|(?:api|access|secret|private)[_.-]?key)s?\d*$/i;
+/** In a JAAS file, `user_NAME="…"` sets the password of NAME. */
+const jaasKey = /^user_./;
+
+/** To stay fast on long input, the search examines only this many characters of a setting's name, and before it. */
+const lookBehind = 80;
+
+const separator = /(?:\\?["'])?[ \t]*[=:：][ \t]*/y;
+const spaces = /[ \t]+(?![ \t-])/y;
+/** Matches `, value: ` in `name: DB_PASSWORD, value: x`. Kubernetes writes environment variables this way. */
+const pairedValue = /(?:\\?["'])?[\s,]+(?:\\?["'])?value(?:\\?["'])?[ \t]*:[ \t]*/y;
+const xmlValue = /(?:<\/name>\s*<value)?>/y;
+/** Matches what follows `value` in `value: x, name: DB_PASSWORD`, and captures `x` and `DB_PASSWORD`. */
+const valueThenName = /["']?: ?([^\r\n]{1,200}?)(?:,|\r?\n)\s{0,80}["']?name["']?: ?["']?([\w.-]{1,80})/dy;
+/** Each pattern captures the password of `user:password`. */
+const credentials: ReadonlyMap<string, RegExp> = new Map([
+  ["digest", /[ :]["']?[^\s:]{1,80}:(\S+)/dy],
+  ["-u", / ["']?[^\s:]{1,80}:(?!\d+\s)(\S+)/dy],
+  ["--user", /[ =]["']?[^\s:]{1,80}:(?!\d+\s)(\S+)/dy],
+]);
+const urlPassword = /:\/\/[^\s:/@]{0,80}:([^\s/]{1,200})@/dy;
+
+const javaException = /(?:[a-z]\w{0,40}\.){2,12}[\w$]{0,80}(?:Exception|Error)\b/y;
+const port = /:\d{1,5}\b/y;
+const openingQuote = /\\?["']|“/y;
+
+const lineEnd = /[\r\n]/g;
+const wordEnd = /(?<!\\)[ \t]|[\r\n]/g;
+const nextSetting = /[ \t](?:--?[A-Za-z]|[\w.-]{1,80}=)|[\r\n]/g;
+/** Matches the end of an unquoted value inside braces: a line break, or `, sid: ` in `{ password: a, sid: 1 }`. */
+const nextField = /, ["']?[\w.-]{1,80}["']?: |[\r\n]/g;
+const closingQuotes: Readonly<Record<string, RegExp>> = {
+  // By opening quote. A quote in the middle of a word does not end the value.
+  '"': /(?<!\\)"(?![^\s,;)\]}\\"])|[\r\n]/g,
+  "'": /(?<![\\'])'(?![^\s,;)\]}"])|[\r\n]/g,
+  '\\"': /(?<!\\)\\"|[\r\n]/g,
+  "\\'": /\\'|[\r\n]/g,
+  "“": /[”\r\n]/g,
+};
+const nextLine = /\r?\n([ \t]*)/y;
+
+/** The spans are in order and do not overlap. A secret can span several lines. */
+function findSecrets(text: string): Span[] {
+  if (!mayContainSecret.test(text)) return [];
+  const spans: Span[] = [];
+  const words = /[\w.-]+|密码/g;
+  for (let word = words.exec(text); word; word = words.exec(text)) {
+    const span = secretAfter(text, word[0], word.index);
+    if (!span || span.to <= span.from) continue;
+    spans.push(span);
+    words.lastIndex = span.to;
+  }
+  return spans;
+}
+
+function isSecretKey(word: string): boolean {
+  const end = word.slice(-lookBehind);
+  return passwordKey.test(end) || secretOrTokenKey.test(end) || jaasKey.test(word);
+}
+
+function secretAfter(text: string, word: string, start: number): Span | undefined {
+  const end = start + word.length;
+  if (isSecretKey(word)) return valueOfKey(text, word, start);
+  const found = matchAt(word === "value" ? valueThenName : (credentials.get(word) ?? urlPassword), text, end);
+  const [from, to] = found?.indices?.[1] ?? [];
+  if (from === undefined || to === undefined) return undefined;
+  if (word !== "value") return { from, to };
+  // Without `- ` or `{` before `value`, the name may belong to the next variable in the `env` list.
+  return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;
+}
+
+function valueOfKey(text: string, key: string, start: number): Span | undefined {
+  const end = start + key.length;
+  const before = textBefore(text, start);
+  const after = (pattern: RegExp) => (matchAt(pattern, text, end) ? pattern.lastIndex : undefined);
+
+  const inXml = /<(?:name>)?$/.test(before) ? after(xmlValue) : undefined;
+  if (inXml !== undefined) return { from: inXml, to: search(/[<\r\n]/g, text, inXml) };
+
+  const isInBraces = /\{[^{}\r\n]*$/.test(before);
+  const paired = after(pairedValue);
+  if (paired !== undefined) {
+    const indent = /\n([ \t]*)\S+[ \t]*$/.exec(text.slice(end, paired))?.[1];
+    return indent === undefined
+      ? inlineValue(text, paired, isInBraces ? nextField : nextSetting)
+      : blockValue(text, paired, indent.length);
+  }
+
+  const isOption = key.startsWith("-");
+  const prefix = /(?:^|[\r\n])([ \t\ufeff]*(?:[-#] *|export )?)["']?$/.exec(before)?.[1];
+  const beginsLine = prefix !== undefined && !isOption;
+  // In command-line options and Java properties, a space can separate the value too.
+  const from = after(separator) ?? (isOption || (beginsLine && /\w[._]\w/.test(key)) ? after(spaces) : undefined);
+  if (from === undefined || matchAt(javaException, text, from)) return undefined;
+  const separatorText = text.slice(end, from);
+  const isPathOrHost = before.endsWith("/") || (matchAt(port, text, end) && !passwordKey.test(key.slice(-lookBehind)));
+  if (separatorText.startsWith(":") && isPathOrHost) return undefined;
+
+  if (beginsLine) return blockValue(text, from, separatorText.includes(":") ? prefix.length : Number.POSITIVE_INFINITY);
+  // In `-e "KEY=two words"`, the value extends to the closing quote.
+  const enclosing = /^\\?["']/.test(separatorText) ? undefined : closingQuotes[/\\?["']$/.exec(before)?.[0] ?? ""];
+  const isShellWord = isOption || /(?:^|\s)(?:-e|--env|--set)[ =]$/.test(before);
+  const unquotedEnd = isInBraces && separatorText.includes(":") ? nextField : nextSetting;
+  return inlineValue(text, from, enclosing ?? (isShellWord ? wordEnd : unquotedEnd));
+}
+
+/** A quoted value ends at its closing quote, and an unquoted one at `terminator`. */
+function inlineValue(text: string, from: number, terminator: RegExp): Span {
+  const quote = matchAt(openingQuote, text, from)?.[0] ?? "";
+  const start = from + quote.length;
+  return { from: start, to: search(closingQuotes[quote] ?? terminator, text, start) };
+}
+
+/** The value continues on lines that are indented by more than `indent`, and after a trailing backslash. */
+function blockValue(text: string, from: number, indent: number): Span {
+  let to = search(lineEnd, text, from);
+  for (let next = matchAt(nextLine, text, to); next; next = matchAt(nextLine, text, to)) {
+    if (text[to - 1] !== "\\" && (next[1] ?? "").length <= indent) break;
+    to = search(lineEnd, text, to + next[0].length);
+  }
+  return { from, to };
+}
+
+function textBefore(text: string, offset: number): string {
+  return text.slice(Math.max(0, offset - lookBehind), offset);
+}
+
+/** `pattern` needs the `y` or `g` flag. */
+function matchAt(pattern: RegExp, text: string, offset: number): RegExpExecArray | null {
+  pattern.lastIndex = offset;
+  return pattern.exec(text);
+}
+
+/** `pattern` needs the `g` flag. */
+function search(pattern: RegExp, text: string, offset: number): number {
+  return matchAt(pattern, text, offset)?.index ?? text.length;
 }

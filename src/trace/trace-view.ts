@@ -4,19 +4,18 @@
  */
 
 import { countLeading } from "../binary-search.ts";
-import { applyMembershipToCluster } from "./cluster/apply-membership-change.ts";
-import type { Header, MembersEvent, SettledEvent, StepEvent, TraceCluster } from "./format/events.ts";
+import { applyMembershipToCluster } from "./cluster/servers.ts";
+import type { Header, MembersEvent, SettledEvent, StepEvent, TraceCluster, TraceEvent } from "./format/events.ts";
 import type { AnyEvent, AnyResult } from "./format/protocol-events.ts";
 import {
   findLeaderships,
   type Leadership,
   type Leaderships,
+  type Occurrence,
   type Overlap,
   type Span,
-} from "./query/leadership-periods.ts";
-import type { Occurrence } from "./query/numbered-event.ts";
-import { type ServerStatus, trackServerStatuses } from "./trackers/server-status.ts";
-import { ServerTimeline } from "./trackers/value-history.ts";
+} from "./leaderships.ts";
+import { type ServerStatus, ServerTimeline, trackServerStatuses } from "./trackers/server-status.ts";
 
 export interface WholeTrace<E extends AnyEvent = AnyEvent> {
   readonly header: Header;
@@ -230,3 +229,7 @@ function indexesByType(events: readonly AnyEvent[]): Map<string, number[]> {
 function countBeforeIndex(all: readonly Occurrence[], index: number): number {
   return countLeading(all, (occurrence) => occurrence.index < index);
 }
+
+export type ZooKeeperView = TraceView<TraceEvent>;
+
+export type ZooKeeperSegment = Segment<TraceEvent>;

@@ -8,7 +8,7 @@ import { comparableProtocolNames } from "../../src/app/protocols/registry.ts";
 import { InputError } from "../../src/errors/input-error.ts";
 import { builtinDescription, builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
-import type { Description } from "../../src/scenario/model/unvalidated-scenario.ts";
+import type { Description } from "../../src/scenario/model/description.ts";
 import { property, runs } from "../property-runs.ts";
 
 const scenarios = builtinScenarios().map(({ name }) => name);

@@ -1,7 +1,5 @@
 import { afterAll, expect, test } from "vitest";
-import { setErrorFormatter } from "../../src/errors/default-error-formatter.ts";
-import { InputError } from "../../src/errors/input-error.ts";
-import { TraceError } from "../../src/errors/invalid-trace-error.ts";
+import { InputError, setErrorFormatter, TraceError } from "../../src/errors/input-error.ts";
 import { formatErrorCode } from "../../src/messages/format-error.ts";
 
 afterAll(() => setErrorFormatter(formatErrorCode));

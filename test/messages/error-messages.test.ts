@@ -1,8 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { ErrorCode, UnknownNameKind } from "../../src/errors/error-codes.ts";
-import type { MessagePart } from "../../src/errors/message-parts.ts";
+import type { ErrorCode, MessagePart, UnknownNameKind } from "../../src/errors/error-codes.ts";
 import { formatByCode, type MessagePartCatalog } from "../../src/messages/error-message-types.ts";
 import { phrases } from "../../src/messages/error-parts.en.ts";
 import { phrasesZhCN as phrasesZhTW } from "../../src/messages/error-parts.zh-CN.ts" with { script: "traditional" };
@@ -367,7 +366,7 @@ test("every error message belongs to an error that the program can raise", () =>
   const finders = files.filter(
     (file) =>
       file.endsWith(".ts") &&
-      !/^(?:locales\b|diagnose.report.(?:en|zh-CN)\b|errors.(?:error-codes|message-parts)\.ts)/.test(file),
+      !/^(?:locales\b|diagnose.report.(?:en|zh-CN)\b|errors.error-codes\.ts)/.test(file),
   );
   const source = finders.map((file) => readFileSync(join(root, file), "utf8")).join("\n");
   const keys = [...Object.keys(en), ...Object.keys(phrases).filter((key) => !/^E[A-Z]+$/.test(key))];

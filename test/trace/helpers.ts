@@ -1,6 +1,6 @@
 /** Helpers that create traces and read them back. */
 import { readScenario } from "../../src/app/protocols/parse-scenario.ts";
-import { TraceError } from "../../src/errors/invalid-trace-error.ts";
+import { TraceError } from "../../src/errors/input-error.ts";
 import { readTrace } from "../../src/library/traces.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
 import { encodeLine } from "../../src/trace/format/encode-as-ndjson.ts";

@@ -5,7 +5,7 @@
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { eventSchemas } from "../../src/app/protocols/event-schemas.ts";
-import { TraceError } from "../../src/errors/invalid-trace-error.ts";
+import { TraceError } from "../../src/errors/input-error.ts";
 import { encodeLine } from "../../src/trace/format/encode-as-ndjson.ts";
 import type { AnyLine } from "../../src/trace/format/protocol-events.ts";
 import { readTraceInBatches } from "../../src/trace/read/read-trace.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
-import { initialServerStates } from "../../src/trace/cluster/initial-states.ts";
+import { initialServerStates } from "../../src/trace/cluster/servers.ts";
 import type { TraceCluster, TraceEvent } from "../../src/trace/format/events.ts";
 import { type Outage, OutageTracker } from "../../src/trace/trackers/outages.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";

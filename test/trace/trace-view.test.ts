@@ -3,7 +3,7 @@ import { simulateProtocol } from "../../src/library/simulate.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
 import type { Header, ServerState } from "../../src/trace/format/events.ts";
 import type { AnyEvent, RoleEvent } from "../../src/trace/format/protocol-events.ts";
-import type { Span } from "../../src/trace/query/leadership-periods.ts";
+import type { Span } from "../../src/trace/leaderships.ts";
 import { TraceView, viewOf, type WholeTrace } from "../../src/trace/trace-view.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { read } from "../scenario/helpers.ts";

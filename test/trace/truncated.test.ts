@@ -1,7 +1,7 @@
 /** Tests that a truncated trace is read up to where it stops, and is distinguished from an invalid trace. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { TraceError } from "../../src/errors/invalid-trace-error.ts";
+import { TraceError } from "../../src/errors/input-error.ts";
 import { toJson } from "../../src/trace/format/encode-as-ndjson.ts";
 import type { TraceEvent } from "../../src/trace/format/events.ts";
 import { type NumberedTraceLine, readTraceInBatches } from "../../src/trace/read/read-trace.ts";

@@ -1,5 +1,5 @@
+import type { MessagePart } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
 import { BrokenArchiveError } from "../../formats/archives/byte-stream.ts";
 import { phrases } from "../../messages/error-parts.en.ts";
 

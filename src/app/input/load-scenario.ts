@@ -8,8 +8,8 @@ import { builtinDescription } from "../../scenario/importers/builtin-scenarios.t
 import { isSentence } from "../../scenario/importers/prose/is-sentence.ts";
 import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
+import type { Description } from "../../scenario/model/description.ts";
 import { maxLength } from "../../scenario/model/limits.ts";
-import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
 import { findScenarioNotices } from "../../scenario/warnings/index.ts";
 import { decodeStream } from "../../text/detect-encoding.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";

@@ -3,8 +3,8 @@ import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
 import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
+import type { Description } from "../../scenario/model/description.ts";
 import { maxLength } from "../../scenario/model/limits.ts";
-import type { Description } from "../../scenario/model/unvalidated-scenario.ts";
 import type { Source } from "../explain.ts";
 import { looksLikeLog } from "../files/recognize-log-files.ts";
 import type { NoElection } from "../logs/to-trace.ts";

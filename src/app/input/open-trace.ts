@@ -1,4 +1,4 @@
-import { addFileToError } from "../../errors/invalid-trace-error.ts";
+import { addFileToError } from "../../errors/input-error.ts";
 import type { Source } from "../../protocols/service.ts";
 import { extractJsonLines, stripPasteArtifacts } from "../../text/clean-copied-text.ts";
 import { isHeader } from "../../trace/format/protocol-events.ts";

@@ -1,5 +1,4 @@
-import { InputError } from "../../errors/input-error.ts";
-import { addFileToError } from "../../errors/invalid-trace-error.ts";
+import { addFileToError, InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";

@@ -1,11 +1,10 @@
 /** Opens the log files given on the command line. They must all belong to one ensemble. */
 
-import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { summarizeErrors } from "../../errors/summarize-errors.ts";
+import { InputError, type LocatedError, summarizeErrors } from "../../errors/input-error.ts";
 import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
-import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../../trace/lists.ts";
 import { mountArchives } from "../files/archives.ts";
 import { findLogsCollectingErrors, openLog, toForwardSlashes } from "../files/find-log-files.ts";
 import type { Io } from "../files/io.ts";

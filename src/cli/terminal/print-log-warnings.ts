@@ -9,7 +9,7 @@ import type { Language } from "../../messages/languages.ts";
 import type { LogMessages } from "../../messages/logs.en.ts";
 import { logMessagesOf } from "../../messages/translations.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
-import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../../trace/lists.ts";
 import type { CommandContext } from "../context.ts";
 import { formatLocatedError } from "./print-warnings.ts";
 import { ProgressLine } from "./progress-indicator.ts";

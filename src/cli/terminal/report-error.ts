@@ -2,9 +2,7 @@ import { CommanderError } from "commander";
 import { systemErrorReason } from "../../app/files/file-errors.ts";
 import { ClosedPipeError, type Io } from "../../app/files/io.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { maskFault } from "../../errors/mask-errors.ts";
-import { summarizeErrors } from "../../errors/summarize-errors.ts";
+import { InputError, type LocatedError, maskFault, summarizeErrors } from "../../errors/input-error.ts";
 import type { Language } from "../../messages/languages.ts";
 import { formatLocatedError } from "./print-warnings.ts";
 

@@ -1,7 +1,7 @@
 /** Finds clients that cannot reach running servers, by comparing client logs with server logs. */
 
 import { findTimestamps } from "../../logs/time/parse-timestamp.ts";
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../trace/lists.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import type { Evidence, Finding } from "../model/finding.ts";

@@ -1,8 +1,7 @@
 /** Finds election connections that could not be opened, and groups them by cause. */
 
 import { defaultTiming } from "../../scenario/model/defaults.ts";
-import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
 import { isFragment } from "../evidence/server-log/detect-partial-log.ts";
 import type { FailedConnections, ServerLog } from "../evidence/server-log/server-log-summary.ts";

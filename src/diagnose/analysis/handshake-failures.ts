@@ -1,7 +1,6 @@
 /** Recognizes failed authentication, and packets that are too long or belong to another protocol. */
 
-import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy, sidsOf } from "../../trace/lists.ts";
 import { type Facts, findingFromLogs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import { detectProtocol } from "../parse/foreign-traffic.ts";

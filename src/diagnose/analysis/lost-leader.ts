@@ -1,7 +1,7 @@
 /** Finds cases where a leader and its followers lost contact after an election. */
 
 import type { Support } from "../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../../trace/lists.ts";
 import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";

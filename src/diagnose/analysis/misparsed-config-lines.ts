@@ -4,7 +4,7 @@
  */
 
 import { parseServerAddress } from "../../formats/containers/server-line.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy } from "../../trace/lists.ts";
 import type { ConfigFile, ConfigLine } from "../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Service, StatefulSet } from "../../formats/containers/kubernetes-workloads.ts";
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../trace/lists.ts";
 import type { ConfigFile, ConfigServer } from "../evidence/config/zoo-cfg.ts";
 import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";

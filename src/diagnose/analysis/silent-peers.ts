@@ -1,8 +1,7 @@
 /** Finds running servers that do not receive each other's votes. */
 
 import { defaultTiming } from "../../scenario/model/defaults.ts";
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import {
   type LookingPeriod,

@@ -1,7 +1,7 @@
 /** Finds servers that are still LOOKING when the logs end, and why. */
 
 import { defaultTiming } from "../../scenario/model/defaults.ts";
-import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import { versionOf } from "../evidence/config/zoo-cfg.ts";
 import { maxFragmentLines } from "../evidence/server-log/detect-partial-log.ts";
 import { lookingDurationMs } from "../evidence/server-log/looking-time.ts";

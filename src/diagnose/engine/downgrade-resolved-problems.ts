@@ -1,6 +1,6 @@
 /** Turns errors and warnings into notes if the input shows that the fault is over, for example after a restart. */
 
-import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../../trace/lists.ts";
 import { closingResponses } from "../facts/current-responses.ts";
 import type { Facts } from "../facts/facts.ts";
 import { lastLogs } from "../facts/last-logs.ts";

@@ -1,7 +1,6 @@
 /** Combines findings that describe one fault. */
 
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy, sortUnique } from "../../trace/lists.ts";
 import type { Facts } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { ofKind } from "../model/read-finding-fields.ts";

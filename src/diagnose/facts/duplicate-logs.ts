@@ -1,6 +1,6 @@
 /** Finds logs that are copies of each other, and different logs that claim the same server id. */
 
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import { hasSubsecondPrecision } from "../parse/timestamp-precision.ts";
 

@@ -1,7 +1,6 @@
 /** Separates the logs by ensemble if the input covers several ensembles, so that each can be diagnosed on its own. */
 import type { LogRecord } from "../../logs/model/log-record-types.ts";
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import { splitFileName } from "../parse/ensemble-names.ts";
 import { findDuplicateLogs, findDuplicateServerLogs } from "./duplicate-logs.ts";

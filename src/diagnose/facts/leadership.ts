@@ -1,7 +1,6 @@
 /** Determines which server is the leader and which servers are followers when the logs end. */
 
-import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { Leadership } from "../model/diagnosis.ts";
 import { isKnownSid } from "../model/unknown-sid.ts";

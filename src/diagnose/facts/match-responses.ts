@@ -1,6 +1,6 @@
 /** Works out which server each status response is from, and what role it has. */
 
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy } from "../../trace/lists.ts";
 import { epochOf } from "../../zxid.ts";
 import { type ConfigFile, membersOf } from "../evidence/config/zoo-cfg.ts";
 import type { HostAddress } from "../evidence/hosts/ip-addr-output.ts";

@@ -4,7 +4,7 @@
  */
 
 import { serverLabelFromName, sidFromName } from "../../logs/identity/sid-from-name.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy } from "../../trace/lists.ts";
 import { stripDeploymentSuffix } from "../evidence/pasted-text/container-names.ts";
 import type { ServerName } from "../model/diagnosis.ts";
 import type { Facts } from "./facts.ts";

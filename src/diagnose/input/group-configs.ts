@@ -1,6 +1,6 @@
 /** Groups configurations into ensembles by their server lists. Lists with no host in common are separate ensembles. */
 
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy } from "../../trace/lists.ts";
 import type { MyidFile } from "../evidence/config/myid-file.ts";
 import { type ConfigFile, folderOf, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import { isLoopbackHost } from "../parse/localhost-addresses.ts";

@@ -1,7 +1,7 @@
 /** Classifies the exceptions in logs. */
 
 import { memoize } from "../../logs/model/memoize.ts";
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../trace/lists.ts";
 import type { ConnectCause } from "../model/finding-types/connection-problems.ts";
 import type { DiskProblem, FollowCause } from "../model/finding-types/replication-problems.ts";
 import type { DatabaseProblem } from "../model/finding-types/startup-problems.ts";

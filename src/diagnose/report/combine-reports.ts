@@ -1,6 +1,6 @@
 /** Combines the diagnoses of several ensembles. */
 
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../trace/lists.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import { groupsToArguments } from "../parse/ensemble-names.ts";
 

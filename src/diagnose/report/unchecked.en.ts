@@ -1,6 +1,6 @@
 import type { Unevaluated } from "../../formats/containers/docker-entrypoint-config.ts";
 import { list, pluralForm } from "../../messages/grammar.en.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy } from "../../trace/lists.ts";
 
 const phrases: Record<Unevaluated["kind"], (names: readonly string[]) => string> = {
   variable: (names) => `the ${pluralForm(names, "value", "values")} of ${list(names)}`,

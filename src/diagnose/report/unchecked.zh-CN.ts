@@ -1,6 +1,6 @@
 import type { Unevaluated } from "../../formats/containers/docker-entrypoint-config.ts";
 import { list } from "../../messages/grammar.zh-CN.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy } from "../../trace/lists.ts";
 
 const phrases: Record<Unevaluated["kind"], (names: string) => string> = {
   variable: (names) => `变量 ${names} 的值`,

@@ -1,6 +1,6 @@
 /** Decides whether the ensemble is healthy, has problems, or cannot be judged from the input. */
 
-import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../../trace/lists.ts";
 import { findLeaderByOpenPort } from "../analysis/closed-ports.ts";
 import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/parsers.ts";
 import { maxFragmentLines } from "../evidence/server-log/detect-partial-log.ts";

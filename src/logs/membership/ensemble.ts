@@ -1,5 +1,5 @@
 /** The membership of an ensemble, according to its configuration files and logs. */
-import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { LogRecord } from "../model/log-record-types.ts";
 import { sortByTime } from "../timeline/sort-by-time.ts";
 import { type Member, Members } from "./member-types.ts";

@@ -1,7 +1,7 @@
 /** Reconstructs how reconfigurations changed the membership of a running ensemble. */
 
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
+import { sortUnique } from "../../trace/lists.ts";
 import type { LogRecord } from "../model/log-record-types.ts";
 import type { OrderedRecord } from "../timeline/sort-by-time.ts";
 import { ContactedPeerTracker } from "./contacted-peers.ts";

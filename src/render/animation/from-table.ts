@@ -1,5 +1,5 @@
 import type { Party } from "../../trace/format/protocol-events.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy } from "../../trace/lists.ts";
 import type { Block } from "../document.ts";
 import { isLinked } from "../election-table/network-faults.ts";
 import { type ElectionTableRow, labelWithCount } from "../election-table/table-types.ts";

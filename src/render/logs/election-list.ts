@@ -3,7 +3,7 @@ import type { ElectionSummary } from "../../logs/model/election-summary.ts";
 import type { LogMessages } from "../../messages/logs.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy } from "../../trace/lists.ts";
 import { formatCsvLine } from "../csv.ts";
 import type { Cell } from "../document.ts";
 import { blocksToMarkdown } from "../markdown.ts";

@@ -5,10 +5,10 @@ import { InputError, type InputLocation, type LocatedError } from "../../errors/
 import { summarizeSids } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { epochOf, parseZxid } from "../../zxid.ts";
-import { mergeNotices, renamedServerNotices } from "../model/import-warning-types.ts";
+import type { Description, PodOrder } from "../model/description.ts";
+import { mergeNotices, renamedServerNotices } from "../model/description.ts";
 import { maxServers } from "../model/limits.ts";
 import { findLetteredServers } from "../model/server-names.ts";
-import type { Description, PodOrder } from "../model/unvalidated-scenario.ts";
 import { startStepsFor } from "../parse-values/pod-order.ts";
 import { convertZxidPairs } from "../parse-values/zxid-pair.ts";
 import {

@@ -6,9 +6,9 @@ import { InputError, type InputLocation } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { parseShallowJson } from "../../text/limit-json-nesting.ts";
+import { findEquivalentRelease } from "../model/cluster.ts";
+import type { Description } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
-import type { Description } from "../model/unvalidated-scenario.ts";
-import { findEquivalentRelease } from "../model/zookeeper-versions.ts";
 
 interface Setting {
   readonly path: Path;

@@ -1,7 +1,6 @@
 /** Checks the syntax of the scenario flags and parses their values. */
-import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { maxServers } from "../model/limits.ts";
 import { replaceNamesWithSids } from "../model/server-names.ts";

@@ -2,7 +2,7 @@
 import scenarios from "virtual:builtin-scenarios";
 import { pathToLocation } from "../../errors/field-path.ts";
 import type { LocalizedText } from "../model/cluster.ts";
-import type { Description } from "../model/unvalidated-scenario.ts";
+import type { Description } from "../model/description.ts";
 
 /** Lists the built-in scenarios by name. `text` is the YAML source with its comments. */
 export function builtinScenarios(): { name: string; title: LocalizedText; text: string; protocol: string }[] {

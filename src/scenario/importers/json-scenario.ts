@@ -6,7 +6,7 @@ import { quote } from "../../errors/quote-value.ts";
 import { JsonSyntaxError, type ParsedJson, readJson } from "../../formats/json.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { maxZxid } from "../../zxid.ts";
-import type { Description } from "../model/unvalidated-scenario.ts";
+import type { Description } from "../model/description.ts";
 import { inexactZxidErrorCode } from "../schema/invalid-zxid-errors.ts";
 
 /** The scenario fields whose value is a zxid or a list of zxids. */

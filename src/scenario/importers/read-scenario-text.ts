@@ -1,6 +1,5 @@
-import { InputError } from "../../errors/input-error.ts";
-import { maskFaultsBySource } from "../../errors/mask-errors.ts";
-import type { Description } from "../model/unvalidated-scenario.ts";
+import { InputError, maskFaultsBySource } from "../../errors/input-error.ts";
+import type { Description } from "../model/description.ts";
 
 /**
  * Parses a scenario in any supported input format. The result is not validated yet, so that command-line flags can

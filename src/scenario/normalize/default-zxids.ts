@@ -4,7 +4,7 @@ import { isMapping } from "../../formats/object-type-guards.ts";
 import { hexZxid, parseZxid } from "../../zxid.ts";
 import type { Cluster } from "../model/cluster.ts";
 import { unknownZxid } from "../model/defaults.ts";
-import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { ServerData } from "../schema/cluster-schema.ts";
 
 /** Replaces each unknown zxid with the highest zxid of the other servers. */

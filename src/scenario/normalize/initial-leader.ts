@@ -1,11 +1,10 @@
 /** Works out which servers run when a scenario begins. Also validates the `leader` and `expect.leader` fields. */
 
-import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Server, Step } from "../model/cluster.ts";
-import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import { checkSidList, type ServerCondition } from "./step-preconditions.ts";
 
 type Report = (finding: ValidationIssue) => void;

@@ -3,7 +3,7 @@
 import type { Path } from "../../errors/field-path.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { LinkEnds } from "../model/cluster.ts";
-import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
+import type { ValidationIssue } from "../model/description.ts";
 
 /** A link as written in a scenario: one direction (`from`, `to`) or both (`between`). */
 export type NamedLink = LinkEnds | { readonly between: readonly [number, number] };

@@ -8,8 +8,8 @@ import { stripColours } from "../../text/strip-control-characters.ts";
 import { readZxid } from "../../zxid.ts";
 import type { Cluster, LocalizedText } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultRelease } from "../model/defaults.ts";
+import { type Description, describeLocation, type ValidationIssue } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
-import { type Description, describeLocation, type ValidationIssue } from "../model/unvalidated-scenario.ts";
 import { checkShape } from "../schema/validate-against-schema.ts";
 import { rewriteFlagErrors } from "./flag-errors.ts";
 import {

@@ -3,8 +3,8 @@
 import { type Path, parsePath } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../model/cluster.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
-import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 
 /**
  * Returns the scenario's protocol-specific fields, such as `raft:`, keyed by protocol name. `data` must have passed the

@@ -4,8 +4,8 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Action, Step } from "../model/cluster.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import { collectStepCommands, type ProtocolExtensions } from "../model/protocol-specific-fields.ts";
-import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 
 /** A server's process state between steps. `absent` means not started yet, and `down` means crashed. */
 export type ServerCondition = "absent" | "up" | "paused" | "down";

@@ -4,7 +4,7 @@ import type { Path } from "../../errors/field-path.ts";
 import { majorityOf } from "../../trace/cluster/quorum.ts";
 import { counterOf, epochOf, firstOfEpoch, readZxid, shortZxid } from "../../zxid.ts";
 import type { Server } from "../model/cluster.ts";
-import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { ServerData } from "../schema/cluster-schema.ts";
 
 type Report = (finding: ValidationIssue) => void;

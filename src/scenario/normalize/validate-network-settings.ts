@@ -3,7 +3,7 @@
 import type { Path } from "../../errors/field-path.ts";
 import type { Cluster, Network, SlowLink, Timing } from "../model/cluster.ts";
 import { defaultNetwork, defaultTiming } from "../model/defaults.ts";
-import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { ClusterData } from "../schema/cluster-schema.ts";
 import { checkLinks, expandLinkDirections } from "./network-links.ts";
 

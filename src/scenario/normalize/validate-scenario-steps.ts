@@ -4,7 +4,7 @@ import { formatPath, type Path } from "../../errors/field-path.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Action, Server, Step } from "../model/cluster.ts";
-import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { StepData } from "../schema/step-schema.ts";
 import { checkLinks, expandLinkDirections } from "./network-links.ts";
 

@@ -1,10 +1,10 @@
 /** Validates a scenario's servers and applies their defaults. */
 
+import type { MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
 import { epochOf, readZxid } from "../../zxid.ts";
 import type { Server } from "../model/cluster.ts";
-import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import type { ClusterData, ServerData } from "../schema/cluster-schema.ts";
 import { fillUnknownZxids } from "./default-zxids.ts";
 import { checkHistory } from "./validate-history.ts";

@@ -3,9 +3,9 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Cell, Row } from "../../formats/text-table-rows.ts";
-import { mergeNotices } from "../model/import-warning-types.ts";
+import type { Description } from "../model/description.ts";
+import { mergeNotices } from "../model/description.ts";
 import { sidFromName } from "../model/server-names.ts";
-import type { Description } from "../model/unvalidated-scenario.ts";
 import { type Column, matchColumnName } from "./table-column-names.ts";
 
 /** Pattern for one number in a vote: hexadecimal, decimal, or epoch:counter. */

@@ -1,8 +1,8 @@
 /** Derives the servers' start order from the way Kubernetes starts their pods. */
 
 import { fieldsOf } from "../../formats/object-type-guards.ts";
+import type { Description, PodOrder } from "../model/description.ts";
 import { maxServers } from "../model/limits.ts";
-import type { Description, PodOrder } from "../model/unvalidated-scenario.ts";
 
 /**
  * Matches Kubernetes probe commands that fail until a leader exists, such as `zkServer.sh status`. A port check or

@@ -1,7 +1,7 @@
 /** The schema of a scenario step: an object with one action and an optional `for`. */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
+import type { MessagePart } from "../../errors/error-codes.ts";
 import { describeValue, escapeControlCharacters } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { crashPoints } from "../model/cluster.ts";

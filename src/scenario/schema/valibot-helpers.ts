@@ -1,7 +1,6 @@
 /** Helpers for building the scenario schema with the validation library valibot. */
 import * as v from "valibot";
-import type { ErrorCode } from "../../errors/error-codes.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
+import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import { describeValue } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { maxMs, maxSid } from "../model/limits.ts";

@@ -4,9 +4,9 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { formatPath } from "../../errors/field-path.ts";
 import { describeValue, quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
+import type { ValidationIssue } from "../model/description.ts";
 import { hasTooManySteps, maxSteps } from "../model/limits.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
-import type { ValidationIssue } from "../model/unvalidated-scenario.ts";
 import { buildClusterSchema, type ClusterData } from "./cluster-schema.ts";
 import { errorCodeOfIssue } from "./valibot-helpers.ts";
 

@@ -1,5 +1,5 @@
 import type { Cluster } from "../model/cluster.ts";
-import type { Description } from "../model/unvalidated-scenario.ts";
+import type { Description } from "../model/description.ts";
 
 type FailNotice =
   /** The servers in `sids` count as failed before the first election. */

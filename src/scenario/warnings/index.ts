@@ -1,7 +1,7 @@
 /** Collects the warnings about a valid scenario: what was assumed, and what is probably a mistake. */
 import type { Cluster } from "../model/cluster.ts";
-import { findNotice, type ImportNotice } from "../model/import-warning-types.ts";
-import type { Description, PodOrder } from "../model/unvalidated-scenario.ts";
+import type { Description, PodOrder } from "../model/description.ts";
+import { findNotice, type ImportNotice } from "../model/description.ts";
 import { findAssumedZxids } from "../normalize/default-zxids.ts";
 import { findFailWithoutLeader } from "./crash-without-initial-leader.ts";
 import { findFollowersAhead } from "./follower-ahead-of-leader.ts";

@@ -1,6 +1,6 @@
 /** Detects a user's server table that seems to omit crashed servers, which would make the quorum size wrong. */
 import type { Cluster } from "../model/cluster.ts";
-import type { Description } from "../model/unvalidated-scenario.ts";
+import type { Description } from "../model/description.ts";
 
 /**
  * Data for the warning that a user's table seems to omit servers, as in "only 3 of 5 are listed". `sids` are the listed

@@ -5,7 +5,7 @@
 
 import { isMapping } from "../../formats/object-type-guards.ts";
 import type { Cluster } from "../model/cluster.ts";
-import type { Description } from "../model/unvalidated-scenario.ts";
+import type { Description } from "../model/description.ts";
 
 /**
  * Detects a needless first step that starts all servers at once, which happens by default anyway. Returns their sids

@@ -1,8 +1,8 @@
 /** Parses the value of `--what-if`. */
 
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
+import type { MessagePart } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { parseZxid } from "../../zxid.ts";
 import { toAsciiPunctuation } from "../flags/parse-flags.ts";

@@ -1,5 +1,5 @@
 import type { LinkEnds } from "../../scenario/model/cluster.ts";
-import { findZooKeeperSide } from "../../trace/trackers/partition-side.ts";
+import { findZooKeeperSide } from "../../trace/trackers/reachability.ts";
 import type { Links } from "../network-links.ts";
 import type { Address } from "./protocol.ts";
 

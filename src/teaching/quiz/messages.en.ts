@@ -1,6 +1,6 @@
 import { capitalize, duration, list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy } from "../../trace/lists.ts";
 import {
   formatCandidate,
   formatLabelledPairs,

@@ -2,7 +2,7 @@ import type { ElectionTableMessages } from "../../messages/election-table.en.ts"
 import type { Block } from "../../render/document.ts";
 import type { Symbols } from "../../render/style.ts";
 import type { Vote } from "../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { TraceView } from "../../trace/trace-view.ts";
 import {
   chooseElectionTableNotation,

@@ -4,10 +4,9 @@ import type { Block } from "../../render/document.ts";
 import type { Symbols } from "../../render/style.ts";
 import { firstDifference, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../trace/format/events.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
-import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import { groupBy, sidsOf } from "../../trace/lists.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import {
   type ElectionTableNotation,
   formatElectionTableVote,

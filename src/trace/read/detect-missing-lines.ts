@@ -1,4 +1,4 @@
-import { initialServerStates } from "../cluster/initial-states.ts";
+import { initialServerStates } from "../cluster/servers.ts";
 import type { ServerState } from "../format/events.ts";
 import { type AnyLine, isHeader, isResult, type RoleEvent } from "../format/protocol-events.ts";
 

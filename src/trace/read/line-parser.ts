@@ -1,7 +1,6 @@
 import * as v from "valibot";
-import type { ErrorCode } from "../../errors/error-codes.ts";
-import { TraceError } from "../../errors/invalid-trace-error.ts";
-import type { MessagePart } from "../../errors/message-parts.ts";
+import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
+import { TraceError } from "../../errors/input-error.ts";
 import { describeValue } from "../../errors/quote-value.ts";
 import { isJsonTooDeep, maxDepth } from "../../text/limit-json-nesting.ts";
 import { maskSecrets, maskSecretsIn } from "../../text/mask-secrets.ts";

@@ -1,5 +1,5 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
-import { TraceError } from "../../errors/invalid-trace-error.ts";
+import { TraceError } from "../../errors/input-error.ts";
 import { describeValue, quote } from "../../errors/quote-value.ts";
 import { mayHavePasteArtifacts } from "../../text/clean-copied-text.ts";
 import type { TraceLine } from "../format/events.ts";

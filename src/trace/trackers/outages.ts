@@ -1,5 +1,5 @@
-import { applyMembershipToCluster } from "../cluster/apply-membership-change.ts";
 import { supportOf } from "../cluster/quorum.ts";
+import { applyMembershipToCluster } from "../cluster/servers.ts";
 import type {
   DecideEvent,
   PhaseEvent,

@@ -1,7 +1,130 @@
-import type { ServerState, StepEvent, TraceCluster } from "../format/events.ts";
+import type { ServerState, StepAction, StepEvent, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
+import { sortUnique } from "../lists.ts";
 import { parseSidList } from "./leadership-tracker.ts";
-import { NetworkSplit } from "./partition-side.ts";
+
+/** One direction. An omitted end stands for any server. */
+export interface Link {
+  readonly from?: number;
+  readonly to?: number;
+}
+
+/** Invalid items are skipped. */
+function parseLinks(value: unknown): Link[] {
+  return objectsIn(value).flatMap(({ from, to }) => {
+    const link = { ...(typeof from === "number" && { from }), ...(typeof to === "number" && { to }) };
+    return "from" in link || "to" in link ? [link] : [];
+  });
+}
+
+/** Those in `network.cut`, and those with 100% loss in `network.slow`. */
+function initiallyCutLinks(cluster: TraceCluster): Link[] {
+  const { cut, slow } = networkOf(cluster);
+  const sids = cluster.servers.map(({ sid }) => sid);
+  // If several entries set the loss of one link, the last entry applies.
+  let lossy: Link[] = [];
+  for (const entry of objectsIn(slow)) {
+    const [link] = parseLinks([entry]);
+    if (!link || entry["loss"] === undefined) continue;
+    if (entry["loss"] === 1) lossy.push(link);
+    else lossy = lossy.flatMap((one) => subtractLink(one, link, sids));
+  }
+  return [...parseLinks(cut), ...lossy];
+}
+
+function subtractLink(link: Link, removed: Link, sids: readonly number[]): Link[] {
+  const senders = link.from === undefined ? sids : [link.from];
+  const receivers = link.to === undefined ? sids : [link.to];
+  const pairs = senders.flatMap((from) => receivers.map((to) => ({ from, to })));
+  return pairs.filter(({ from, to }) => from !== to && !linkConnects(removed, from, to));
+}
+
+function linkConnects(link: Link, from: number, to: number): boolean {
+  return (link.from ?? from) === from && (link.to ?? to) === to;
+}
+
+/** The minimum and maximum in ms, or undefined if the link uses the network's default. */
+export function linkLatency(cluster: TraceCluster, from: number, to: number): readonly [number, number] | undefined {
+  const slow = objectsIn(networkOf(cluster)["slow"]).filter(({ latency }) => latency !== undefined);
+  const own = slow.findLast((entry) => parseLinks([entry]).some((link) => linkConnects(link, from, to)));
+  const [min, max = min] = [own?.["latency"]].flat();
+  return typeof min === "number" && typeof max === "number" ? [min, max] : undefined;
+}
+
+function networkOf({ network }: TraceCluster): Readonly<Record<string, unknown>> {
+  return objectsIn([network])[0] ?? {};
+}
+
+function objectsIn(value: unknown): Readonly<Record<string, unknown>>[] {
+  return Array.isArray(value) ? value.filter((item) => typeof item === "object" && item !== null) : [];
+}
+
+/** The side of a partition that can reach the ZooKeeper service: the largest, or the first on a tie. */
+export function findZooKeeperSide(groups: readonly (readonly number[])[]): readonly number[] {
+  return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []);
+}
+
+/** Which servers can reach each other, given partitions and cut links. Immutable. */
+export class NetworkSplit {
+  readonly #cluster: TraceCluster;
+  readonly #groups: readonly (readonly number[])[] | undefined;
+  readonly #cut: readonly Link[];
+  /** All servers on one side share one array. */
+  readonly #sides = new Map<string, readonly number[]>();
+
+  private constructor(cluster: TraceCluster, groups: readonly (readonly number[])[] | undefined, cut: readonly Link[]) {
+    this.#cluster = cluster;
+    this.#groups = groups;
+    this.#cut = cut;
+  }
+
+  static atFirst(cluster: TraceCluster): NetworkSplit {
+    return new NetworkSplit(cluster, undefined, initiallyCutLinks(cluster));
+  }
+
+  /** Returns this same object if the step does not affect the network. */
+  after({ partition, heal, cut }: StepAction): NetworkSplit {
+    if (heal) return NetworkSplit.atFirst(this.#cluster);
+    if (Array.isArray(partition)) return new NetworkSplit(this.#cluster, partition.map(parseSidList), this.#cut);
+    const links = parseLinks(cut);
+    return links.length === 0 ? this : new NetworkSplit(this.#cluster, this.#groups, [...this.#cut, ...links]);
+  }
+
+  get isWhole(): boolean {
+    return this.#groups === undefined && this.#cut.length === 0;
+  }
+
+  /** Sorted. Undefined if there is no partition. */
+  sideOf(sid: number): readonly number[] | undefined {
+    const groups = this.#groups;
+    if (!groups) return undefined;
+    const own = groups.flatMap((group, at) => (group.includes(sid) ? [at] : []));
+    const side = this.#sides.get(own.join()) ?? sortUnique([sid, ...own.flatMap((at) => groups[at] ?? [])]);
+    if (own.length > 0) this.#sides.set(own.join(), side);
+    return side;
+  }
+
+  reachesZooKeeper(sid: number): boolean {
+    return this.#groups === undefined || findZooKeeperSide(this.#groups).includes(sid);
+  }
+
+  /** The servers that `sid` can reach in both directions, including itself. Undefined means all. */
+  reachedBy(sid: number): readonly number[] | undefined {
+    const side = this.sideOf(sid);
+    if (this.#cut.length === 0) return side;
+    const others = side ?? this.#cluster.servers.map((server) => server.sid);
+    return others.filter((other) => other === sid || (this.#carries(sid, other) && this.#carries(other, sid)));
+  }
+
+  /** Regardless of any partition. */
+  isCut(from: number, to: number): boolean {
+    return !this.#carries(from, to);
+  }
+
+  #carries(from: number, to: number): boolean {
+    return !this.#cut.some((link) => linkConnects(link, from, to));
+  }
+}
 
 /** Tracks which servers are running and can reach each other, in a trace of any protocol. */
 export class Reachability {

@@ -1,11 +1,11 @@
-import { initialServerStates } from "../cluster/initial-states.ts";
+import { countLeading } from "../../binary-search.ts";
 import { supportOf } from "../cluster/quorum.ts";
+import { initialServerStates } from "../cluster/servers.ts";
 import type { Header, ServerState, StepEvent, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 import { parseSidList } from "./leadership-tracker.ts";
-import { NetworkSplit } from "./partition-side.ts";
+import { NetworkSplit } from "./reachability.ts";
 import { findSilentServers } from "./silent-servers.ts";
-import { ServerTimeline } from "./value-history.ts";
 
 /**
  * The status of a server's process. `off`: not started yet. `stopped`: shut down, or exited by itself. `failed`:
@@ -136,4 +136,35 @@ function isTooFew(sids: readonly number[] | undefined, cluster: TraceCluster): b
   if (!sids) return false;
   const { have, need } = supportOf(cluster, sids);
   return have < need;
+}
+
+/** One value per server, such as its state, and how it changes from event to event. */
+export class ServerTimeline<T> {
+  readonly #changes: Map<number, { readonly from: number; readonly value: T }[]>;
+
+  constructor(before: Iterable<readonly [number, T]>) {
+    this.#changes = new Map([...before].map(([sid, value]) => [sid, [{ from: 0, value }]]));
+  }
+
+  /** Call this in event order. */
+  change(sid: number, index: number, value: T): void {
+    const changes = this.#changes.get(sid);
+    if (changes) changes.push({ from: index + 1, value });
+    else this.#changes.set(sid, [{ from: index + 1, value }]);
+  }
+
+  /** The value just before the event at `index`, if one was recorded by then. */
+  of(sid: number, index: number): T | undefined {
+    const changes = this.#changes.get(sid) ?? [];
+    return changes[countLeading(changes, ({ from }) => from <= index) - 1]?.value;
+  }
+
+  /** The servers are in order of first appearance. */
+  at(index: number): Map<number, T> {
+    const now = new Map<number, T>();
+    for (const [sid, [first]] of this.#changes) {
+      if (first && first.from <= index) now.set(sid, this.of(sid, index) as T);
+    }
+    return now;
+  }
 }

@@ -1,5 +1,5 @@
-import { applyMembershipToCluster } from "../cluster/apply-membership-change.ts";
 import { isQuorum, supportOf } from "../cluster/quorum.ts";
+import { applyMembershipToCluster } from "../cluster/servers.ts";
 import type { DecideEvent, Header, PhaseEvent, ServerState, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 

@@ -1,12 +1,11 @@
 import { type Path, pathToLocation } from "../../errors/field-path.ts";
-import { InputError } from "../../errors/input-error.ts";
-import { addFileToError, TraceError } from "../../errors/invalid-trace-error.ts";
+import { addFileToError, InputError, TraceError } from "../../errors/input-error.ts";
 import type { ExplainTools, Source } from "../../protocols/service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import { toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { TraceView } from "../../trace/trace-view.ts";
 import { BriefExplainer, Explainer } from "../explain/build-full-explanation.ts";
 import { type Conclusion, ConclusionTracker } from "../explain/election-result-tracker.ts";

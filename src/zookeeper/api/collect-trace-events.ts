@@ -1,6 +1,6 @@
 import type { TracePrinter } from "../../protocols/service.ts";
 import type { Header, TraceEvent, TraceLine } from "../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { TraceView } from "../../trace/trace-view.ts";
 
 interface CollectedEvents {

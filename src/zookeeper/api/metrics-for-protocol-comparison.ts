@@ -1,6 +1,6 @@
 import type { Summary } from "../../compare/results.ts";
 import type { ProtocolMeasurements } from "../../compare/run-meter.ts";
-import { initialServerStates } from "../../trace/cluster/initial-states.ts";
+import { initialServerStates } from "../../trace/cluster/servers.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import { OutageTracker } from "../../trace/trackers/outages.ts";
 import { type Batch, batchOutcomeOf } from "../rounds/transactions-proposed-together.ts";

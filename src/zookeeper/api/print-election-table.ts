@@ -4,7 +4,7 @@ import { checkStep } from "../../protocols/service.ts";
 import { titleOf } from "../../render/headings.ts";
 import { isPicture, type PrintOptions, printElectionTable } from "../../render/picture/picture-formats.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
-import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { type ElectionTableOptions, renderElectionTable } from "../views/election-table/index.ts";
 import { collectView } from "./collect-trace-events.ts";
 

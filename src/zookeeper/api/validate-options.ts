@@ -1,6 +1,6 @@
 import { InputError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
-import { maxOf } from "../../trace/cluster/min-max.ts";
+import { maxOf } from "../../trace/lists.ts";
 
 export function checkServers(asked: readonly number[], servers: readonly { readonly sid: number }[]): void {
   const known = servers.map(({ sid }) => sid);

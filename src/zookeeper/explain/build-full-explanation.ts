@@ -1,7 +1,6 @@
-import { initialServerStates } from "../../trace/cluster/initial-states.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
+import { condenseThreshold, initialServerStates } from "../../trace/cluster/servers.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
-import { condenseThreshold } from "../../trace/query/max-cluster-size-for-detailed-output.ts";
 import { RoundLogBuilder } from "../rounds/history.ts";
 import { ElectionTracker } from "../timeline/election-tracker.ts";
 import { ConclusionTracker } from "./election-result-tracker.ts";

@@ -1,4 +1,4 @@
-import { expectedLeader } from "../../trace/cluster/expected-leader.ts";
+import { expectedLeader } from "../../trace/cluster/servers.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import { ElectionTracker } from "../timeline/election-tracker.ts";
 import type { Explanation, Loss, Unknown } from "./explanation.ts";

@@ -1,6 +1,6 @@
 import { supportOf } from "../../trace/cluster/quorum.ts";
-import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { EpochEvent, Header, PhaseEvent } from "../../trace/format/events.ts";
+import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { Section } from "../rounds/voting-round-types.ts";
 import { rangeOf } from "../rounds/zxid-set.ts";
 import type { EventIndex } from "./trackers/events-by-server.ts";

@@ -1,9 +1,7 @@
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
-import { minOf } from "../../trace/cluster/min-max.ts";
 import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
-import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { DecideEvent, Header, ServerState } from "../../trace/format/events.ts";
-import { groupBy } from "../../trace/query/group-by.ts";
+import { groupBy, minOf, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { Proposal, Section } from "../rounds/voting-round-types.ts";
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { buildRoundFacts } from "./explain-election-round.ts";

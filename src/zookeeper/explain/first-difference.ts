@@ -1,4 +1,4 @@
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../trace/lists.ts";
 import type {
   DecidedFact,
   ElectionJoinedFact,

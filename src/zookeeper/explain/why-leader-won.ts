@@ -1,7 +1,7 @@
 import { isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
 import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
-import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { TraceServer, Vote } from "../../trace/format/events.ts";
+import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ElectionTracker, WonElection } from "../timeline/election-tracker.ts";
 import { findFinalLeader, isFollowedByQuorum, mayHaveQuorum } from "../timeline/final-leader.ts";
 import { endsMidElection } from "../timeline/unfinished-election.ts";

@@ -1,6 +1,6 @@
 import { firstDifference, isBetterVote } from "../../trace/cluster/compare-votes.ts";
-import { linkLatency } from "../../trace/cluster/network-link-settings.ts";
 import type { Header, TraceServer, Vote } from "../../trace/format/events.ts";
+import { linkLatency } from "../../trace/trackers/reachability.ts";
 import type { ElectionTracker, NetworkReach, WonElection } from "../timeline/election-tracker.ts";
 import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
 import type { Answer, Criterion, Loss } from "./explanation.ts";

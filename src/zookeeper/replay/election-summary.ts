@@ -1,7 +1,7 @@
 import type { ElectionSummary, LogPoint } from "../../logs/model/election-summary.ts";
 import type { LogRecord } from "../../logs/model/log-record-types.ts";
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { DecideEvent, StateEvent, TraceEvent } from "../../trace/format/events.ts";
+import { sortUnique } from "../../trace/lists.ts";
 import type { Outage } from "../../trace/trackers/outages.ts";
 
 /** Builds the summary of one election from its events. */

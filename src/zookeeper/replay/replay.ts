@@ -3,7 +3,7 @@ import type { Member } from "../../logs/membership/member-types.ts";
 import type { Membership } from "../../logs/membership/reconfiguration-history.ts";
 import type { Entry, LogRecord } from "../../logs/model/log-record-types.ts";
 import type { TimedRecord } from "../../logs/timeline/timestamped-log-record.ts";
-import { applyMembership } from "../../trace/cluster/apply-membership-change.ts";
+import { applyMembership } from "../../trace/cluster/servers.ts";
 import type { ServerResult, ServerState, TraceEvent } from "../../trace/format/events.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
 import type { ServerConfig } from "../election/server-state.ts";

@@ -1,5 +1,4 @@
-import { applyMembershipToCluster } from "../../trace/cluster/apply-membership-change.ts";
-import { initialServerStates } from "../../trace/cluster/initial-states.ts";
+import { applyMembershipToCluster, condenseThreshold, initialServerStates } from "../../trace/cluster/servers.ts";
 import type {
   Header,
   PhaseEvent,
@@ -10,7 +9,6 @@ import type {
   TraceCluster,
   TraceEvent,
 } from "../../trace/format/events.ts";
-import { condenseThreshold } from "../../trace/query/max-cluster-size-for-detailed-output.ts";
 import { type OnDiscard, ServerProgress } from "./election-progress.ts";
 import { groupIntoRounds } from "./group-votes.ts";
 import type { Batch } from "./transactions-proposed-together.ts";

@@ -1,4 +1,3 @@
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type {
   CommitEvent,
   EpochEvent,
@@ -11,6 +10,7 @@ import type {
   VoteEvent,
   ZxidRange,
 } from "../../trace/format/events.ts";
+import { sortUnique } from "../../trace/lists.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import { epochOf, firstOfEpoch } from "../../zxid.ts";
 import { buildInitialDisks, findInitialCommitPoint, findInitialUncommitted } from "./initial-zxids.ts";

@@ -1,7 +1,7 @@
 import type { Cluster, Release } from "../../scenario/model/cluster.ts";
 import { defaultRelease } from "../../scenario/model/defaults.ts";
-import { sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { StateReason } from "../../trace/format/events.ts";
+import { sortUnique } from "../../trace/lists.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
 import { ackersOf } from "../zab/broadcast.ts";
 import {

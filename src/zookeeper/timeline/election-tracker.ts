@@ -1,5 +1,4 @@
-import { applyMembershipToCluster } from "../../trace/cluster/apply-membership-change.ts";
-import { initialServerStates } from "../../trace/cluster/initial-states.ts";
+import { applyMembershipToCluster, initialServerStates } from "../../trace/cluster/servers.ts";
 import type {
   DecideEvent,
   Header,
@@ -9,7 +8,7 @@ import type {
   TraceEvent,
   VoteEvent,
 } from "../../trace/format/events.ts";
-import { NetworkSplit } from "../../trace/trackers/partition-side.ts";
+import { NetworkSplit } from "../../trace/trackers/reachability.ts";
 import { hasGuessedState, wasAlreadyRunning } from "./unknown-periods.ts";
 import { type EventAtLine, VoteTracker } from "./vote-tracker.ts";
 

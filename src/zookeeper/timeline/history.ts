@@ -1,8 +1,8 @@
 import { countLeading } from "../../binary-search.ts";
 import type { TraceCluster, TraceEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
-import type { Occurrence } from "../../trace/query/numbered-event.ts";
-import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
-import { ServerTimeline } from "../../trace/trackers/value-history.ts";
+import type { Occurrence } from "../../trace/leaderships.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { ServerTimeline } from "../../trace/trackers/server-status.ts";
 
 export type ServerActivity =
   | { readonly kind: "vote"; readonly vote: Vote }

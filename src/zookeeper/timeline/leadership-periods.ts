@@ -1,6 +1,6 @@
 import type { DecideEvent, PhaseEvent, StateEvent } from "../../trace/format/events.ts";
-import type { Occurrence } from "../../trace/query/numbered-event.ts";
-import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import type { Occurrence } from "../../trace/leaderships.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
 
 /** A period in which one server is LEADING. Pausing the server does not end it. */
 export interface LeaderTerm {

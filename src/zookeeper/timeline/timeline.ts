@@ -4,11 +4,10 @@
  */
 
 import { sameVote } from "../../trace/cluster/compare-votes.ts";
-import { sidsOf, sortUnique } from "../../trace/cluster/sort-server-ids.ts";
 import type { DecideEvent, ResultEvent, ServerState, VoteEvent } from "../../trace/format/events.ts";
-import type { Span } from "../../trace/query/leadership-periods.ts";
-import type { Occurrence } from "../../trace/query/numbered-event.ts";
-import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import type { Occurrence, Span } from "../../trace/leaderships.ts";
+import { sidsOf, sortUnique } from "../../trace/lists.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { type Outage, OutageTracker } from "../../trace/trackers/outages.ts";
 import { findSilentServers } from "../../trace/trackers/silent-servers.ts";
 import { ElectionTracker } from "./election-tracker.ts";

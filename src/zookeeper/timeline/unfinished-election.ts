@@ -1,6 +1,6 @@
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Header, ServerState, TraceServer } from "../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
 
 /** An election without a vote for this long is stuck. A normal one ends about 200 ms after the last vote. */
 const stuckMs = 2000;

@@ -1,5 +1,5 @@
 import type { ServerState, StateEvent, TraceServer } from "../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
 
 /** A period in which real logs do not show one server's state. */
 export interface UnknownStretch {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { flagExample } from "../../../src/messages/example-simulate-command.ts";
 import { readDescription } from "../../../src/scenario/importers/read-scenario-text.ts";
-import { findNotice } from "../../../src/scenario/model/import-warning-types.ts";
+import { findNotice } from "../../../src/scenario/model/description.ts";
 import { run } from "../../cli/fake-io.ts";
 import { problemsOf } from "../helpers.ts";
 

@@ -4,7 +4,7 @@
  */
 import { readScenario } from "../../../src/app/protocols/parse-scenario.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import type { ZooKeeperView } from "../../../src/trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../../src/trace/trace-view.ts";
 import { TraceView } from "../../../src/trace/trace-view.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { configOf, type Logs, logsOf, recorded } from "../replay/support/trace-logs.ts";

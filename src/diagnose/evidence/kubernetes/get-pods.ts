@@ -1,6 +1,6 @@
 /** Reads the output of `kubectl get pods`: which pods form an ensemble, and how many of them are ready. */
 
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import type { PodEnsemble } from "../../model/finding-types/process-problems.ts";
 import { workloadOf } from "../pasted-text/container-names.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";

@@ -3,7 +3,7 @@
  * output of Kubernetes, Docker, systemd or the kernel.
  */
 
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type ExitCode, exitCodes, type Killer } from "../../model/finding-types/process-problems.ts";
 import { findOutdatedRows, type ListedPod, readPodLists } from "../kubernetes/get-pods.ts";

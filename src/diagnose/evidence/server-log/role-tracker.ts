@@ -1,7 +1,7 @@
 import type { Entry, LoggedVote, LogRecord } from "../../../logs/model/log-record-types.ts";
 import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { PeerState } from "../../../trace/format/events.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { DiskProblem, FollowCause } from "../../model/finding-types/replication-problems.ts";

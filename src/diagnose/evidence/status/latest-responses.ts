@@ -3,7 +3,7 @@
  * after a restart.
  */
 import { sidFromName } from "../../../logs/identity/sid-from-name.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import type { StatusMode, StatusResponse } from "./status-response-type.ts";
 
 /** The status responses that do not say whether a server leads or follows. */

@@ -1,4 +1,4 @@
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import { isCutOffFromHealthyServers } from "../../analysis/client-failures.ts";
 import type { CauseContext, Rule } from "../../engine/rule.ts";
 import type { ClientLog } from "../../evidence/clients/client-log.ts";

@@ -1,4 +1,4 @@
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../../../trace/lists.ts";
 import { counterOf, epochOf } from "../../../zxid.ts";
 import { maxLagMs } from "../../analysis/client-failures.ts";
 import type { Rule } from "../../engine/rule.ts";

@@ -1,4 +1,4 @@
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../../../trace/lists.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { DataLoss, LoggedZxid } from "../../evidence/server-log/zxid-tracker.ts";

@@ -1,6 +1,5 @@
 import type { ElectionSummary } from "../../../logs/model/election-summary.ts";
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { sharesServer } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";

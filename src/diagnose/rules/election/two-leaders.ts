@@ -1,4 +1,4 @@
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { explainsTwoLeaders } from "../../analysis/causation.ts";
 import {
   findingFromResponses,

@@ -1,4 +1,4 @@
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { maxFragmentLines } from "../../evidence/server-log/detect-partial-log.ts";
 import { findingFromFiles, type LogTail } from "../../facts/facts.ts";

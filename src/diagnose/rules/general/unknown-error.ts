@@ -1,7 +1,6 @@
 import { failurePatterns } from "../../../logs/patterns/index.ts";
 import { persistentErrorPattern } from "../../../logs/patterns/lasting-errors.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { EarlierFindings, Rule } from "../../engine/rule.ts";
 import { isZooKeeperLine, type LastError } from "../../evidence/server-log/log-end.ts";
 import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/facts.ts";

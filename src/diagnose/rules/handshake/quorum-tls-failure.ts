@@ -1,5 +1,4 @@
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
 import {
   findCertificateRefusals,

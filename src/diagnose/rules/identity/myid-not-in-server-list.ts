@@ -1,5 +1,4 @@
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { checkStatefulSets } from "../../analysis/pod-names.ts";
 import { containerSetup, fullTextOf, notInPeerList } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";

@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isWildcard } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";

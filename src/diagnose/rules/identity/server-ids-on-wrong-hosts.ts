@@ -1,5 +1,4 @@
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { MyidFile } from "../../evidence/config/myid-file.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";

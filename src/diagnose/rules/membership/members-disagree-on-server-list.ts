@@ -1,4 +1,4 @@
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";

@@ -1,4 +1,4 @@
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";

@@ -1,5 +1,4 @@
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { hasWrongAddressFor } from "../../analysis/causation.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";

@@ -1,4 +1,4 @@
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { checkListeningPorts } from "../../analysis/closed-ports.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigServer, findConfigOwner } from "../../evidence/config/zoo-cfg.ts";

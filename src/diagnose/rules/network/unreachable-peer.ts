@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import { disagreeOnOwnAddress, hasWrongAddressFor, isSuspectedWildcard } from "../../analysis/causation.ts";
 import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";

@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";

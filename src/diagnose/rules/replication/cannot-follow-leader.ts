@@ -1,5 +1,4 @@
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { hasWrongAddressFor, isSilentAcrossPartition, leaderLossErrors } from "../../analysis/causation.ts";
 import { commonLeaderOf } from "../../analysis/lost-leader.ts";
 import type { Rule } from "../../engine/rule.ts";

@@ -1,4 +1,4 @@
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
 

@@ -1,5 +1,5 @@
 import { isBareIpv6 } from "../../../formats/containers/server-line.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";

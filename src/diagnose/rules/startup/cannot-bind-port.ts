@@ -1,6 +1,5 @@
 import { areNamesZeroBased, sidFromName } from "../../../logs/identity/sid-from-name.ts";
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Collision } from "../../analysis/causation.ts";
 import { findHostAddressBindings, type HostAddressBinding } from "../../analysis/host-ip.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";

@@ -1,5 +1,5 @@
 import { looksLikeEnsemble } from "../../../formats/containers/compose-network.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../../../trace/lists.ts";
 import { isSameServer } from "../../analysis/causation.ts";
 import {
   findingFromResponses,

@@ -1,5 +1,4 @@
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import { describeKeyStoreError } from "../../analysis/rejected-tls-certificates.ts";

@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import { findingFromResponses, responsesInMode } from "../../analysis/interpret-status-responses.ts";
 import { isRepeatedlyStopped } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";

@@ -1,5 +1,4 @@
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { maxLagMs } from "../../analysis/client-failures.ts";
 import {
   findingFromResponses,

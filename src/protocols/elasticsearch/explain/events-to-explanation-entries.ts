@@ -1,7 +1,7 @@
 /** Turns the Elasticsearch events of one scenario step into sentences for the explanation. */
 
 import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
 import { type Range, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../presenter.ts";
 import type { StateEvent, ZenEvent } from "../algorithm/events.ts";

@@ -1,5 +1,5 @@
 /** Tracks which master each node follows during a trace. */
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import { oncePerTrace, viewOf } from "../../../trace/trace-view.ts";
 import type { ZenTrace } from "./events-to-explanation-entries.ts";
 import type { Side } from "./explanation-types.ts";

@@ -1,4 +1,4 @@
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import type { Presenter, ServerGroupFact } from "../../presenter.ts";
 import type { ZenEvent } from "../algorithm/events.ts";
 import { explain } from "../explain/explain-election.ts";

@@ -2,7 +2,7 @@ import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Language } from "../../../messages/languages.ts";
 import type { Block, Cell, CellLine } from "../../../render/document.ts";
 import type { Symbols } from "../../../render/style.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import type { Range } from "../../../trace/trace-view.ts";
 import type { Section } from "../../presenter.ts";
 import type { ZenEvent } from "../algorithm/events.ts";

@@ -1,4 +1,4 @@
-import type { Leadership } from "../../../trace/query/leadership-periods.ts";
+import type { Leadership } from "../../../trace/leaderships.ts";
 import { type Range, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../presenter.ts";
 import { initialEpoch } from "../algorithm/initial-state.ts";

@@ -1,5 +1,5 @@
 import type { ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
 import type { TraceView } from "../../../trace/trace-view.ts";
 import type { KafkaEvent } from "../algorithm/model/events.ts";
 

@@ -3,7 +3,7 @@ import { electionTableMessagesOf } from "../../../messages/translations.ts";
 import type { Block } from "../../../render/document.ts";
 import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "../../../render/election-table/table-types.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../../../trace/lists.ts";
 import { type Segment, viewOf } from "../../../trace/trace-view.ts";
 import type { AnyEvent, KafkaTrace } from "../explain/trace-types.ts";
 import type { KafkaShortMessages } from "../explain-short.en.ts";

@@ -2,7 +2,7 @@ import type { Language } from "../../../messages/languages.ts";
 import type { Block, Cell } from "../../../render/document.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../../../trace/lists.ts";
 import { lineOf, type Range, viewOf } from "../../../trace/trace-view.ts";
 import type { Section } from "../../presenter.ts";
 import { controllerPath } from "../algorithm/model/znodes.ts";

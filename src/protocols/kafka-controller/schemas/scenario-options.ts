@@ -18,7 +18,7 @@ import {
   reject,
   required,
 } from "../../../scenario/schema/valibot-helpers.ts";
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import { counterOf } from "../../../zxid.ts";
 import type { Options, Partition } from "../algorithm/model/options.ts";
 import { validateCommands } from "./validate-scenario-commands.ts";

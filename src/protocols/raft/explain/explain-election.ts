@@ -1,5 +1,5 @@
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
+import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Part, ProtocolExplanation, Statement } from "../../presenter.ts";
 import { endOf } from "../algorithm/log.ts";
 import { detectSlowNetwork } from "./detect-slow-network.ts";

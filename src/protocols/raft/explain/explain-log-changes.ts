@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { Statement } from "../../presenter.ts";
 import {

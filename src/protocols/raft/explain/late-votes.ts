@@ -1,5 +1,5 @@
-import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
+import { maxOf, minOf } from "../../../trace/lists.ts";
 import type { Statement } from "../../presenter.ts";
 import { groupRefusals } from "./explain-candidates-and-votes.ts";
 import type { LateFact, WonLateFact } from "./explanation-types.ts";

@@ -1,8 +1,7 @@
 /** Reconstructs a Raft run from its trace: who asked for votes, who won, and how each server's log changed. */
 import type { ServerState } from "../../../trace/format/events.ts";
 import type { ProtocolEvent, ProtocolTrace, RoleEvent } from "../../../trace/format/protocol-events.ts";
-import type { Leadership, Overlap } from "../../../trace/query/leadership-periods.ts";
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { Leadership, Occurrence, Overlap } from "../../../trace/leaderships.ts";
 import { oncePerTrace, viewOf } from "../../../trace/trace-view.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { RaftEvent } from "../algorithm/events.ts";

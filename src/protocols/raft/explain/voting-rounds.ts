@@ -1,7 +1,6 @@
-import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
+import { maxOf, minOf, sortUnique } from "../../../trace/lists.ts";
 import type { Candidacy, RaftRun, Step } from "./reconstruct-run-from-trace.ts";
 
 /** One round of voting: all candidates that ask for votes (or pre-votes) for the same term. */

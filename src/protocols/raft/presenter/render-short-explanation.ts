@@ -1,4 +1,4 @@
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import type { FactMessages, Presenter, ServerGroupFact } from "../../presenter.ts";
 import type { RaftFact } from "../explain/explanation-types.ts";
 import { analyzeRun, type TimedRaftEvent } from "../explain/reconstruct-run-from-trace.ts";

@@ -1,6 +1,6 @@
 import type { StepAction } from "../../../trace/format/events.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../../../trace/format/protocol-events.ts";
-import type { Leadership } from "../../../trace/query/leadership-periods.ts";
+import type { Leadership } from "../../../trace/leaderships.ts";
 import { type Range, type Step, viewOf } from "../../../trace/trace-view.ts";
 import type { Statement } from "../../presenter.ts";
 import type { ZnodeEvent } from "../algorithm/session-and-watch-trace-events.ts";

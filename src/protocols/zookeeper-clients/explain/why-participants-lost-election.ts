@@ -1,5 +1,5 @@
 import type { AnyEvent } from "../../../trace/format/protocol-events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import { viewOf, type WholeTrace } from "../../../trace/trace-view.ts";
 import type { ServerGroupFact } from "../../presenter.ts";
 import { type Absence, absenceOf } from "./why-participant-missed-election.ts";

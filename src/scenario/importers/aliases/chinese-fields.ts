@@ -4,7 +4,7 @@
  */
 
 import { isMapping } from "../../../formats/object-type-guards.ts";
-import type { Description } from "../../model/unvalidated-scenario.ts";
+import type { Description } from "../../model/description.ts";
 
 type Data = Readonly<Record<string, unknown>>;
 

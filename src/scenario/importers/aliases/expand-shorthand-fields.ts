@@ -2,10 +2,10 @@
 
 import type { Path } from "../../../errors/field-path.ts";
 import { isMapping } from "../../../formats/object-type-guards.ts";
-import { mergeNotices } from "../../model/import-warning-types.ts";
+import { findEquivalentRelease } from "../../model/cluster.ts";
+import type { Description } from "../../model/description.ts";
+import { mergeNotices } from "../../model/description.ts";
 import { hasTooManySteps } from "../../model/limits.ts";
-import type { Description } from "../../model/unvalidated-scenario.ts";
-import { findEquivalentRelease } from "../../model/zookeeper-versions.ts";
 import { convertUnits } from "../../parse-values/quantities.ts";
 import { parseCellValue } from "../../parse-values/table-column-names.ts";
 import { translateChineseFields } from "./chinese-fields.ts";

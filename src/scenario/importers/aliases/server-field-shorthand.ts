@@ -4,7 +4,7 @@
  */
 import type { Path } from "../../../errors/field-path.ts";
 import { isMapping } from "../../../formats/object-type-guards.ts";
-import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/import-warning-types.ts";
+import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/description.ts";
 import { findLetteredServers } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
 import {

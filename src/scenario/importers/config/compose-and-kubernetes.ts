@@ -14,8 +14,8 @@ import type { Property } from "../../../formats/java-properties.ts";
 import { fieldsOf } from "../../../formats/object-type-guards.ts";
 import { readYaml } from "../../../formats/yaml.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
-import { mergeNotices } from "../../model/import-warning-types.ts";
-import type { Description, PodOrder } from "../../model/unvalidated-scenario.ts";
+import type { Description, PodOrder } from "../../model/description.ts";
+import { mergeNotices } from "../../model/description.ts";
 import { applyPodOrder, podOrderOf } from "../../parse-values/pod-order.ts";
 import {
   type ConfiguredContainer,

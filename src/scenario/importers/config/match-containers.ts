@@ -4,7 +4,7 @@ import type { LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import type { ComposeServer } from "../../../formats/containers/compose-servers.ts";
 import type { Property } from "../../../formats/java-properties.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 
 /** A container with its ZooKeeper settings and server id. */
 export type ConfiguredContainer = Pick<ComposeServer, "name" | "settings" | "myid" | "copies" | "setup">;

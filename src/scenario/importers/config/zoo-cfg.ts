@@ -9,8 +9,8 @@ import { InputError, type InputLocation, type LocatedError } from "../../../erro
 import { escapeControlCharacters, quote, summarizeSids } from "../../../errors/quote-value.ts";
 import { parseServerRole, serverAddressForm } from "../../../formats/containers/server-line.ts";
 import { type Property, readProperties } from "../../../formats/java-properties.ts";
+import type { Description } from "../../model/description.ts";
 import { maxSid } from "../../model/limits.ts";
-import type { Description } from "../../model/unvalidated-scenario.ts";
 
 type ServerField = "sid" | "role" | "group" | "weight";
 type ServerData = { sid: number; role?: string; group?: number; weight?: number | string };

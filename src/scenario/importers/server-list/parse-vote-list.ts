@@ -2,8 +2,8 @@
 import { InputError } from "../../../errors/input-error.ts";
 import { rowFromCells } from "../../../formats/text-table-rows.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
+import type { Description } from "../../model/description.ts";
 import { findLetteredServers } from "../../model/server-names.ts";
-import type { Description } from "../../model/unvalidated-scenario.ts";
 import {
   detectTupleOrder,
   headingPattern,

@@ -7,10 +7,10 @@ import type { LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import type { Cell, Row } from "../../../formats/text-table-rows.ts";
 import { parseStepFlag } from "../../flags/parse-flags.ts";
-import { renamedServerNotices, unreadFieldNotices } from "../../model/import-warning-types.ts";
+import type { Description } from "../../model/description.ts";
+import { renamedServerNotices, unreadFieldNotices } from "../../model/description.ts";
 import { findLetteredServers, type NamedServer, sidFromName } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
-import type { Description } from "../../model/unvalidated-scenario.ts";
 import { expandVoteColumns, parseVoteTuple } from "../../parse-values/parse-vote-tuples.ts";
 import { buildServerFromFields, isStatusColumn, serversToDescription } from "../../parse-values/server-fields.ts";
 import {

@@ -1,6 +1,6 @@
 /** Builds quiz questions about two numbers that are often confused: a leader's epoch and the election epoch. */
 import type { DecideEvent, ReceiveEvent, StateEvent, VoteEvent } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { buildChoices, type ClockQuestion, type EpochQuestion } from "./question-types.ts";
 
 const ascending = (a: number, b: number) => a - b;

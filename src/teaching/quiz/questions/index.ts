@@ -1,4 +1,4 @@
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { clockQuestions, epochQuestions } from "./epoch-questions.ts";
 import { decisionQuestions, leaderQuestions } from "./leader-questions.ts";
 import type { Question } from "./question-types.ts";

@@ -2,10 +2,10 @@
 
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { majorityOf, supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { SettledEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
-import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
+import { sidsOf } from "../../../trace/lists.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
 import { pickBestVote, winsBySid, winsByZxid, winsByZxidThenSid } from "./generate-wrong-answers.ts";
 import {
   buildChoices,

@@ -1,6 +1,6 @@
 import { sameVote } from "../../../trace/cluster/compare-votes.ts";
 import type { ReceiveEvent, Vote } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { mistakenVotes } from "./generate-wrong-answers.ts";
 import { buildChoices, type IncomingVote, type VoteQuestion } from "./question-types.ts";
 

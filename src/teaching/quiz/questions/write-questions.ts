@@ -1,7 +1,7 @@
 /** Builds quiz questions about what happens to the servers' writes when a new leader takes over. */
 import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { SyncReason } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { trackLastWrites } from "../../../zookeeper/explain/trackers/last-zxids.ts";
 import {
   buildChoices,

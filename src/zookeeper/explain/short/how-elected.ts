@@ -1,6 +1,6 @@
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { DecideEvent } from "../../../trace/format/events.ts";
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
 import type { LeaderTerm } from "../../timeline/leadership-periods.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import type { StepClaim } from "./item-types.ts";

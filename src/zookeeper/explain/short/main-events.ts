@@ -1,10 +1,10 @@
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { condenseThreshold } from "../../../trace/cluster/servers.ts";
 import type { DecideEvent, StateEvent, TallyEvent, TraceEvent, VoteEvent } from "../../../trace/format/events.ts";
-import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
-import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
+import { sidsOf, sortUnique } from "../../../trace/lists.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { votersOf } from "../../timeline/history.ts";
 import type { LeaderTerm } from "../../timeline/leadership-periods.ts";

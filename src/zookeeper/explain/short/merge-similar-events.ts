@@ -1,4 +1,4 @@
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
 import type { StepClaim, StepStatement } from "./item-types.ts";
 
 /** Similar events within this time may share an item. */

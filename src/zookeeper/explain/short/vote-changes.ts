@@ -1,8 +1,7 @@
 import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote, VoteEvent } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { VoteRule } from "./item-types.ts";
 import type { StatementList } from "./merge-similar-events.ts";
 

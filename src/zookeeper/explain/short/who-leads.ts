@@ -1,7 +1,6 @@
 import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { ServerState, Vote } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import type { Answer, Proven } from "../explanation.ts";
 import type { TwoLeadersClaim } from "./item-types.ts";

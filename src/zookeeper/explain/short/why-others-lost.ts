@@ -1,8 +1,7 @@
 import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import type { Criterion, Explanation, Loss, Proven } from "../explanation.ts";

@@ -1,5 +1,5 @@
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
-import type { ServerTimeline } from "../../../trace/trackers/value-history.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import type { ServerTimeline } from "../../../trace/trackers/server-status.ts";
 
 interface LastWrite {
   readonly zxid: bigint;

@@ -1,4 +1,3 @@
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type {
   CommitEvent,
   DecideEvent,
@@ -8,6 +7,7 @@ import type {
   VoteEvent,
   ZxidRange,
 } from "../../../trace/format/events.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import { counterOf } from "../../../zxid.ts";
 import { buildInitialDisks, findPossibleConfirmation, findServersWithRange } from "../../rounds/initial-zxids.ts";
 import type { Batch } from "../../rounds/transactions-proposed-together.ts";

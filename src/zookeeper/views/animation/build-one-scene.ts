@@ -1,7 +1,7 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Scene, Tally } from "../../../render/animation/animation-types.ts";
 import type { NetworkLookup } from "../../../render/election-table/network-faults.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { CaptionStatement } from "../../explain/short/animation-caption-types.ts";
 import type { trackLastWrites } from "../../explain/trackers/last-zxids.ts";
 import { formatElectionTableZxid } from "../common/notation.ts";

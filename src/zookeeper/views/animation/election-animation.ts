@@ -5,8 +5,8 @@ import { dropShortOnlyRows } from "../../../render/election-table/merge-equal-co
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
 import { buildFailedExpectationBlocks } from "../../../render/report-leader-mismatch.ts";
 import type { Symbols } from "../../../render/style.ts";
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { sortUnique } from "../../../trace/lists.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { counterOf } from "../../../zxid.ts";
 import { trackLastWrites } from "../../explain/trackers/last-zxids.ts";
 import { chooseElectionTableNotation } from "../common/notation.ts";

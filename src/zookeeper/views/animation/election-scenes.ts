@@ -1,8 +1,7 @@
 import type { ComparedField } from "../../../render/animation/animation-types.ts";
 import { isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { findWait } from "../../explain/short/how-elected.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { formatElectionTableVote, formatElectionTableZxid } from "../common/notation.ts";

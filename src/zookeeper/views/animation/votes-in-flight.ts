@@ -3,7 +3,7 @@ import { isLinked } from "../../../render/election-table/network-faults.ts";
 import type { NetworkState } from "../../../render/election-table/table-types.ts";
 import { sameVote } from "../../../trace/cluster/compare-votes.ts";
 import type { ReceiveEvent, SendEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
 import type { Range } from "../../../trace/trace-view.ts";
 import { votersOf } from "../../timeline/history.ts";
 import { timelineOf } from "../../timeline/timeline.ts";

@@ -1,6 +1,6 @@
 import type { TableMessages } from "../../../messages/translations.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { counterOf, epochOf, pairZxid } from "../../../zxid.ts";
 import type { Section } from "../../rounds/voting-round-types.ts";
 import { rangeOf, toValidRanges } from "../../rounds/zxid-set.ts";

@@ -1,7 +1,7 @@
 import type { SyncTimeout } from "../../../messages/outage-message-types.ts";
 import type { Timing } from "../../../scenario/model/cluster.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 
 /**

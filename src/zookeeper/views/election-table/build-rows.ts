@@ -1,9 +1,9 @@
 /** A row of the election table (`Frame`) shows all servers at one moment. The rows of one step form a `Chapter`. */
 
 import type { CandidateCount } from "../../../messages/vote-count-types.ts";
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { StateReason, StepAction, Vote } from "../../../trace/format/events.ts";
-import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { sidsOf, sortUnique } from "../../../trace/lists.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import { type Election, findElectedLeader, findElections, isJoinOnly } from "./find-elections.ts";
 import { type EventGroup, groupEvents, maxGapMs } from "./group-events.ts";

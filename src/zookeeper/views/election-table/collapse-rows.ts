@@ -1,5 +1,5 @@
 import { collapseSteps } from "../../../render/election-table/collapse-rows.ts";
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import { type Chapter, type Frame, splitFirstRound } from "./build-rows.ts";
 import { findElectedLeader } from "./find-elections.ts";
 

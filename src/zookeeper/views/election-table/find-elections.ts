@@ -1,7 +1,7 @@
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { DecideEvent, StateEvent, VoteEvent } from "../../../trace/format/events.ts";
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
-import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
+import { sidsOf } from "../../../trace/lists.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
 
 /** A period in which servers are LOOKING together. */
 export interface Election {

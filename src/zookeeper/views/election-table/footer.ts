@@ -1,7 +1,7 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Block } from "../../../render/document.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { type ElectionTableNotation, formatElectionTableZxid } from "../common/notation.ts";
 import type { Chapter } from "./build-rows.ts";

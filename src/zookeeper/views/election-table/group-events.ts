@@ -4,7 +4,7 @@
  */
 import { sameVote } from "../../../trace/cluster/compare-votes.ts";
 import type { DecideEvent, StateEvent, TraceEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
-import type { ZooKeeperSegment } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperSegment } from "../../../trace/trace-view.ts";
 import { votersOf } from "../../timeline/history.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import type { Election } from "./find-elections.ts";

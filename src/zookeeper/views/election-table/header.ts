@@ -1,9 +1,9 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { sidsOf } from "../../../trace/lists.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { hexZxid } from "../../../zxid.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { type ElectionTableNotation, formatElectionTableVote, formatElectionTableZxid } from "../common/notation.ts";

@@ -5,8 +5,8 @@ import { addNetwork, trackNetwork } from "../../../render/election-table/network
 import { buildElectionTableHeading } from "../../../render/election-table-heading.ts";
 import { buildFailedExpectationBlocks } from "../../../render/report-leader-mismatch.ts";
 import type { Symbols } from "../../../render/style.ts";
-import { excerptStep } from "../../../trace/query/step-states.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { excerptStep } from "../../../trace/excerpt.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { trackLastWrites } from "../../explain/trackers/last-zxids.ts";
 import { chooseElectionTableNotation, type ElectionTableNotation } from "../common/notation.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "./build-rows.ts";

@@ -1,7 +1,7 @@
 import { blocksToMermaid, type DiagramMessage } from "../../../render/mermaid.ts";
+import { excerptStep } from "../../../trace/excerpt.ts";
 import type { ReceiveEvent, SendEvent } from "../../../trace/format/events.ts";
-import { excerptStep } from "../../../trace/query/step-states.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { type ElectionTableNotation, formatElectionTableVote } from "../common/notation.ts";
 import { chooseSlideNotation, type ElectionTableOptions, renderElectionTable } from "./index.ts";
 

@@ -1,6 +1,6 @@
 import type { StateReason } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
-import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { groupBy } from "../../../trace/lists.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Election } from "./find-elections.ts";
 
 /** Servers that choose a leader and then give up on it, again and again. */

@@ -1,9 +1,8 @@
 import type { CandidateCount } from "../../../messages/vote-count-types.ts";
 import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { CellState } from "./table-cell-content.ts";
 
 export interface VoteCount extends Support {

@@ -1,5 +1,5 @@
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { sortUnique } from "../../../trace/lists.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Election } from "./find-elections.ts";
 
 /** What caused an election in real logs. In a simulation, the steps give the cause. */

@@ -1,11 +1,10 @@
 import type { BetterBy, PassedOverReason } from "../../../messages/election-table.en.ts";
 import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
-import { linkLatency } from "../../../trace/cluster/network-link-settings.ts";
 import { isQuorum, supportOf } from "../../../trace/cluster/quorum.ts";
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { DecideEvent, TraceServer, VoteEvent } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
-import type { Occurrence } from "../../../trace/query/numbered-event.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
+import { groupBy, sortUnique } from "../../../trace/lists.ts";
+import { linkLatency } from "../../../trace/trackers/reachability.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 
 export interface PassedOver {

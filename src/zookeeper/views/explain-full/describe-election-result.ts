@@ -1,7 +1,7 @@
 import type { TableMessages } from "../../../messages/translations.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
-import { sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
-import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
+import { condenseThreshold } from "../../../trace/cluster/servers.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { Answer, Comparison, Explanation, Loss, Part } from "../../explain/explanation.ts";
 import { chooseVoteNotation, formatRoundZxid, toRoundVoteText } from "../common/notation.ts";

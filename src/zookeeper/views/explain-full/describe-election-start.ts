@@ -1,9 +1,7 @@
 import { extractNumbers } from "../../../messages/describe-scenario-steps.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
-import { minOf } from "../../../trace/cluster/min-max.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, minOf, sidsOf } from "../../../trace/lists.ts";
 import type { CrashedFact, Fact, LookingFact, Part } from "../../explain/explanation.ts";
 import { spanOf } from "../rounds/describe-leader-decisions.ts";
 import { type ExplainContext, factsOfKind, formatVote } from "./rendering-options.ts";

@@ -1,5 +1,4 @@
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { compareZxids, counterOf, epochOf } from "../../../zxid.ts";
 import type { DiscoveredFact, Fact, Part, RefusedFact, SynchronizedFact } from "../../explain/explanation.ts";
 import { includesSelectedServer } from "../../explain/filter-explanation.ts";

@@ -12,9 +12,9 @@ import {
   spellOutCount,
 } from "../../../messages/grammar.en.ts";
 import { texts as frame } from "../../../messages/headings.en.ts";
-import { maxOf } from "../../../trace/cluster/min-max.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
 import type { Rule, ServerState, StateReason } from "../../../trace/format/events.ts";
+import { maxOf } from "../../../trace/lists.ts";
 import type { Criterion, Field, Loss, ReportedFact } from "../../explain/explanation.ts";
 import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText } from "../votes.en.ts";
 import { zab } from "./zab.en.ts";

@@ -1,9 +1,9 @@
 import { formatSpan } from "../../../messages/format-numbers.ts";
 import { explainUnknownQuorum, formatSupport, list, servers } from "../../../messages/grammar.zh-CN.ts";
 import { texts as frame } from "../../../messages/headings.zh-CN.ts";
-import { maxOf } from "../../../trace/cluster/min-max.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
 import type { ServerState, StateReason } from "../../../trace/format/events.ts";
+import { maxOf } from "../../../trace/lists.ts";
 import type { Criterion, Loss } from "../../explain/explanation.ts";
 import type { VoteText } from "../votes.en.ts";
 import { formatCandidate, formatLabelledPairs, votedFor } from "../votes.zh-CN.ts";

@@ -1,7 +1,6 @@
 import type { Block } from "../../../render/document.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { DecidedFact, EstablishedFact, Fact, JoinedFact, Part } from "../../explain/explanation.ts";
 import {

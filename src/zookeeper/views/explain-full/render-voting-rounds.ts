@@ -1,10 +1,8 @@
 import type { Block } from "../../../render/document.ts";
 import { sameVote } from "../../../trace/cluster/compare-votes.ts";
-import { maxOf } from "../../../trace/cluster/min-max.ts";
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
+import { condenseThreshold } from "../../../trace/cluster/servers.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
-import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
+import { groupBy, maxOf, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Fact, InitialVoteFact, Part, VoteChangedFact, VoteLostFact } from "../../explain/explanation.ts";
 import { roundOf } from "../../explain/filter-explanation.ts";
 import type { ComparedVote } from "./messages.en.ts";

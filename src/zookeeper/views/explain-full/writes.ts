@@ -1,6 +1,5 @@
 import { type Support, supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { compareZxids, epochOf } from "../../../zxid.ts";
 import type { Explanation, Fact, Fate, Part } from "../../explain/explanation.ts";
 import { describeZxidRange, describeZxidRanges, formatZxidInContext } from "./format-zxids.ts";

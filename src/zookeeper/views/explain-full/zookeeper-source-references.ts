@@ -1,5 +1,5 @@
 import type { Support } from "../../../trace/cluster/quorum.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import type { Fact } from "../../explain/explanation.ts";
 import { javaReferencesOf } from "../../explain/zookeeper-source-references.ts";
 

@@ -1,9 +1,8 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Block } from "../../../render/document.ts";
 import { describeNetwork } from "../../../render/election-table-heading.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Conclusion } from "../../explain/election-result-tracker.ts";
 import { describeWhatHappened, shortenEarlierSteps } from "../../explain/short/list-main-events.ts";
 import { describeAnswer } from "../../explain/short/who-leads.ts";

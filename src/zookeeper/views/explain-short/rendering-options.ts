@@ -1,6 +1,6 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Vote } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/query/zookeeper-trace-type.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { type ElectionTableNotation, formatElectionTableZxid } from "../common/notation.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
 

@@ -1,9 +1,8 @@
 import type { TableMessages } from "../../../messages/translations.ts";
 import type { Block } from "../../../render/document.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { DecideEvent, Header } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Proposal, Section } from "../../rounds/voting-round-types.ts";
 import { formatRoundVote, formatRoundZxid } from "../common/notation.ts";
 import {

@@ -4,13 +4,10 @@ import { buildHeadingBlock, buildTitleBlock } from "../../../render/headings.ts"
 import { groupByState } from "../../../render/servers-by-state.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
-import { expectedLeader } from "../../../trace/cluster/expected-leader.ts";
-import { initialServerStates } from "../../../trace/cluster/initial-states.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { condenseThreshold, expectedLeader, initialServerStates } from "../../../trace/cluster/servers.ts";
 import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
-import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { mergeRows } from "../../rounds/group-votes.ts";
 import type { Round, RoundLog, Row, Section } from "../../rounds/voting-round-types.ts";

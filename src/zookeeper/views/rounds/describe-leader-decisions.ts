@@ -1,10 +1,8 @@
 import type { Span } from "../../../messages/format-numbers.ts";
 import type { StateTransitions } from "../../../messages/vote-tables.en.ts";
 import { groupByState } from "../../../render/servers-by-state.ts";
-import { maxOf, minOf } from "../../../trace/cluster/min-max.ts";
-import { sidsOf, sortUnique } from "../../../trace/cluster/sort-server-ids.ts";
 import type { Header, ServerState, TraceCluster } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, maxOf, minOf, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Section } from "../../rounds/voting-round-types.ts";
 
 /** Leaders come first. If there are several, followers are also grouped by leader. */

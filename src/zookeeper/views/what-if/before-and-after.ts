@@ -1,9 +1,9 @@
 import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Block, Cell } from "../../../render/document.ts";
 import { groupByState } from "../../../render/servers-by-state.ts";
+import { condenseThreshold } from "../../../trace/cluster/servers.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
-import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import type { Explanation } from "../../explain/explanation.ts";
 import type { FirstDivergence, ServerAction } from "../../explain/first-difference.ts";
 import { finalLeaderOf } from "../../explain/first-difference.ts";

@@ -1,6 +1,6 @@
 import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Cell, Table } from "../../../render/document.ts";
-import { condenseThreshold } from "../../../trace/query/max-cluster-size-for-detailed-output.ts";
+import { condenseThreshold } from "../../../trace/cluster/servers.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-progress.ts";
 import type { ZabContext } from "./rendering-options.ts";
 

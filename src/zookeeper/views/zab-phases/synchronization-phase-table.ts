@@ -1,6 +1,6 @@
 import type { Block, Cell } from "../../../render/document.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
+import { sidsOf } from "../../../trace/lists.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-progress.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
 import { formatRoundZxid } from "../common/notation.ts";

@@ -1,6 +1,5 @@
-import { sidsOf } from "../../../trace/cluster/sort-server-ids.ts";
 import type { PhaseEvent } from "../../../trace/format/events.ts";
-import { groupBy } from "../../../trace/query/group-by.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { type Batch, batchOutcomeOf } from "../../rounds/transactions-proposed-together.ts";
 import type { RoundLog, Section } from "../../rounds/voting-round-types.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";

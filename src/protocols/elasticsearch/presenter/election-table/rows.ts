@@ -1,5 +1,5 @@
 import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
-import type { Occurrence } from "../../../../trace/query/numbered-event.ts";
+import type { Occurrence } from "../../../../trace/leaderships.ts";
 import type { Range } from "../../../../trace/trace-view.ts";
 import type { ProtocolRow } from "../../../step-rows.ts";
 import type { PingRoundEvent } from "../../algorithm/events.ts";

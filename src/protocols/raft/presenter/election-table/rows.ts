@@ -1,5 +1,5 @@
 import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
-import { maxOf, minOf } from "../../../../trace/cluster/min-max.ts";
+import { maxOf, minOf } from "../../../../trace/lists.ts";
 import type { ProtocolRow } from "../../../step-rows.ts";
 import type { RaftElectionTableMessages } from "../../election-table.en.ts";
 import type { Candidacy, RaftRun, Step } from "../../explain/reconstruct-run-from-trace.ts";

@@ -1,6 +1,13 @@
-import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
-import { LeadershipTracker } from "../trackers/leadership-tracker.ts";
-import type { Occurrence } from "./numbered-event.ts";
+import type { AnyEvent, RoleEvent } from "./format/protocol-events.ts";
+import { LeadershipTracker } from "./trackers/leadership-tracker.ts";
+
+export interface Occurrence<E extends AnyEvent = AnyEvent> {
+  readonly event: E;
+  /** In the trace's `events`. */
+  readonly index: number;
+  /** In the trace file, where the header is line 1. */
+  readonly line: number;
+}
 
 export interface Span {
   /** Undefined if the period began before the first event. */

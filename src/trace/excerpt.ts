@@ -1,7 +1,7 @@
-import { isQuorum, supportOf } from "../cluster/quorum.ts";
-import { sidsOf } from "../cluster/sort-server-ids.ts";
-import type { AnyEvent, AnyResult } from "../format/protocol-events.ts";
-import { TraceView } from "../trace-view.ts";
+import { isQuorum, supportOf } from "./cluster/quorum.ts";
+import type { AnyEvent, AnyResult } from "./format/protocol-events.ts";
+import { sidsOf } from "./lists.ts";
+import { TraceView } from "./trace-view.ts";
 
 /** The same trace, cut off at the end of a scenario step (`view`) and at its start (`before`). */
 export interface Excerpt<E extends AnyEvent = AnyEvent> {

@@ -1,0 +1,28 @@
+export function sortUnique(numbers: Iterable<number>): number[] {
+  return [...new Set(numbers)].sort((a, b) => a - b);
+}
+
+export function sidsOf(items: Iterable<{ readonly sid: number }>): number[] {
+  return sortUnique(Array.from(items, ({ sid }) => sid));
+}
+
+/** `Math.max(...list)` overflows the stack at about 120,000 items. An empty list gives -Infinity. */
+export function maxOf(numbers: readonly number[]): number {
+  return numbers.reduce((max, number) => Math.max(max, number), Number.NEGATIVE_INFINITY);
+}
+
+/** An empty list gives Infinity. */
+export function minOf(numbers: readonly number[]): number {
+  return numbers.reduce((min, number) => Math.min(min, number), Number.POSITIVE_INFINITY);
+}
+
+/** The groups are in the order of their first items. */
+export function groupBy<T>(items: readonly T[], key: (item: T) => string): [T, ...T[]][] {
+  const groups = new Map<string, [T, ...T[]]>();
+  for (const item of items) {
+    const group = groups.get(key(item));
+    if (group) group.push(item);
+    else groups.set(key(item), [item]);
+  }
+  return [...groups.values()];
+}
