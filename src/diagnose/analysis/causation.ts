@@ -1,5 +1,3 @@
-/** Predicates that relate two findings. Rules use them to decide whether one finding causes another. */
-
 import { graceMs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import type { FollowCause } from "../model/finding-types/replication-problems.ts";
@@ -10,17 +8,13 @@ export const leaderLossErrors: ReadonlySet<FollowCause> = new Set<FollowCause>([
 
 type WildcardFinding = FindingOf<"wildcard-address">;
 
-/**
- * Returns true for an unconfirmed finding that a server gives its peers 0.0.0.0 as its address. The logs suggest this,
- * but no zoo.cfg proves it.
- */
+/** The logs suggest that a server gives its peers 0.0.0.0 as its address, but no zoo.cfg proves it. */
 export function isSuspectedWildcard(one: Finding): one is WildcardFinding {
   return one.kind === "wildcard-address" && one.peer !== null && !one.proven;
 }
 
 export type Collision = FindingOf<"port-collision">;
 
-/** Returns whether the finding `other` says that every server in `sids` asked to join the ensemble and was refused. */
 export function isBlockedByRefusedReconfig(sids: readonly number[], other: Finding): boolean {
   return (
     other.kind === "reconfig-refused" &&
@@ -30,25 +24,18 @@ export function isBlockedByRefusedReconfig(sids: readonly number[], other: Findi
   );
 }
 
-/** Returns whether a finding about a wrong address in zoo.cfg (`other`) explains why `sids` cannot reach `peers`. */
 export function hasWrongAddressFor(sids: readonly number[], peers: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address" || other.sids.length === 0) return false;
   const isOfAll = sids.every((sid) => other.sids.includes(sid)) && peers.every((peer) => other.ids.includes(peer));
   return isOfAll || disagreeOnOwnAddress(peers, other);
 }
 
-/**
- * Returns true if each server in `sids` lists itself at a different address than its peers use. Example: S1's own
- * zoo.cfg has one address for S1, and its peers' files have another.
- *
- * @param other the finding to check
- */
+/** Each server in `sids` lists itself at a different address than its peers use. */
 export function disagreeOnOwnAddress(sids: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address") return false;
   return sids.length > 0 && sids.every((sid) => other.ids.includes(sid) && other.sids.includes(sid));
 }
 
-/** Returns whether a network partition separates the first server in `sids` from all servers in `peers`. */
 export function isSilentAcrossPartition(
   { sids, peers }: { readonly sids: readonly number[]; readonly peers: readonly number[] },
   { groups }: FindingOf<"partition">,
@@ -61,20 +48,11 @@ export function occurredOnce({ count }: Finding): boolean {
   return count === 1;
 }
 
-/**
- * Returns true if the second problem started at about the time when the first one ended. It compares the first
- * problem's last log line with the second problem's first, and allows a gap of `graceMs`.
- */
 export function isSoonAfter({ last }: Finding, { first }: Finding): boolean {
   return Math.abs((first?.ms ?? 0) - (last?.ms ?? 0)) < graceMs;
 }
 
-/**
- * Returns true if a server cannot join the ensemble because it receives no votes from the leader.
- *
- * @param silence a finding that the server receives no votes from certain peers
- * @param other a finding that the same server has not joined the ensemble
- */
+/** A server cannot join the ensemble because it receives no votes from the leader. */
 export function isLeftOut(silence: Finding, other: Finding): boolean {
   return (
     silence.kind === "one-way" &&
@@ -86,25 +64,18 @@ export function isLeftOut(silence: Finding, other: Finding): boolean {
   );
 }
 
-/**
- * Returns true if the finding `silence` adds nothing to the finding `election`.
- *
- * `silence` says that a server receives no votes from certain peers. `election` says that an election has no quorum,
- * and may already name those peers as the reason.
- */
+/** `election` already names the peers whose votes do not arrive, so `silence` adds nothing. */
 export function isReportedWithElection(silence: Finding, election: Finding): boolean {
   if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;
   const unheard = election.missing.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
   return silence.peers.every((peer) => unheard.includes(peer)) && election.looking.includes(silence.sids[0] ?? -1);
 }
 
-/** Returns whether two findings are about the same server. Compares server ids, or log files if a finding has no id. */
 export function isSameServer(one: Finding, other: Finding): boolean {
   if (one.sids.length > 0 && other.sids.length > 0) return one.sids.some((sid) => other.sids.includes(sid));
   return one.first !== null && one.first.file === other.first?.file;
 }
 
-/** Returns whether differing server lists explain a finding about two leaders (`other`). */
 export function explainsTwoLeaders({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
   if (other.kind !== "two-leaders") return false;
   return sids.length === 0 || sids.some((sid) => other.leaders.includes(sid));

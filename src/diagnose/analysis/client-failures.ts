@@ -1,5 +1,3 @@
-/** Finds clients that cannot reach running servers, by comparing client logs with server logs. */
-
 import { findTimestamps } from "../../logs/time/parse-timestamp.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import type { Facts } from "../facts/facts.ts";
@@ -13,10 +11,7 @@ export function isCutOffFromHealthyServers(
   facts: Facts,
   reported: readonly Finding[],
 ): boolean {
-  // True if the client's failure cannot be blamed on an election. Any one of these is enough:
-  // - The client used the wrong port.
-  // - The connection timed out. Servers still accept TCP connections during an election.
-  // - The servers have a leader, or run standalone.
+  // An election cannot be blamed for a wrong port, nor for a timeout: servers accept TCP connections during it.
   const shouldConnect =
     findCorrectClientPorts(client, loggedClientPorts(facts)).length > 0 ||
     client.trouble === "unreached" ||
@@ -26,7 +21,6 @@ export function isCutOffFromHealthyServers(
 
 type ClientLogFinding = FindingOf<"client-log">;
 
-/** Returns the client ports on which the servers listen, according to their logs. */
 export function loggedClientPorts({ tallies }: Facts): number[] {
   const ports = tallies.of("client-port").map(({ args }) => Number(/\d+$/.exec(args["address"] ?? "")?.[0]));
   return sortUnique(new Set(ports));
@@ -36,14 +30,11 @@ function neverConnected({ trouble, hadSession, evidence }: ClientLogFinding, { t
   const [line] = evidence;
   if (hadSession || !line || !/^(?:refused|unreached|silent)$/.test(trouble)) return false;
   const listenLines = tallies.of("client-port").map(({ last }) => last);
-  // A connection naturally fails while a server is still starting. So return true only if the client failed after every
-  // server had opened its client port.
+  // A connection naturally fails while a server is still starting.
   return listenLines.length > 0 && listenLines.every((one) => isAfter(line, one));
 }
 
-/**
- * Detects a client that was refused because it used the wrong port. Returns the correct ports, or else an empty list.
- */
+/** Returns [] unless the client was refused because it used the wrong port. */
 export function findCorrectClientPorts(
   { servers, trouble }: ClientLogFinding,
   serverPorts: readonly number[],
@@ -58,18 +49,12 @@ function isServed(facts: Facts): boolean {
   return determineLeadership(facts).isSeen || facts.tallies.of("stand-alone").length > 0;
 }
 
-/**
- * Returns whether `line` was logged after `bound`. Returns true if the order is unknown. Compares line numbers within
- * one file, and timestamps across files.
- */
+/** Returns true if the order is unknown. */
 function isAfter(line: Evidence, bound: Evidence): boolean {
   if (line.file === bound.file) return line.line > bound.line;
   const [one, other] = [line.at, bound.at].map((at) => findTimestamps(at ?? "")[0]?.stamp);
   return !one || !other || one.yearless !== other.yearless || one.local >= other.local;
 }
 
-/**
- * A server rejects a client that has seen newer data than the server has. That is normal while the server is catching
- * up, for at most this many ms.
- */
+/** While a server catches up, it is normal for this long that it rejects clients that have seen newer data. */
 export const maxLagMs = 60_000;

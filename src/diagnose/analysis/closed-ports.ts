@@ -1,5 +1,3 @@
-/** Finds hosts where a ZooKeeper port is closed, or is open only on an address that other servers cannot reach. */
-
 import type { PortListing } from "../evidence/hosts/listening-ports.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import {
@@ -23,8 +21,7 @@ export function checkListeningPorts(facts: Facts): Finding[] {
     const { host, listeners, coversPort, evidence } = listing;
     const sids = serversOnHost(host, facts);
     const hosts = unidentifiedHosts([{ host, sids }]);
-    // There is nothing to check if ZooKeeper works on this host. Also skip a host that zoo.cfg does not list as a
-    // member of the ensemble.
+    // Skip hosts on which ZooKeeper works, and those that zoo.cfg does not list.
     if (
       isHostServing(host, sids, facts) ||
       (sids.length === 0 && facts.configs.some(({ servers }) => servers.size > 0))
@@ -70,10 +67,7 @@ export function checkListeningPorts(facts: Facts): Finding[] {
 
 const anyAddress = /^(?:0\.0\.0\.0|\*|\[?::\]?)$/;
 
-/**
- * Detects a server whose election port is bound to an IP address that its peers cannot reach or do not use. Returns the
- * addresses that it should listen on instead, or [] if there is no such problem.
- */
+/** If the election port is bound to an address that peers cannot reach or do not use, returns the right addresses. */
 function findExternalAddresses(
   { host }: PortListing,
   electionListeners: PortListing["listeners"],
@@ -94,15 +88,14 @@ function findExternalAddresses(
       mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),
   );
-  // The other servers failed to connect to `triedAddresses`. Check that these addresses really belong to this host,
-  // because only then could the server listen on them.
+  // The server can listen on the tried addresses only if they belong to this host.
   const hostHasAddresses = triedAddresses.every((address) => nonLoopbackAddresses.includes(address));
   return hostHasAddresses && !triedAddresses.some((address) => listenAddresses.includes(address))
     ? [...new Set(triedAddresses)]
     : [];
 }
 
-/** Guesses whether a host runs several ZooKeeper servers, from similar ports such as 3888 and 3889 on localhost. */
+/** A guess from similar ports, such as 3888 and 3889 on localhost. */
 function hostsSeveralServers({ listeners }: PortListing, [first = 0]: readonly number[]): boolean {
   const isNear = (port: number) => port !== first && (Math.abs(port - first) < 10 || port % 10_000 === first % 10_000);
   return listeners.some(({ port, address }) => isNear(port) && loopbackListener.test(address));
@@ -112,10 +105,7 @@ function rowsAt({ listeners }: PortListing, ports: readonly number[]): Evidence[
   return listeners.filter(({ port }) => ports.includes(port)).map(({ evidence }) => evidence);
 }
 
-/**
- * Finds the leader's host by comparing `netstat` output from several hosts, because only a leader listens on the quorum
- * port. Returns null if the leader is unclear.
- */
+/** Only a leader listens on the quorum port. Returns its host, or null if the `netstat` outputs leave it unclear. */
 export function findLeaderByOpenPort(facts: Facts): string | null {
   const { listings } = facts.machines;
   const open = listings.filter(({ host, listeners }) => {

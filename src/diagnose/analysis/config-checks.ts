@@ -1,12 +1,10 @@
-/** Configuration checks that are used by several rules. */
-
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
 import { cached } from "../facts/shared-results.ts";
 import type { Finding } from "../model/finding.ts";
 import { isLoopbackHost } from "../parse/localhost-addresses.ts";
 
-/** Calls `check` with each configuration file and the id of its server. `sids` is empty if the id is unknown. */
+/** `sids` is empty if the id of the file's server is unknown. */
 export function checkEachConfig<F>(
   { configs, myids }: Facts,
   check: (config: ConfigFile, sids: readonly number[]) => readonly F[],
@@ -17,12 +15,11 @@ export function checkEachConfig<F>(
   });
 }
 
-/** Finds servers whose `peerType` disagrees with their server line, in logs and in configurations. */
+/** Finds servers whose `peerType` disagrees with their server line. */
 export function findPeerTypeMismatches(facts: Facts): Finding[] {
   const logged = facts.tallies.of("peer-type").flatMap((tally): Finding[] => {
     const votes = tally.args["listed"] === "PARTICIPANT";
-    // When the server logged this `peerType` warning, its `server.N` line made it an observer. If it has since become a
-    // voting member, the warning no longer applies.
+    // The warning no longer applies if the observer has since become a voter.
     if (!votes && facts.lists.roleOf(tally.sid) === "participant") return [];
     return [
       findingFromLogs(votes ? "error" : "note", [tally.sid], [tally], {
@@ -33,9 +30,7 @@ export function findPeerTypeMismatches(facts: Facts): Finding[] {
   return [...logged, ...checkEachConfig(facts, (config, [owner]) => checkPeerType(config, owner))];
 }
 
-/**
- * Returns the line that sets the number of servers in a Helm values file. Supports Bitnami's and Confluent's charts.
- */
+/** The number of servers in a Helm values file of Bitnami's or Confluent's chart. */
 function findReplicaCount({ lines }: ConfigFile): ConfigLine | undefined {
   const has = (key: string) => lines.some((line) => line.key === key);
   const key = has("cp-zookeeper") ? "servers" : has("tickTime") || has("fourlwCommandsWhitelist") ? "replicaCount" : "";
@@ -48,7 +43,7 @@ export function checkEnsembleSize(config: ConfigFile, sids: readonly number[]): 
   const participants = pods ? Number(pods.value) : voters.length;
   const evidence = pods ? [pods.evidence] : voters.map((voter) => voter.evidence);
   if (participants === 0 || config.groups.length > 0) return [];
-  // With `oraclePath`, one of two servers can continue alone (QuorumOracleMaj), so two servers are a valid setup.
+  // With `oraclePath`, one of two servers can continue alone (QuorumOracleMaj).
   if (participants === 2 && config.settings.has("oraclePath")) return [];
   if (participants < 3 && (pods ? participants : config.servers.size) > 1) {
     return [findingFromFiles("warning", sids, evidence, { kind: "tiny-ensemble", participants })];
@@ -58,10 +53,7 @@ export function checkEnsembleSize(config: ConfigFile, sids: readonly number[]): 
     : [];
 }
 
-/**
- * Reports a `peerType` setting that contradicts the server's own `server.N` line. ZooKeeper then uses the role in that
- * line (QuorumPeerConfig.setupPeerType).
- */
+/** If `peerType` contradicts the server's own line, the line wins (QuorumPeerConfig.setupPeerType). */
 function checkPeerType({ settings, servers, isPartial }: ConfigFile, owner: number | undefined): Finding[] {
   const setting = settings.get("peerType");
   const isObserver = setting?.value.toLowerCase() === "observer";
@@ -89,36 +81,25 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
     const owner = findConfigOwner(config, myids, configs);
     const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
     const setting = config.settings.get(key);
-    // A server may list itself as `localhost` in zoo.cfg, and its peers by their real host names. `localhost` then does
-    // not tell us which machine the server runs on.
+    // If the peers have real host names, `localhost` does not tell which machine the server runs on.
     const isAmbiguousLoopback = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
     if (host === undefined || isWildcard(host) || isAmbiguousLoopback || !setting) return [];
     return [{ owner, host, value: setting.value, evidence: setting.evidence, config }];
   });
 }
 
-/**
- * Returns the host name that all `server.N` lines share. Returns undefined if the hosts differ, or if there are fewer
- * than two such lines.
- */
 function onlyHost({ servers }: ConfigFile): string | undefined {
   const hosts = new Set([...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host)));
   return servers.size > 1 && hosts.size === 1 ? [...hosts][0] : undefined;
 }
 
-/**
- * Returns whether a configuration starts a member of an ensemble, not a standalone server
- * (QuorumPeerConfig.isDistributed).
- */
+/** QuorumPeerConfig.isDistributed */
 export function isEnsembleConfig({ settings, servers }: ConfigFile): boolean {
   const mustJoin = servers.size > 0 && settings.get("standaloneEnabled")?.value.toLowerCase() === "false";
   return servers.size > 1 || mustJoin || settings.has("dynamicConfigFile");
 }
 
-/**
- * Returns whether the server is known to be older than `version`, such as "3.7". Uses the image tag, a version in a
- * path, or the logs.
- */
+/** `version` is like "3.7". Returns false if the server's version is unknown. */
 export function isReleaseBefore(version: string, { image, file, settings }: ConfigFile, facts: Facts): boolean {
   const inPath = /zookeeper-(3\.\d+)\.\d/.exec(`${file} ${settings.get("dataDir")?.value}`)?.[1];
   const own = image?.version ?? inPath;
@@ -127,7 +108,6 @@ export function isReleaseBefore(version: string, { image, file, settings }: Conf
   return versions.length > 0 && versions.every((one) => rank(one) < rank(version));
 }
 
-/** Returns the most recent ZooKeeper version, such as "3.8", in each log. Only the end of a long log is searched. */
 function findLoggedVersions({ logTails, logsWithoutElections }: Facts): string[] {
   return [...logTails, ...logsWithoutElections].flatMap(
     ({ tail }) => [...tail.text.matchAll(/Server environment:zookeeper\.version=(\d+\.\d+)/g)].at(-1)?.[1] ?? [],

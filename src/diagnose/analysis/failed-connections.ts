@@ -1,5 +1,3 @@
-/** Finds election connections that could not be opened, and groups them by cause. */
-
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
@@ -21,12 +19,11 @@ import { describeKeyStoreError, findCertificateRefusals } from "./rejected-tls-c
 import { isServing } from "./silent-peers.ts";
 import { findStalledElections } from "./stalled-election.ts";
 
-/** Reports failed election connections, as findings of kind `unreachable`, `unresolved`, `tls` or `key-store`. */
+/** The findings have the kinds `unreachable`, `unresolved`, `tls` and `key-store`. */
 export function connectionFindings(facts: Facts): Finding[] {
   return groupByCause(findLastingFailures(facts), facts).map((group) => toConnectionFinding(group, facts));
 }
 
-/** Returns the failed election connections that are worth reporting and that no other finding covers. */
 export function findLastingFailures(facts: Facts): FailedConnection[] {
   const missing = new Set(
     findingsOf("no-quorum", findStalledElections, facts).flatMap((election) => election.missing.map(({ sid }) => sid)),
@@ -35,18 +32,13 @@ export function findLastingFailures(facts: Facts): FailedConnection[] {
     [...log.unreachable].map(([peer, unreachable]): FailedConnection => ({ log, peer, ...unreachable })),
   );
   const lasting = failed.filter((one) => !isCertificateRefusal(one) && isWorthReporting(one, facts, missing));
-  // A brief DNS failure is normally ignored. But if another server's failure to resolve the same name is reported,
-  // include the brief one too.
+  // A brief DNS failure is included if another server's failure to resolve the same name is reported.
   const hasSameBadName = (one: FailedConnection) =>
     one.cause === "unresolved" &&
     lasting.some(({ cause, peer, address }) => cause === "unresolved" && peer === one.peer && address === one.address);
   return failed.filter((one) => lasting.includes(one) || hasSameBadName(one));
 }
 
-/**
- * Collects firewall hints for unreachable servers: the ports that must be open, whether the firewall is off, and
- * whether `ping` gets a reply.
- */
 export function firewallHints(
   sids: readonly number[],
   facts: Facts,
@@ -67,7 +59,7 @@ export function firewallHints(
   };
 }
 
-/** Detects that a server tried to reach `peer` on the right host but the wrong port, and returns the right port. */
+/** If `peer` was tried on the right host but the wrong port, returns the right port. */
 function findMismatchedPort(
   peer: number,
   triedAddress: string,
@@ -76,28 +68,23 @@ function findMismatchedPort(
   const seen = lastListenLine(peer, facts);
   const [, name, address, port] = resolvedAddress.exec(seen?.args["address"] ?? "") ?? [];
   const [, calledName, calledAddress, calledPort] = resolvedAddress.exec(triedAddress) ?? [];
-  // Check that the peer listens on the same host name and IP address that the other server connected to. If not, a
-  // proxy or NAT may be in between, and different ports prove nothing.
+  // If the name or IP address differs, a proxy or NAT may be in between, and different ports prove nothing.
   const isSameHost = name !== undefined && name === calledName && address === calledAddress;
   return seen && isSameHost && port !== calledPort ? { port: Number(port), seen } : undefined;
 }
 
-/** Returns the log line in which `peer` says that it listens on the address `triedAddress`, if there is one. */
 function findListenLine(peer: number, triedAddress: string, facts: Pick<Facts, "tallies">): FailureCount | undefined {
   const seen = lastListenLine(peer, facts);
   return resolvedAddress.test(triedAddress) && seen?.args["address"] === triedAddress ? seen : undefined;
 }
 
-/** A peer that stays unreachable for this many ms can be reported, even if only one connection attempt failed. */
+/** A peer that stays unreachable this long can be reported, even if only one attempt failed. */
 const minAbsenceMs = 60_000;
 
-/**
- * The longest time between two connection attempts of a LOOKING server, in ms. A server in any other state does not
- * retry.
- */
+/** The longest time between two connection attempts of a LOOKING server. In other states, it does not retry. */
 const maxRetryMs = defaultTiming.maxNotificationInterval;
 
-/** ZooKeeper's timeout for opening an election connection (QuorumCnxManager.cnxTO), in ms. */
+/** QuorumCnxManager.cnxTO */
 const connectTimeoutMs = 5000;
 
 interface FailedConnection extends FailedConnections {
@@ -105,16 +92,12 @@ interface FailedConnection extends FailedConnections {
   readonly peer: number;
 }
 
-/** Returns whether a connection failed because of a rejected TLS certificate. Such failures are reported separately. */
+/** Such failures are reported separately. */
 function isCertificateRefusal({ log, peer, cause }: FailedConnection): boolean {
   return cause === "tls" && findCertificateRefusals(log).some(({ to }) => to === peer);
 }
 
-/**
- * Groups similar connection failures, so that each group becomes one finding. Example: S1 and S2 both time out on S3.
- */
 function groupByCause(failed: readonly FailedConnection[], facts: Facts): [FailedConnection, ...FailedConnection[]][] {
-  // Returns a key that is the same for connections that failed for the same reason.
   const failureKey = ({ log, peer, cause, address, seen }: FailedConnection) =>
     `${isKeyStoreError(seen.first.text) ? "store" : cause} ${cause !== "tls" && isPeerRunning(log, peer, facts)} ${findChangedAddress(peer, address, facts)}`;
   const connectingSids = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
@@ -126,72 +109,51 @@ function groupByCause(failed: readonly FailedConnection[], facts: Facts): [Faile
   return byInvolvedServers.length < byConnectingServers.length ? byInvolvedServers : byConnectingServers;
 }
 
-/** Connection failures that can be caused by the network or by DNS. */
 const networkCauses: ReadonlySet<string> = new Set(["no-route", "timeout", "unresolved"]);
 
-/**
- * Returns whether a failed connection is worth reporting. Most brief failures are not, because they are normal at
- * startup.
- */
+/** Most brief failures are not worth reporting, because they are normal at startup. */
 function isWorthReporting(
   { log, peer, seen, cause }: FailedConnection,
   facts: Facts,
   missing: ReadonlySet<number>,
 ): boolean {
-  // Do not report failed connections to a peer that was removed from the ensemble.
   if (facts.lists.isNonMember(peer) && !facts.members.has(peer)) return false;
-  // Do not report "Connection refused" if the peer now answers commands such as `srvr`. It had probably just not
-  // started yet.
+  // A peer that refused, but now answers commands such as `srvr`, had probably just not started yet.
   if (mayBeRefused(cause) && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
   const lasted = (seen.last.ms ?? 0) - firstAttemptMs({ seen, cause });
-  // True if a vote from an unknown sender arrived after the last failed connection. The sender may be the peer that was
-  // unreachable.
+  // A later vote from an unknown sender may be from this peer.
   const mayBeBack = log.lastUnknownSenderMs > (seen.last.ms ?? 0);
   const absenceMs = mayBeBack ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
   const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
-  // True if the input is a short excerpt of a log. The user probably picked those lines because they show the problem.
+  // The user probably picked the lines of a short excerpt because they show the problem.
   const isChosenExcerpt = mayBeRefused(cause)
     ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs))
     : isFragment(log);
-  // True if a single failed connection is enough to report, because the user supplied only a short log excerpt. If the
-  // user also supplied the peer's log, both logs must be excerpts that show a network error.
+  // In an excerpt, one failure is enough. If the peer's log is there too, both must be excerpts with a network error.
   const trustsExcerpt =
     isChosenExcerpt && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
-  // Report an unresolved host name if one of these is true:
-  // - The log is a short excerpt in which one failure is enough (`trustsExcerpt`).
-  // - The lookup failed at least three times.
-  // - An election is stuck, and this peer is missing from it.
   if (cause === "unresolved") return trustsExcerpt || seen.count >= 3 || missing.has(peer);
   const peerIsRunning = isPeerRunning(log, peer, facts);
-  // Do not report failed connections to a stopped peer if the `no-quorum` finding already lists that peer as missing.
+  // The `no-quorum` finding already lists the stopped peer as missing.
   if (missing.has(peer) && !peerIsRunning) return false;
   if (peerIsRunning && lasted < graceMs) return false;
-  // The peer was down when the connections failed. If it started again later, the problem is over, so do not report it.
   if (!peerIsRunning && !trustsExcerpt && isBack(peer, seen.last.ms ?? 0, facts)) return false;
   if (!log.hasInfoLines && log.until - (seen.last.ms ?? 0) > maxRetryMs) return false;
-  // True if a short log ends with "no route to host". The user probably cut the log there to show that error.
+  // The user probably cut the log there to show that error.
   const endsWithError = cause === "no-route" && log.last.line === seen.last.line && log.length !== undefined;
   return trustsExcerpt || endsWithError || lasted >= graceMs || absenceMs >= minAbsenceMs;
 }
 
-/**
- * Returns whether server `sid` was running after the time `ms` (ms since 1970). The evidence is a later vote from that
- * server, or a later line in its log. A log that ends with the server's exit does not count.
- */
+/** Returns whether the server was running after `ms`. A log that ends with its exit does not count. */
 function isBack(sid: number, ms: number, { logs }: Facts): boolean {
   return logs.some((log) => (log.sid === sid ? !log.exit && log.until > ms : (log.heard.get(sid)?.last ?? ms) > ms));
 }
 
-/**
- * Returns when the first failed connection attempt began. For a timeout, that is `connectTimeoutMs` before the log
- * line.
- */
 function firstAttemptMs({ seen, cause }: Pick<FailedConnections, "seen" | "cause">): number {
   return (seen.first.ms ?? 0) - (cause === "timeout" ? connectTimeoutMs : 0);
 }
 
-/** Returns whether the logs show that `peer` was running while connections to it failed. */
 function isPeerRunning({ unreachable }: ServerLog, peer: number, facts: Facts): boolean {
   const { logs } = facts;
   const failedAttempts = unreachable.get(peer);
@@ -203,7 +165,7 @@ function isPeerRunning({ unreachable }: ServerLog, peer: number, facts: Facts): 
   });
 }
 
-/** Matches glibc's message for a DNS server that does not answer (EAI_AGAIN), as opposed to an unknown name. */
+/** glibc's message for a DNS server that does not answer (EAI_AGAIN), as opposed to an unknown name. */
 const dnsTimeout = /Temporary failure in name resolution/;
 
 function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnection[]], facts: Facts): Finding {
@@ -214,8 +176,7 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const standing = facts.members.standing(peers);
   if (cause === "unresolved") {
     const hosts = [...new Set(group.map((one) => hostNameOf(one.address)))];
-    // True if the DNS server did not answer the lookups. Always false for container names such as `zk1` or `*.svc`,
-    // because Docker and Kubernetes give the same error for a stopped container.
+    // Not for names such as `zk1` or `*.svc`: Docker and Kubernetes give the same error for a stopped container.
     const unanswered =
       hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
       seen.every(({ last }) => dnsTimeout.test(last.text));
@@ -241,8 +202,7 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   const { have, need, guessed } = standing.support;
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
     mayBeRefused(cause) && !log.roles.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
-  // An unreachable peer is an error if the peer is running, or if the ensemble has no quorum without it. In the second
-  // case, a few seconds of refused connections are only a warning, because the peer may still be starting.
+  // A few seconds of refused connections are only a warning, because the peer may still be starting.
   const severity = (have < need && !guessed && !group.every(isShortRefusal)) || runs ? "error" : "warning";
   const moved = findChangedAddress(peer, address, facts);
   const detail = {
@@ -267,14 +227,7 @@ function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnect
   return { ...finding, evidence: [...finding.evidence.slice(0, 3), mismatchedPort.seen.last] };
 }
 
-/**
- * Reports host names that a server could not resolve, using the warning that ZooKeeper 3.4 to 3.6 logs for this.
- *
- * An occasional warning is ignored. A name is reported in any of these cases:
- * - The warning occurs at least three times.
- * - The log is a short excerpt.
- * - The log ends soon after the warning, and the server is still LOOKING.
- */
+/** Uses the warning that ZooKeeper 3.4 to 3.6 logs for an unresolved name. An occasional one is ignored. */
 export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConnection[]): FindingOf<"unresolved">[] {
   const { tallies, members, logs } = facts;
   const known = new Set(
@@ -289,7 +242,6 @@ export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConne
     .of("unresolved")
     .filter((one) => !known.has(String(one.args["host"])) && (one.count >= 3 || isInExcerptOrAtEnd(one)));
   const byHost = groupBy(own, ({ args }) => String(args["host"]));
-  // Create one finding for all host names that the same servers failed to resolve.
   return groupBy(byHost, (group) => String(sidsOf(group))).map((groups) => {
     const hosts = groups.map(([{ args }]) => String(args["host"]));
     const listed = hosts.map((host) => serversListedOnHost(host, facts));
@@ -306,7 +258,7 @@ export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConne
   });
 }
 
-/** Returns when the current leader got its quorum, in ms since 1970, or -Infinity if the logs do not show it. */
+/** Returns -Infinity if the logs do not show when the current leader got its quorum. */
 function quorumSinceMs(facts: Facts): number {
   const { leader } = determineLeadership(facts);
   const term = lastLogs(facts.logs)

@@ -1,24 +1,17 @@
-/** Recognizes failed authentication, and packets that are too long or belong to another protocol. */
-
 import { groupBy, sidsOf } from "../../trace/lists.ts";
 import { type Facts, findingFromLogs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import { detectProtocol } from "../parse/foreign-traffic.ts";
 
-/** Returns whether a connection failed because of SASL authentication, judging by the text of the exception. */
 export function isSaslError({ cause }: { readonly cause: string }): boolean {
   return /Sasl|GSS|authenticat|LoginException/i.test(cause);
 }
 
-/** Returns the reason that Kerberos gives for a failure. */
 export function kerberosReason(cause: string): string | null {
   return /Mechanism level: ([^()]+\b)/.exec(cause)?.[1] ?? null;
 }
 
-/**
- * Explains log errors about a packet that is too long. Either the packet really is too large, or the sender speaks
- * another protocol, such as HTTP. In the second case, ZooKeeper has misread the first four bytes ("GET ") as a length.
- */
+/** A packet is really too long, or ZooKeeper read four bytes of another protocol ("GET ") as a length. */
 export function classifyPacketLengths({ tallies }: Facts): Finding[] {
   const all = tallies.of("too-long", "len-error").map((tally) => {
     const length = tally.args["length"] ?? "";
@@ -33,8 +26,7 @@ export function classifyPacketLengths({ tallies }: Facts): Finding[] {
     ...groupBy(foreign, ({ speaks, tally }) => `${speaks} ${tally.signature}`).map((group) => {
       const tallies = group.map(({ tally }) => tally);
       const clients = [...new Set(tallies.flatMap(({ args }) => args["client"] ?? []))];
-      // If the server received plain text only once, report a note instead of a warning. A client's request may have
-      // been interrupted, so that the server read leftover text as the start of a packet.
+      // After an interrupted request, the server may once read leftover text as the start of a packet.
       const isStray = group[0].speaks === "text" && tallies.every(({ count }) => count === 1) && tallies.length === 1;
       return findingFromLogs(isStray ? "note" : "warning", sidsOf(tallies), tallies, {
         kind: "other-protocol",

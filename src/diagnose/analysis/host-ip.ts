@@ -1,26 +1,16 @@
-/**
- * Finds containers that try to listen on the Docker host's IP address. That address does not exist inside a container.
- */
-
 import { type ConfigFile, findConfigOwner } from "../evidence/config/zoo-cfg.ts";
 import type { Facts } from "../facts/facts.ts";
 import type { Evidence } from "../model/finding.ts";
 import { isRemoteHost } from "../parse/localhost-addresses.ts";
 
-/** A container whose own `server.N` line contains the address of the Docker host. */
 export interface HostAddressBinding {
   readonly sid: number;
-  /**
-   * The Docker host's address and the election port that the container tries to listen on, such as "192.0.2.7:3888".
-   */
+  /** With the election port, such as "192.0.2.7:3888". */
   readonly address: string;
   readonly evidence: Evidence;
 }
 
-/**
- * Finds containers whose own `server.N` line has the Docker host's address. ZooKeeper tries to listen on that address,
- * which does not exist inside the container.
- */
+/** Finds containers whose own `server.N` line has the Docker host's address, which does not exist inside them. */
 export function findHostAddressBindings({ configs, myids }: Pick<Facts, "configs" | "myids">): HostAddressBinding[] {
   return configs.flatMap((config) => {
     const sid = findConfigOwner(config, myids, configs);

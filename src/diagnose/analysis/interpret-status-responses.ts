@@ -1,5 +1,3 @@
-/** Helpers for the rules that read the output of `srvr`, `zkServer.sh status` and similar commands. */
-
 import { sidsOf } from "../../trace/lists.ts";
 import type { StatusMode, StatusResponse } from "../evidence/status/status-response-type.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";

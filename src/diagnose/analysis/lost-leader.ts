@@ -1,5 +1,3 @@
-/** Finds cases where a leader and its followers lost contact after an election. */
-
 import type { Support } from "../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
@@ -9,21 +7,13 @@ import type { Occurrence } from "../model/repeated-log-message.ts";
 import { isKnownSid } from "../model/unknown-sid.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
 
-/**
- * Returns how many servers a quorum needs. If the configuration has `group.N` lines, returns how many groups it needs.
- * Returns 0 if the servers have voting weights that the input does not show.
- */
+/** Counts groups if there are `group.N` lines. Returns 0 if there are weights that the input does not show. */
 export function quorumSize({ members }: Facts): number {
   const { need, guessed } = members.supportOf([]);
   return guessed === "weights" ? 0 : need;
 }
 
-/**
- * Reports leaders and followers that lost contact, with these kinds of finding:
- * - `partition`: the leader lost its quorum but kept some followers.
- * - `leader-silent`: a follower timed out while waiting for its leader.
- * - `quorum-lost`: a leader lost its quorum.
- */
+/** The findings have the kinds `partition`, `leader-silent` and `quorum-lost`. */
 export function findLeaderLosses(facts: Facts): Finding[] {
   const need = quorumSize(facts);
   const { logs, members } = facts;
@@ -37,8 +27,7 @@ export function findLeaderLosses(facts: Facts): Finding[] {
     const isNear = lostFollowers.every(
       ({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < partitionWindowMs,
     );
-    // If the leader lost all its followers, the cause may be a pause of the leader's process, not the network. So
-    // report a partition only if the leader kept at least one follower.
+    // If the leader lost all its followers, the cause may be a pause of its process, not the network.
     const isPartition =
       isKnownSid(one.sid) && syncedSids.some((sid) => sid !== one.sid) && lostFollowers.length > 0 && isNear;
     return isPartition && lostFollowers.every(({ sid }) => !syncedSids.includes(sid))
@@ -92,10 +81,7 @@ function isNear({ last }: Occurrence, other: Occurrence): boolean {
   return Math.abs((last.ms ?? 0) - (other.last.ms ?? 0)) < partitionWindowMs;
 }
 
-/**
- * A follower can log that its leader timed out, without naming the leader. This fills in the leader's id if exactly one
- * other server logged the loss of its quorum at about the same time.
- */
+/** A follower's timeout may not name the leader. Take the only server that lost its quorum at about that time. */
 function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLeader {
   const [only, ...others] = lost.filter(
     (other) => isKnownSid(other.sid) && other.sid !== one.sid && isNear(one, other),
@@ -103,7 +89,7 @@ function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLead
   return one.leader === null && only && others.length === 0 ? { ...one, leader: only.sid } : one;
 }
 
-/** A `syncLimit` of at most this many ticks is so short that even healthy followers may time out. */
+/** With at most this many ticks, even healthy followers may time out. */
 const shortSyncLimit = 2;
 
 function toLeaderSilentFinding(
@@ -125,12 +111,10 @@ function toLeaderSilentFinding(
     ...(lostAllFollowers && { alone: true as const }),
     ...(ticks !== undefined && ticks > 0 && ticks <= shortSyncLimit && { ticks }),
   });
-  // `count` is how often the problem occurred. When a leader loses all followers, each of them logs the same outage.
-  // Adding up their counts would count that outage several times, so take the highest.
+  // Each follower logs the same outage, so take the highest count instead of the sum.
   return [lostAllFollowers ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
 }
 
-/** Returns the leader that the items agree on, or null if they name no leader or several leaders. */
 export function commonLeaderOf(all: readonly { readonly leader: number | null }[]): number | null {
   const leaders = new Set(all.flatMap(({ leader }) => leader ?? []));
   const [leader = null] = leaders;

@@ -1,7 +1,4 @@
-/**
- * Finds zoo.cfg lines that look correct but that the server parses differently than intended
- * (QuorumPeerConfig.parseProperties).
- */
+/** zoo.cfg lines that look correct, but that the server parses differently (QuorumPeerConfig.parseProperties). */
 
 import { parseServerAddress } from "../../formats/containers/server-line.ts";
 import { groupBy } from "../../trace/lists.ts";
@@ -26,10 +23,7 @@ export function findMisreadLines(facts: Facts): Finding[] {
   });
 }
 
-/**
- * Returns whether the server treats an invalid boolean, such as `yes`, as false. ZooKeeper does so up to 3.6
- * (ZOOKEEPER-3721), except for `standaloneEnabled` and `reconfigEnabled`.
- */
+/** Up to 3.6, an invalid boolean such as `yes` is false (ZOOKEEPER-3721), except for two settings. */
 function isReadAsFalse(finding: Finding, config: ConfigFile, facts: Facts): finding is FindingOf<"misread-value"> {
   if (finding.kind !== "misread-value" || finding.want !== "switch") return false;
   const isStrict = finding.keys.some(
@@ -72,11 +66,9 @@ interface Mistake {
     | { readonly kind: "misplaced-line" };
 }
 
-/** Returns one finding per type of mistake, because the same mistake often occurs on several lines. */
 function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
   return groupBy(mistakes, ({ what }) => `${what.kind} ${mistakeType(what)}`).map((group) => {
-    // Several zoo.cfg lines can have the same mistake, but the finding describes only one in detail. Prefer a line that
-    // ZooKeeper rejects. A misread path is a poor example, because ZooKeeper parses it without an error.
+    // Describe a line that ZooKeeper rejects, if there is one. A misread path is parsed without an error.
     const { key, what } = group.find((one) => !("want" in one.what && one.what.want === "path")) ?? group[0];
     const keys = [...new Set(group.map((one) => one.key))];
     const evidence = group.map((one) => one.evidence);
@@ -84,12 +76,9 @@ function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
   });
 }
 
-/** Classifies a zoo.cfg mistake, for example as "comment" or "quotes". Lines with the same type share one finding. */
 function mistakeType(what: Mistake["what"]): string {
   if (what.kind === "misread-value") return what.comment ? "comment" : /^["'“]/.test(what.read) ? "quotes" : what.want;
-  // There are two types of misread key in zoo.cfg:
-  // - "case": wrong letter case or a typo, such as `datadir`.
-  // - "unseen": the key contains invisible or other non-ASCII characters.
+  // "case" is wrong letter case or a typo. "unseen" is an invisible or other non-ASCII character.
   return what.kind === "misread-key" ? (/^[\x21-\x7e]+$/.test(what.read) ? "case" : "unseen") : "";
 }
 
@@ -98,8 +87,7 @@ function findMistake(line: ConfigLine, { settings }: ConfigFile): Mistake | unde
   const evidence = { ...line.evidence, text: raw };
   const meant = findIntendedKey(key) ?? misspeltServer(key, value);
   if (meant !== undefined) return { key: meant, evidence, what: { kind: "misread-key", read: decodeAsLatin1(key) } };
-  // Make invisible characters in the value visible. ZooKeeper reads zoo.cfg as Latin-1, so decoding the value that way
-  // shows the garbled text that ZooKeeper really gets.
+  // ZooKeeper reads zoo.cfg as Latin-1. Decoding the value that way makes invisible characters visible.
   const read = invisibleCharacters.test(value) ? decodeAsLatin1(value) : value;
   const comment = hasTrailingComment(value);
   const misread = (want: ExpectedValue): Mistake => ({
@@ -113,7 +101,7 @@ function findMistake(line: ConfigLine, { settings }: ConfigFile): Mistake | unde
   if (/^weight\.\d+$/.test(key) && readsGroups && !/^[+-]?\d+$/.test(value)) return misread("number");
   if (/^group\.\d+$/.test(key) && readsGroups && !/^\d+(?::\d+)*:*$/.test(value)) return misread("text");
   if (booleanKeys.includes(key) && !/^(?:true|false)$/i.test(value)) return misread("switch");
-  // A path is misread if it has a comment or quotes, or is a Windows path whose backslashes Java has removed.
+  // The last pattern is a Windows path whose backslashes Java has removed.
   if (pathKeys.includes(key) && (comment || /^["'“]/.test(value) || /^[A-Za-z]:[^\\/]/.test(value)))
     return misread("path");
   const isOfServer = /^(?:server|group|weight)\./.test(key);
@@ -125,13 +113,10 @@ function isJavaInt(value: string): boolean {
   return /^[+-]?\d+$/.test(value) && Number(value) >= -(2 ** 31) && Number(value) < 2 ** 31;
 }
 
-/** Matches whitespace next to a port in a server line, as in `:3888 `, `:3888 ;2181` and `; 2181`. */
+/** As in `:3888 `, `:3888 ;2181` and `; 2181`. */
 const spaceNextToPort = /\d[ \t\f]+(?:[;|]|$)|[;|][ \t\f]+\w/;
 
-/**
- * Finds whitespace next to a port in a server line. Since 3.5, ZooKeeper does not trim it and fails to parse the port
- * (QuorumMaj, QuorumHierarchical).
- */
+/** Since 3.5, ZooKeeper does not trim the whitespace and fails to parse the port (QuorumMaj, QuorumHierarchical). */
 function findSpaceNextToPort(
   { key, value, raw, evidence }: ConfigLine,
   { servers, origin }: ConfigFile,
@@ -141,10 +126,7 @@ function findSpaceNextToPort(
   return { key, evidence, what: { kind: "misread-value", read: value, want: "port", comment: false } };
 }
 
-/**
- * Returns true if a stray space in a `server.N` line, as in `zk1:2888:3888 ;2181`, should not be reported. ZooKeeper
- * 3.4 accepts such a space. It is also assumed to be harmless if the servers ran without logging an error about it.
- */
+/** ZooKeeper 3.4 accepts a space next to a port. So, we assume, do servers that ran without an error about it. */
 function toleratesWhitespace({ file, settings, shown }: ConfigFile, { tallies, logs }: Facts): boolean {
   if (tallies.of("invalid-config").some(({ first, cause }) => /Address unresolved: /.test(`${first.text} ${cause}`)))
     return false;
@@ -152,16 +134,13 @@ function toleratesWhitespace({ file, settings, shown }: ConfigFile, { tallies, l
   return isOld || shown !== undefined || logs.length > 0;
 }
 
-/** Returns the intended key of a misspelled server line, such as `server.2` for `sever.2=zk2:2888:3888`. */
+/** Returns `server.2` for `sever.2=zk2:2888:3888`. */
 function misspeltServer(key: string, value: string): string | undefined {
   const id = /^(?!group|weight)[a-z]+\.?(\d{1,3})$/i.exec(key)?.[1];
   return id !== undefined && key !== `server.${id}` && parseServerAddress(value) ? `server.${id}` : undefined;
 }
 
-/**
- * Returns the intended setting name for a key with invisible characters or wrong letter case, such as `dataDir` for
- * `datadir`.
- */
+/** For a key with invisible characters or wrong letter case, such as `datadir`. */
 function findIntendedKey(key: string): string | undefined {
   const plain = key
     .normalize("NFKC")

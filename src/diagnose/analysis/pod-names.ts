@@ -1,7 +1,4 @@
-/**
- * Checks that a StatefulSet, its Service and the `server.N` lines match. If they do not match, the pods do not get the
- * expected DNS names.
- */
+/** Pods get the expected DNS names only if the StatefulSet, its Service and the `server.N` lines match. */
 
 import type { Service, StatefulSet } from "../../formats/containers/kubernetes-workloads.ts";
 import { sortUnique } from "../../trace/lists.ts";
@@ -52,10 +49,8 @@ export function checkStatefulSets({ objects, configs }: Facts): Finding[] {
   );
 }
 
-/** Maximum number of pods that are checked, in case a manifest has a huge replica count. */
 const maxPods = 100;
 
-/** Finds pods whose start script gives them a server id that is not in the server list. */
 function findUnlistedPodIds(
   { name, pods, numbered }: StatefulSet,
   servers: readonly ConfigServer[],
@@ -87,10 +82,6 @@ function findUnlistedPodIds(
   return [findingFromFiles("error", ids, lines, detail)];
 }
 
-/**
- * Builds a finding that says: the host names in these `server.N` lines will not resolve, because Kubernetes does not
- * give the pods those DNS names.
- */
 function toUnnamedFinding(
   { name, service }: StatefulSet,
   servers: readonly ConfigServer[],
@@ -106,18 +97,13 @@ function lineAt({ file, lines }: ManifestFile, line: number): Evidence {
   return evidenceAt(file, line - 1, lines[line - 1]);
 }
 
-/** Returns the manifest line that sets the label `key`, searching from line number `from`. */
 function findLabelLine(manifest: ManifestFile, key: string, from: number): Evidence {
   const isLabel = (line: string) => line.replace(/["']/g, "").trim().startsWith(`${key}:`);
   const at = manifest.lines.slice(from - 1).findIndex(isLabel);
   return lineAt(manifest, from + Math.max(at, 0));
 }
 
-/**
- * Returns the names of the Kubernetes manifest files for which the pods' DNS names can be checked. The check needs a
- * StatefulSet in the file, and its Service anywhere in the input. Files that were already read as ZooKeeper
- * configuration are left out.
- */
+/** The check needs a StatefulSet in the file, and its Service anywhere. Files read as configuration are left out. */
 export function findCheckableManifests(objects: readonly ManifestFile[], configs: readonly ConfigFile[]): Set<string> {
   const services = objects.flatMap((one) => one.services);
   const checkable = objects.filter(({ sets }) => sets.some((set) => services.some((one) => belongsTo(one, set))));
@@ -129,10 +115,7 @@ function belongsTo({ name, namespace }: Service, set: StatefulSet): boolean {
   return name === set.service && (namespace ?? set.namespace) === (set.namespace ?? namespace);
 }
 
-/**
- * Returns the Service in the host name of a pod, such as "zk-hs" in "zk-0.zk-hs.infra.svc". Returns undefined if the
- * pod is not from this StatefulSet.
- */
+/** Returns "zk-hs" for "zk-0.zk-hs.infra.svc", or undefined if the pod is not from this StatefulSet. */
 function serviceNameIn({ endpoints }: ConfigServer, { name }: StatefulSet): string | undefined {
   const [pod = "", service] = endpoints[0]?.host.split(".") ?? [];
   return pod.replace(/-\d+$/, "") === name && /-\d+$/.test(pod) ? service : undefined;

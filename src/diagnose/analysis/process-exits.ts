@@ -1,7 +1,4 @@
-/**
- * Builds findings for server processes that exited with an error, even if the cause is unknown. Repeated exits of a
- * server with the same error share one finding.
- */
+/** Says why a server process exited. Repeated exits with the same error share one finding. */
 
 import type { ProcessEnd, ProcessStart, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
@@ -20,14 +17,11 @@ import { classifyAbort, classifySettingError } from "../parse/startup-errors.ts"
 import { fullTextOf, notInPeerList } from "./startup-failures.ts";
 import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
 
-/**
- * Matches exceptions that any program might throw, not only a ZooKeeper server. Examples are connection errors and
- * client errors.
- */
+/** Exceptions that any program might throw, not only a ZooKeeper server. */
 const unrelatedExceptions =
   /\b(?:Connect|Socket\w*|NoRouteToHost|EOF|Keeper|Interrupted|ClosedChannel)Exception\b|KeeperErrorCode|^(?!javax?\.|sun\.|org\.apache\.(?:zookeeper|jute)\.|org\.eclipse\.jetty\.|io\.(?:netty|prometheus)\.)/;
 
-/** Classifies stack traces that were pasted without their log. */
+/** Reads a stack trace that was pasted without its log as the reason why a server failed to start. */
 export function classifyStackTraces(facts: Facts): Finding[] {
   const isDown = facts.kills.length > 0 || facts.answers.some(({ mode }) => mode === "not-serving");
   return facts.thrown
@@ -38,43 +32,31 @@ export function classifyStackTraces(facts: Facts): Finding[] {
     .map(({ evidence }) => exitFindingFromException(evidence, evidence.text, facts));
 }
 
-/**
- * Finds the logs that show a known startup failure, such as a missing myid file. Returns each log's `stream`, the
- * number that identifies it.
- */
 function streamsWithStartupFinding({ tallies }: Facts): Set<number> {
   const byMain = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
   const known = tallies.of("myid-missing", "myid-not-number", "database", "not-in-list", "cannot-listen");
   return new Set([...byMain, ...known].map(({ stream }) => stream));
 }
 
-/**
- * A server that crashes on startup is restarted within seconds. If its starts are at least this many ms apart, a
- * liveness probe or a watchdog is probably killing it.
- */
+/** A server that crashes on startup is restarted within seconds. Longer gaps suggest a liveness probe. */
 const minProbeIntervalMs = 20_000;
 
 export const minExits = 3;
 
 const installationProblems = ["jars", "old-java"] as const;
 
-/** Matches exceptions that usually point to a bug in ZooKeeper, such as a NullPointerException. */
 const bugExceptions =
   /\b(?:NullPointer|BufferUnderflow|BufferOverflow|(?:Array|String)?IndexOutOfBounds|ClassCast|ConcurrentModification|NegativeArraySize)Exception\b|\bAssertionError\b/;
 
-/** Matches a shell error such as `grep: conf/zoo.cfg: No such file or directory`, and captures the path. */
+/** As in `grep: conf/zoo.cfg: No such file or directory`. */
 const missingConfig = /(?<![^\s'"‘])([^\s'"‘]+\.(?:cfg|properties))['"’]?: No such file or directory$/;
 
-/** The kinds of exit that a missing zoo.cfg can cause. */
 const missingConfigExits: ReadonlySet<string> = new Set(["script-failed", "invalid-config"]);
 
-/** The kinds of exit that this module skips, because other rules report them. */
 const exitsReportedElsewhere: ReadonlySet<string> = new Set(["database", "not-in-list", "listener-left"]);
 
-/** The kinds of server exit whose log message does not say what went wrong. */
 const genericExits: ReadonlySet<string> = new Set(["invalid-config", "aborted", ""]);
 
-/** The kinds of exit whose reason is not in the log message, but in the exception below it. */
 const exitsWithoutReason: ReadonlySet<string> = new Set(["cannot-go-on", "aborted"]);
 
 export function classifyExits(facts: Facts): Finding[] {
@@ -92,14 +74,9 @@ function toExitFinding(lives: ProcessTracker, end: ProcessEnd, facts: Facts): Fi
   const finding = { ...classifyExit(lives, end, facts), count: end.seen.count };
   if (end.isSurvived && finding.kind === "ended" && end.seen.count < minExits)
     return { ...finding, thread: true, severity: "note", past: true };
-  // A server that exited only once or twice and then recovered gets a warning instead of an error.
   return end.isResolved && end.seen.count < minExits ? { ...finding, severity: "warning" } : finding;
 }
 
-/**
- * The user may paste only a Java stack trace, without the log around it. This diagnoses the exception as the reason why
- * a server failed to start.
- */
 function exitFindingFromException(said: Evidence, reason: string, facts: Facts): Finding {
   const end = {
     seen: singleOccurrence(said),
@@ -112,7 +89,6 @@ function exitFindingFromException(said: Evidence, reason: string, facts: Facts):
   return classifyExit({ sid: unknownSid, stream: unknownSid }, end, facts);
 }
 
-/** Matches the error about the death of Java's main thread, which means that the server never started. */
 const mainThread = /^Thread Thread\[(?:#\d+,)?main,/;
 
 function classifyExit(lives: Pick<ProcessTracker, "sid" | "stream">, end: ProcessEnd, facts: Facts): Finding {
@@ -170,9 +146,8 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
       problem: classifySettingError(text),
     });
   }
-  // Two kinds of exit may really be caused by the server's data files, so check their error text:
-  // - "aborted": a standalone server that cannot load its data logs only the exception (ZooKeeperServer.loadData).
-  // - "packet-error": a follower exits with "Not able to truncate the log" if it cannot shorten its transaction log.
+  // A standalone server that cannot load its data logs only the exception (ZooKeeperServer.loadData). A follower exits
+  // with a "packet-error" if it cannot truncate its transaction log.
   const isStartupError = end.signature === "aborted" || end.signature === "packet-error";
   if (isStartupError && isDataError(`${said} ${reason}`))
     return toDatabaseFinding(lives, seen, { said: `${said} ${reason}`, reason }, facts);
@@ -203,10 +178,7 @@ function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: P
   });
 }
 
-/**
- * Handles the error "already running as process N" from `zkServer.sh`. Returns the name of process N if that process is
- * not ZooKeeper.
- */
+/** For "already running as process N" from `zkServer.sh`, returns the name of process N unless it is ZooKeeper. */
 function findPidOwner(reason: string, { programs }: Facts): string | undefined {
   const pid = /already running as process (\d+)/.exec(reason)?.[1];
   const name = programs.findLast((one) => one.pid === pid)?.name;
@@ -220,10 +192,8 @@ function classifyKnownCause(reason: string): ExitCause | null {
   );
 }
 
-/** How long a server must keep logging after a failure to count as still running, in ms. */
 const minSurvivalMs = 3000;
 
-/** Returns whether the server process kept running after one of its threads died. */
 function survivesThread({ stream }: Pick<ProcessTracker, "stream">, { seen }: ProcessEnd, { logs }: Facts): boolean {
   const endMs = seen.last.ms ?? 0;
   return logs.some(
@@ -236,7 +206,6 @@ function survivesThread({ stream }: Pick<ProcessTracker, "stream">, { seen }: Pr
   );
 }
 
-/** Returns the client address from the server's last "binding to port" log line, or "" if there is none. */
 function clientAddressOf({ stream }: Pick<ProcessTracker, "stream">, { tallies }: Facts): string {
   const last = tallies.of("client-port").findLast((one) => one.stream === stream)?.last.text ?? "";
   return /binding to port (\S+)/.exec(last)?.[1] ?? "";
@@ -247,8 +216,7 @@ function bindDetail(port: "admin" | "metrics" | "client", reason: string) {
   const address =
     adminPort ?? /(?:Failed to bind to|address|Bind for|listen tcp) (\/?[\w.:[\]-]*:\d+)/.exec(reason)?.[1] ?? "";
   const why = classifyBindError(reason);
-  // An error with "listen tcp" comes from Docker, which could not publish the port on the host. Its address is not from
-  // ZooKeeper's configuration, so leave the address out.
+  // "listen tcp" comes from Docker, so the address is not from ZooKeeper's configuration.
   if (why === "denied" && /listen tcp/.test(reason))
     return { kind: "cannot-bind", port, address: "", inUse: false, why } as const;
   return { kind: "cannot-bind", port, address, inUse: why === "in-use", why } as const;
@@ -258,10 +226,7 @@ function isOutOfMemory(reason: string): boolean {
   return /OutOfMemoryError|insufficient memory|Could not reserve enough space|pthread_create failed/.test(reason);
 }
 
-/**
- * Guesses the cause of a server's exit from the errors at the end of its log. Use it when the exit message itself names
- * no cause. If several errors were logged together, returns the first.
- */
+/** For an exit that names no cause. If several errors were logged together, returns the first. */
 function lastErrorOf(
   { stream }: Pick<ProcessTracker, "stream">,
   { logs }: Facts,
@@ -270,7 +235,6 @@ function lastErrorOf(
   return own?.lastErrors[0] ?? { errorLine: null, reason: null };
 }
 
-/** Returns whether a process was restarted repeatedly, at intervals that suggest a watchdog. */
 export function isRepeatedlyStopped({ restarts }: ProcessTracker): boolean {
   return startIntervals(restarts).filter((gap) => gap >= minProbeIntervalMs).length >= minExits;
 }

@@ -1,5 +1,3 @@
-/** Finds TLS certificates that one server rejects when another server presents them. */
-
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import { type Facts, singleOccurrence } from "../facts/facts.ts";
 import type { TlsProblem } from "../model/finding-types/connection-problems.ts";
@@ -13,13 +11,11 @@ export function isCertificateProblem(problem: TlsProblem): boolean {
   return certificateProblems.has(problem);
 }
 
-/** A case in which one server rejected the TLS certificate of another server. */
 export interface Refusal {
   readonly problem: TlsProblem;
-  /** The id of the server whose certificate was rejected, or null if unknown. */
+  /** Null if unknown. */
   readonly certificateOwner: number | null;
   readonly rejectedBy: number | null;
-  /** The id of the server that logged the rejection. */
   readonly loggedBy: number;
   readonly to: number | null;
   readonly address: string;
@@ -41,7 +37,6 @@ export function findCertificateRefusals({ sid, tls }: ServerLog): Refusal[] {
   });
 }
 
-/** Returns why a server cannot load its TLS key store or trust store, or null for any other kind of error. */
 export function describeKeyStoreError(cause: string, stream: number, { tallies }: Facts): string | null {
   if (!isKeyStoreError(cause)) return null;
   const below = tallies.of("caused-by").filter((tally) => tally.stream === stream);

@@ -1,5 +1,3 @@
-/** Shared entries for the `causedBy` lists of the rules. Each entry says when one finding explains another. */
-
 import type { Cause, CauseContext } from "../engine/rule.ts";
 import { graceMs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
@@ -10,10 +8,7 @@ export function sharesServer(effect: Finding, cause: Finding, { involves }: Caus
   return involves(cause, effect.sids);
 }
 
-/**
- * Returns true if the problem `effect` is just part of a series of repeated elections. It must have happened during
- * that series. Returns false if some other finding already explains the elections.
- */
+/** Returns false if another finding already explains the elections. */
 export function isPartOfRepeatedElections(effect: Finding, elections: Finding, { isExplained }: CauseContext): boolean {
   const isWithin =
     (effect.first?.ms ?? 0) >= (elections.first?.ms ?? 0) - graceMs &&
@@ -21,10 +16,6 @@ export function isPartOfRepeatedElections(effect: Finding, elections: Finding, {
   return isWithin && !isExplained(elections);
 }
 
-/**
- * Returns whether a finding reports that an election thread died. Election threads send votes, receive votes or accept
- * election connections.
- */
 export function hasLostVoteThread({ thread, said }: FindingOf<"ended">): boolean {
   return thread && voteThreads.test(`${said}`);
 }
@@ -75,8 +66,5 @@ export const ensembleSizeCauses: readonly Cause<Finding>[] = [
   },
 ];
 
-/**
- * Matches the names of the election threads. Up to 3.5, the listener thread is named after its address
- * (QuorumCnxManager.Listener.run).
- */
+/** Up to 3.5, the listener thread is named after its address (QuorumCnxManager.Listener.run). */
 const voteThreads = /Worker(?:Receiver|Sender)|Listener|Thread\[(?:[\w.-]*\w)?\/[\w.:]+:\d+,/;

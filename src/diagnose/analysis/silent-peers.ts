@@ -1,5 +1,3 @@
-/** Finds running servers that do not receive each other's votes. */
-
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
@@ -20,16 +18,9 @@ import type { Evidence, Finding } from "../model/finding.ts";
 import type { FindingOf } from "../model/read-finding-fields.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 
-/**
- * A server that closes its election connection to a peer this many times has a problem. Closing it once is normal: a
- * server drops any connection that it opened to a higher id, and waits for that peer to connect back.
- */
+/** One drop is normal: a server drops any connection that it opened to a higher id, and waits for a call back. */
 export const minDropped = 3;
 
-/**
- * Returns true if a server closed its election connection to a peer abnormally often. Three times is always abnormal.
- * Twice is abnormal if the two were at least `graceMs` apart.
- */
 function isDroppedRepeatedly(dropped: Occurrence | undefined): dropped is Occurrence {
   if (!dropped) return false;
   const apartMs = (dropped.last.ms ?? 0) - (dropped.first.ms ?? 0);
@@ -43,7 +34,7 @@ export function findSilentPeers(facts: Facts): Finding[] {
   return [...findPartition(pairs, facts), ...each];
 }
 
-/** Reports a partition if the servers form two groups that receive votes only from within their own group. */
+/** Two groups of servers receive votes only from within their own group. */
 function findPartition(pairs: readonly Silence[], facts: Facts): Finding[] {
   const mutual = pairs.filter((one) => one.kind === "one-way" && one.mutual);
   const isSilent = (a: number, b: number) => mutual.some(({ sids }) => sids.includes(a) && sids.includes(b));
@@ -59,9 +50,6 @@ function findPartition(pairs: readonly Silence[], facts: Facts): Finding[] {
   return [findingFromLogs("error", sides.flat(), seen, { kind: "partition", leader: null, groups: sides, halved })];
 }
 
-/**
- * Merges findings such as "S1 gets no votes from S2" and "S1 gets no votes from S3" into one finding with two peers.
- */
 function mergePeers(group: readonly [Silence, ...Silence[]]): Silence {
   const [first] = group;
   if (group.length === 1) return first;
@@ -79,7 +67,7 @@ function findSilentPairs(facts: Facts): Silence[] {
   const pairs = facts.logs.flatMap((log) => {
     const looking = longerPeriod(log.longestLooking, log.looking);
     if (!looking || looking.hasUnknownSender || lookingDurationMs(looking) < graceMs) return [];
-    // Look for missing votes only from voting members, because a log never shows votes from observers.
+    // A log never shows votes from observers.
     return facts.members.participants.flatMap((peer) => {
       const silence = findSilence(peer, log, looking, facts);
       return silence ? [{ log, looking, peer, silence }] : [];
@@ -88,7 +76,6 @@ function findSilentPairs(facts: Facts): Silence[] {
   const reported = new Set<string>();
   return pairs.flatMap(({ log, looking, peer, silence }): Silence[] => {
     const mutual = pairs.some((other) => other.log.sid === peer && other.peer === log.sid);
-    // If two servers receive no votes from each other, report the pair only once.
     if (mutual && reported.has(`${peer} ${log.sid}`)) return [];
     reported.add(`${log.sid} ${peer}`);
     const seen = looking.timeouts ?? singleOccurrence(looking.since);
@@ -114,7 +101,7 @@ function findSilentPairs(facts: Facts): Silence[] {
       isHeard: isHeardBy(peer, log.sid, silence, facts),
       longestWaitMs: looking.longestWaitMs,
     } as const;
-    // Use the last "Notification time out" log line as the evidence, because it shows the longest wait.
+    // The last "Notification time out" line shows the longest wait.
     return [{ ...findingFromLogs("error", sids, [seen], detail), evidence: [seen.last] }];
   });
 }
@@ -123,15 +110,13 @@ function findSilentPairs(facts: Facts): Silence[] {
 function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts: Facts): TimeSpan | undefined {
   const silence = longestSilence(looking, peer);
   const { from, to } = silence;
-  // True if connections to the peer were repeatedly opened and dropped. The peer is then assumed to be running.
+  // A peer whose connections are repeatedly opened and dropped is assumed to be running.
   const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
-  // True if the server was still waiting for the peer's first vote. Such a wait is always reported. A gap after the
-  // first vote may be normal, because the peer waits before it resends.
+  // A gap after the first vote may be normal, because the peer waits before it resends.
   const isBeforeFirstVote = (looking.firstVoteMs.get(peer) ?? to) >= to;
-  // How long the peer may normally go without sending a vote. A LOOKING peer resends on its own timeout. A peer that
-  // has a leader only answers our votes, so our own timeout matters too.
+  // A LOOKING peer resends on its own timeout. A peer with a leader only answers, so our timeout matters too.
   const waitMs = Math.max(
     longestRetryMs(peer, facts),
     looking.peersThatHadLeader.has(peer) ? looking.longestWaitMs : 0,
@@ -139,13 +124,10 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
   return isBeforeFirstVote || to - from > waitMs + graceMs / 10 ? silence : undefined;
 }
 
-/**
- * Estimates the longest time that server `sid` waits before resending its vote, in ms. Without a log from that server,
- * returns ZooKeeper's upper limit (`maxNotificationInterval`).
- */
+/** Estimates the longest time that the server waits before resending its vote. */
 function longestRetryMs(sid: number, { logs }: Facts): number {
   const own = logs.filter((log) => log.sid === sid);
-  // Estimate the wait between votes as twice the longest logged timeout, because ZooKeeper doubles it each time.
+  // ZooKeeper doubles the timeout each time.
   const waits = own.flatMap(({ longestLooking, looking }) =>
     [longestLooking, looking].map((one) =>
       one ? Math.max(longestSendGapMs(one), one.timeouts ? 2 * one.longestWaitMs : lookingDurationMs(one)) : 0,
@@ -175,16 +157,12 @@ function wasRunningDuring({ from, to }: TimeSpan, peer: number, log: ServerLog, 
   });
 }
 
-/** Returns whether a server leads or follows with a quorum when the logs end. */
 export function isServing(sid: number, facts: Facts): boolean {
   const { leader, following, isSeen } = determineLeadership(facts);
   return isSeen && (sid === leader || following.includes(sid)) && !isServerGone(sid, facts);
 }
 
-/**
- * Returns whether `peer` probably received votes from the server `sid` during a time span. Only the times of the first
- * and last vote are compared with the span.
- */
+/** A guess: only the times of the first and last vote are compared with the span. */
 function isHeardBy(peer: number, sid: number, { from, to }: TimeSpan, { logs }: Facts): boolean {
   return logs.some((log) => {
     const heard = log.sid === peer ? log.heard.get(sid) : undefined;
@@ -192,12 +170,10 @@ function isHeardBy(peer: number, sid: number, { from, to }: TimeSpan, { logs }: 
   });
 }
 
-/** Returns whether the log of `peer` shows that it cannot connect to the server `sid`. */
 function isKnownBlocked(peer: number, sid: number, { logs }: Facts): boolean {
   return logs.some((log) => log.sid === peer && log.unreachable.has(sid));
 }
 
-/** Returns the configuration lines that give a server 0.0.0.0 as its own address. */
 function findWildcardLines(sid: number, { configs, myids }: Facts): Evidence[] {
   return configs.flatMap((config) => {
     const own = config.servers.get(sid);

@@ -1,5 +1,3 @@
-/** Finds servers that are still LOOKING when the logs end, and why. */
-
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import { versionOf } from "../evidence/config/zoo-cfg.ts";
@@ -21,7 +19,6 @@ import { isKnownSid } from "../model/unknown-sid.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import { loopbackPattern } from "../parse/localhost-addresses.ts";
 
-/** Returns why the LOOKING servers cannot connect to a peer, or undefined if none of them logs a failure. */
 function findUnreachableCause(
   peer: number,
   looking: readonly ServerLog[],
@@ -29,16 +26,13 @@ function findUnreachableCause(
   return looking.flatMap(({ unreachable }) => unreachable.get(peer)?.cause ?? [])[0];
 }
 
-/** A healthy election takes less than this, in ms. */
+/** A healthy election takes less than this. */
 const electionMs = 1000;
 
-/** Servers that start together find each other and agree within this time, in ms. */
+/** Servers that start together agree within this time. */
 const startupElectionMs = 5000;
 
-/**
- * A LOOKING server logs nothing until its next timeout. If its log stays silent for this many ms beyond that timeout,
- * the log is assumed to be cut off, or the server dead.
- */
+/** If a LOOKING server's log stays silent this long beyond its next timeout, it is cut off or the server is dead. */
 const quietMs = 2000;
 
 /** Reports servers that are still LOOKING when the logs end, whether or not the ensemble has a leader. */
@@ -48,7 +42,6 @@ export function findStalledElections(facts: Facts): Finding[] {
   const [waiting, ...others] = findServersStalledByPeer(current, facts);
   if (waiting) return [toNoQuorumFinding([waiting, ...others], current, facts)];
   const lookingAtEnd = current.filter((log) => log.looking && !log.exit && reachesEnd(log, endMs));
-  // Returns how long a server has been LOOKING at the end of its log, in ms.
   const lookingMs = ({ looking: own }: ServerLog) => (own ? lookingDurationMs(own) : 0);
   const looking = lookingAtEnd.filter((log) => lookingMs(log) >= graceMs);
   const voters = lookingAtEnd
@@ -57,7 +50,7 @@ export function findStalledElections(facts: Facts): Finding[] {
         lookingMs(log) >= (isNewlyStarted(log) ? startupElectionMs : electionMs) || reportsNotServing(log, facts),
     )
     .filter(({ sid }) => members.participants.includes(sid) || !isKnownSid(sid));
-  // Ignore servers that were removed from the ensemble. They can stay FOLLOWING after their leader has stepped down.
+  // A server that was removed from the ensemble can stay FOLLOWING after its leader has stepped down.
   const serving = current.filter(
     ({ sid, state }) => state !== "LOOKING" && !isServerGone(sid, facts) && !facts.lists.isNonMember(sid),
   );
@@ -78,8 +71,7 @@ export function findStalledElections(facts: Facts): Finding[] {
   const nonMembers = looking.filter(({ sid }) => isVoteless(sid, facts));
   const [first, ...rest] = [voters, observers, nonMembers].find(({ length }) => length > 0) ?? [];
   const found = first && toNoQuorumFinding([first, ...rest], current, facts);
-  // An election is not stuck if enough servers for a quorum arrived only in the last few seconds. They still need time
-  // to agree.
+  // Servers that completed a quorum only in the last few seconds still need time to agree.
   const isNew = found && hasQuorum(found) && quorumPresentMs(lookingAtEnd, found.looking, facts) < startupElectionMs;
   return found && !isNew && !isCompletedByNewcomers(found, current, facts) ? [found] : [];
 }
@@ -90,17 +82,14 @@ function hasQuorum({ support }: NoQuorum): boolean {
   return support.have >= support.need;
 }
 
-/** Returns whether a log ends so soon after the server's start that the other servers may not be up yet. */
+/** The log ends so soon after the server's start that the other servers may not be up yet. */
 function isNewlyStarted({ start, until, round, heard, length = Number.POSITIVE_INFINITY }: ServerLog): boolean {
-  // If the log does not show the server's start, treat election round 1 as a sign that the server has just started.
+  // Round 1 is a sign that the server has just started.
   if (!start) return (round ?? Math.max(...Array.from(heard.values(), (peer) => peer.round))) === 1;
   return until - (start.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > maxFragmentLines;
 }
 
-/**
- * Returns true if an election that lacks a quorum is about to get one. That is the case if enough other servers have
- * just started, and have not joined the election yet.
- */
+/** Enough servers for a quorum have just started, and have not joined the election yet. */
 function isCompletedByNewcomers(
   { looking }: NoQuorum,
   current: readonly ServerLog[],
@@ -112,7 +101,6 @@ function isCompletedByNewcomers(
   return have >= need && current.some((log) => isNew(log) && !looking.includes(log.sid));
 }
 
-/** Returns for how long an election has had enough servers for a quorum, in ms, measured at the end of the logs. */
 function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[], { members }: Facts): number {
   const joinedAtMs = (sid: number) =>
     searching.find((log) => log.sid === sid)?.looking?.since.ms ??
@@ -126,10 +114,6 @@ function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[
   return until - (quorumReachedMs ?? until);
 }
 
-/**
- * Returns true if a server cannot reach one of its peers, and also reports itself as "not serving" or "not ready" in
- * the output of a status command.
- */
 function reportsNotServing({ sid, unreachable }: ServerLog, { answers, logs }: Facts): boolean {
   const isOwn = (asked: number | undefined) => asked === sid || (asked === undefined && logs.length === 1);
   const isIdle = ({ mode }: StatusResponse) => mode === "not-serving" || mode === "unready";
@@ -146,14 +130,12 @@ function toNoQuorumFinding(
   const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
   const missing = members.participants
     .filter((sid) => !sids.includes(sid))
-    // A server that calls its peer at `localhost` probably has a wrong address. But if some servers do exchange votes,
-    // the ensemble may really run on one host. So blame `localhost` only if a server is all alone.
+    // If some servers exchange votes, all may really run on one host. So blame `localhost` only for a lone server.
     .map((sid) => ({
       sid,
       why: sids.length === 1 && isRefusedAtLoopback(sid, voters) ? "local" : whyMissing(sid, voters, current),
     }));
   const support = members.supportOf(sids);
-  // For each server, find the log line at which it became LOOKING, to quote it as evidence.
   const seen = voters.flatMap(({ looking, longestLooking }) => {
     const own = looking ?? longestLooking;
     return own ? [singleOccurrence(own.since)] : [];
@@ -172,13 +154,11 @@ function toNoQuorumFinding(
   const voteless = nonMembers.length === 0 ? {} : { voteless: { sids: nonMembers, isStatic } };
   const detail = { kind: "no-quorum", looking, missing, support, ms, perhaps, ...voteless } as const;
   const finding = findingFromLogs("error", looking, [...refused, ...waits, ...seen], detail);
-  // Take the first log line that says a server is not an ensemble member, to quote it as evidence.
   const unlistedLines = unlisted.slice(0, 1).map(({ record }) => evidenceOf(record));
   const evidence = [...finding.evidence.slice(0, 2), ...unlistedLines, ...finding.evidence.slice(2)].slice(0, 4);
   return { ...finding, evidence, count: refused.reduce((sum, { count }) => sum + count, 0) || finding.count };
 }
 
-/** Returns whether the leader or a dynamic configuration file says that a server is not a member, so it cannot vote. */
 function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
   if (!isKnownSid(sid) || members.has(sid)) return false;
   return (
@@ -187,21 +167,13 @@ function isVoteless(sid: number, { members, lists, configs }: Facts): boolean {
   );
 }
 
-/**
- * Returns whether a LOOKING server's log continues until about `endMs`, the latest time in all logs. If it ends much
- * earlier, the log was probably truncated, or the server died.
- */
+/** A log that ends much earlier than the others was probably truncated, or its server died. */
 function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
-  // Allow a gap of twice the longest timeout so far, because a LOOKING server logs nothing while it waits for votes.
+  // A LOOKING server logs nothing while it waits, and its timeout doubles.
   return endMs - until <= 2 * (looking?.longestWaitMs ?? 0) + quietMs;
 }
 
-/**
- * Returns the log lines about failed or closed connections to the servers that are missing from an election.
- *
- * The report quotes only the first few lines. So the result begins with one line from each log, and the other lines
- * follow.
- */
+/** Begins with one line from each log, because the report quotes only the first few. */
 function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["missing"]): Occurrence[] {
   const all = voters.map(({ unreachable, looking }) =>
     missing.flatMap(
@@ -212,10 +184,7 @@ function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["mi
   return [...all.flatMap((seen) => seen.slice(0, 1)), ...all.flatMap((seen) => seen.slice(1))];
 }
 
-/**
- * Returns the ids of the voting servers that take part in an election. These are the servers in `looking`, and the
- * peers whose votes they received. A vote is ignored if its receiver cannot connect to the sender.
- */
+/** A vote does not count if its receiver cannot connect to the sender. */
 function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): number[] {
   const heard = looking.flatMap((log) =>
     [...(log.looking?.firstVoteMs ?? log.heard).keys()].filter((peer) => !log.unreachable.has(peer)),
@@ -224,18 +193,14 @@ function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): n
   return members.participants.filter((sid) => present.has(sid));
 }
 
-/**
- * Finds the current leader from the logs of LOOKING servers. A peer that already has a leader names that leader when it
- * answers a vote. A named leader is ignored if it is down or LOOKING itself.
- */
+/** A peer that already has a leader names it when it answers a vote. */
 function findAnnouncedLeader(looking: readonly ServerLog[], facts: Facts): number | undefined {
   const leads = (sid: number) => !isServerGone(sid, facts) && !looking.some((log) => log.sid === sid);
   return looking.flatMap(({ reportedLeader }) => reportedLeader ?? []).find(leads);
 }
 
-/** Returns whether the LOOKING servers try to reach a peer at a loopback address, and are refused there. */
 function isRefusedAtLoopback(sid: number, looking: readonly ServerLog[]): boolean {
-  // If any LOOKING server has received a vote from this peer, assume that the peer's address is correct.
+  // A vote from the peer suggests that its address is correct.
   if (looking.some(({ heard }) => heard.has(sid))) return false;
   const failedAttempts = looking.flatMap(({ unreachable }) => unreachable.get(sid) ?? []);
   return (
@@ -253,11 +218,7 @@ function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly S
   );
 }
 
-/**
- * Returns true if votes seem to reach server `sid`, but its replies get lost.
- *
- * For example, `sid` logs a vote from server 2, but server 2 is still LOOKING `graceMs` later.
- */
+/** Votes reach server `sid`, but its replies seem to get lost: the sender is still LOOKING `graceMs` later. */
 function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
   const own = logs.find((log) => log.sid === sid);
   return looking.some((log) => {
@@ -282,7 +243,7 @@ function toLeftOutFinding(log: ServerLog, leader: number | null, facts: Facts): 
   return findingFromLogs("error", [log.sid], seen, { kind: "left-out", leader, ms, why: why ?? null });
 }
 
-/** Returns whether a server believes that it is the leader but has no quorum, while another server really leads. */
+/** The server believes that it leads, while another one has the quorum. */
 function leadsWithoutQuorum({ sid, roles, leaderFoundMs, until, last }: ServerLog, facts: Facts): boolean {
   const { leader, isSeen } = determineLeadership(facts);
   if (roles.isSynchronised || !isSeen || leader === sid || !Number.isFinite(leaderFoundMs)) return false;
@@ -300,10 +261,7 @@ function toIdleLeaderFinding({ sid, last, leaderFoundMs }: ServerLog, leader: nu
   });
 }
 
-/**
- * Explains why a LOOKING server cannot join the existing leader: it received too few votes for that leader, or those
- * votes are from different election rounds.
- */
+/** The server received too few votes for the leader, or votes from different rounds. */
 function explainByVotes(
   { sid: own, looking }: ServerLog,
   leader: number | null,
@@ -321,12 +279,7 @@ function explainByVotes(
   return { is: "few", followers: sids.filter((sid) => sid !== leader), unheard };
 }
 
-/**
- * Detects a LOOKING server that simply has not heard of the new leader yet.
- *
- * Peers name the leader only in reply to a vote. This server last sent its vote before the leader was elected, and is
- * still waiting to send it again.
- */
+/** Peers name the leader only in reply to a vote, and this server has not sent one since the leader was elected. */
 function explainByWait(
   { looking }: ServerLog,
   leader: number | null,
@@ -343,14 +296,11 @@ function explainByWait(
   return isWaiting ? { is: "waits", asksInMs: lastVoteSentMs + waitMs - endMs } : undefined;
 }
 
-/** The number of connection timeouts after which a peer counts as not answering. */
 const minTimeouts = 2;
 
 /**
- * Detects an election that is blocked by a peer that does not answer, although the other servers could form a quorum.
- * Returns the logs of the running servers, or [] if this is not the case.
- *
- * Up to 3.5.7 and in 3.6.0, a server sends no votes while it waits for a connection to open (ZOOKEEPER-2164).
+ * Returns the running servers if they could form a quorum, but a peer that does not answer blocks the election. Up to
+ * 3.5.7 and in 3.6.0, a server sends no votes while it waits for a connection to open (ZOOKEEPER-2164).
  */
 function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): ServerLog[] {
   const { members } = facts;
@@ -374,7 +324,6 @@ function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): 
   return silent.length > 0 && have >= need && !guessed ? up : [];
 }
 
-/** Returns whether a server has been LOOKING, or leading without followers, for longer than is normal. */
 function isStuck({ looking, state, leaderFoundMs, roles }: ServerLog, { endMs }: Facts): boolean {
   if (looking) return lookingDurationMs(looking) >= graceMs || roles.neverSynchronised !== undefined;
   return state === "LEADING" && endMs - leaderFoundMs >= graceMs;

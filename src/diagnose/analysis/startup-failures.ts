@@ -1,8 +1,3 @@
-/**
- * Finds startup problems: a missing or invalid myid file, data that cannot be loaded, and a server that was started
- * twice.
- */
-
 import type { Setup } from "../../formats/containers/find-image.ts";
 import { findCommonSetup } from "../evidence/config/container-definitions.ts";
 import { showsMissingMyid } from "../evidence/pasted-text/myid-file-contents.ts";
@@ -16,12 +11,7 @@ import { classifyDiskError, isUnreadableDataError } from "../parse/java-errors.t
 import { decodeAsLatin1 } from "../parse/java-properties-quirks.ts";
 import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
 
-/**
- * Finds logs which show that the same server was running twice at the same time.
- *
- * The first sign is that the timestamps of two processes overlap. A clock change can cause that too, so a second sign
- * is required: a port is already in use, or the server receives no votes.
- */
+/** A clock change also makes timestamps overlap, so a second sign is required: a port in use, or no votes. */
 export function findLogsWithTwoProcesses({ lives, tallies, logs }: Facts): ProcessTracker[] {
   const portInUseErrors = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
   const receivesNoVotes = (stream: number) =>
@@ -36,7 +26,6 @@ export function findLogsWithTwoProcesses({ lives, tallies, logs }: Facts): Proce
 
 export const notInPeerList = /My id (-?\d+) not in the peer list/;
 
-/** Returns the environment variables, such as ZOO_MY_ID, that configure these servers' Docker image, if known. */
 export function containerSetup(facts: Facts, sids: readonly number[]): { readonly setup?: Setup } {
   const setup = findCommonSetup(facts, sids);
   return setup ? { setup } : {};
@@ -46,13 +35,9 @@ export function fullTextOf({ first, cause }: FailureCount): string {
   return `${first.text} ${cause}`;
 }
 
-/**
- * Matches the "myid file is missing" error for a Windows dataDir that has lost its backslashes. Java treats a backslash
- * in zoo.cfg as an escape character, so `C:\data\zk` becomes `C:datazk`.
- */
+/** Java treats a backslash in zoo.cfg as an escape character, so `C:\data\zk` becomes `C:datazk`. */
 const pathWithoutBackslashes = /(?:^|[\s"])[A-Z]:(?![\\/]).*myid file is missing/i;
 
-/** Reports myid files that are missing or do not contain a number, from logs, files and manifests. */
 export function checkMyids(facts: Facts): Finding[] {
   const { tallies, myids, configs } = facts;
   const bad = myids.filter(({ id, text }) => id === undefined && !showsMissingMyid(text));
@@ -75,22 +60,16 @@ export function checkMyids(facts: Facts): Finding[] {
   ];
 }
 
-/**
- * Checks that a shell error such as `cat: /data/myid: No such file` is about the right folder: the `dataDir` in
- * zoo.cfg. Also returns true if the error shows no folder or no `dataDir` is known.
- */
+/** For a shell error such as `cat: /data/myid: No such file`. Also true if either folder is unknown. */
 function isOfDataDir(text: string, configs: Facts["configs"]): boolean {
   const folder = /(\/[^\s'"‘“]*)\/myid/.exec(text)?.[1];
   const folders = configs.flatMap(({ settings }) => settings.get("dataDir")?.value.replace(/\/+$/, "") ?? []);
   return folder === undefined || folders.length === 0 || folders.includes(folder);
 }
 
-/** Matches the folders in which the official, Bitnami and Confluent Docker images of ZooKeeper write the myid file. */
+/** Where the official, Bitnami and Confluent images write the myid file. */
 const imageDataDirs = /^(?:\/data|\/bitnami\/zookeeper\/data|\/var\/lib\/zookeeper\/data)\/$/;
 
-/**
- * Returns the name of the environment variable that sets a container's server id, such as ZOO_MY_ID, if there is one.
- */
 function idVariableOf(sid: number, facts: Facts): { readonly variable?: string } {
   const { setup } = containerSetup(facts, [sid]);
   const [ofPods] = facts.objects.flatMap(({ sets }) => sets.flatMap(({ idVariable }) => idVariable ?? []));
@@ -104,14 +83,12 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
     return findingFromLogs("error", [sid], [tally], {
       ...{ kind: "myid-missing", cut: pathWithoutBackslashes.test(fullTextOf(tally)) },
       ...(/^(?:\/var)?\/tmp\//.test(args["path"] ?? "") && { swept: true }),
-      // A Docker image writes myid to its standard folder, from a variable such as ZOO_MY_ID. If ZooKeeper looked in
-      // another folder, record the variable, so that the report can explain why setting it did not help.
+      // An image writes myid to its standard folder. If ZooKeeper looks elsewhere, setting the variable cannot help.
       ...(args["path"] && !imageDataDirs.test(args["path"]) && idVariableOf(sid, facts)),
     });
   // If the myid file is empty, ZooKeeper logs "serverid null is not a number".
   const loggedId = String(args["id"]);
-  // If ZooKeeper rejected a myid that looks like a valid number, the file must start with an invisible byte order mark.
-  // Make that mark visible.
+  // If ZooKeeper rejected a valid number, the file must start with a byte order mark. Make the mark visible.
   const id = /^\ufeff?\d{1,18}$/.test(loggedId) ? decodeAsLatin1(`\ufeff${loggedId.replace("\ufeff", "")}`) : loggedId;
   return findingFromLogs("error", [sid], [tally], {
     ...{ kind: "myid-not-number", found: id === "null" ? "" : id, ...idVariableOf(sid, facts) },
@@ -120,13 +97,12 @@ function toMyidFinding(tally: FailureCount, facts: Facts): Finding {
 
 export function findLoadFailures(facts: Facts): Finding[] {
   const { tallies } = facts;
-  // A gap in the transaction log can make the server exit with an error. Report only that error, not the gap as well.
+  // If a gap in the transaction log made the server exit, report only the exit.
   const reported = new Set(tallies.of("database", "aborted", "cannot-go-on").map(({ stream }) => stream));
   const gaps = tallies.of("log-gap").filter(({ stream }) => !reported.has(stream));
   return [...tallies.of("database"), ...gaps].map((tally) => {
     const { sid } = tally;
-    // The "Unable to load database" error may not say what is damaged. So collect the messages about a damaged snapshot
-    // or transaction log from the same server log.
+    // "Unable to load database" may not say what is damaged, but other messages in the same log do.
     const damaged = facts.tallies.of("log-damaged", "snapshot-damaged").filter(({ stream }) => stream === tally.stream);
     // If a user retyped the log by hand, the exception may be on the same line as the message.
     const inlineException = /(?:[a-z]\w*\.)+[A-Z]\w*Exception: .*/.exec(tally.first.text)?.[0];

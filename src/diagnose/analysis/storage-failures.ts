@@ -1,5 +1,3 @@
-/** Builds the findings for data that cannot be loaded and disks that cannot be written. */
-
 import { type Facts, findingFromLogs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import type { DiskProblem } from "../model/finding-types/replication-problems.ts";
@@ -7,17 +5,14 @@ import type { FindingOf } from "../model/read-finding-fields.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 import { classifyDatabaseError, exceptionMessageOf } from "../parse/java-errors.ts";
 
-/**
- * Builds a `database` finding for data that cannot be loaded. `said` is the full error text, and `reason` is the
- * exception to show to the user.
- */
+/** `said` is the full error text, and `reason` is the exception to show to the user. */
 export function toDatabaseFinding(
   { sid, stream }: { readonly sid: number; readonly stream: number },
   seen: readonly Occurrence[],
   { said, reason }: { readonly said: string; readonly reason: string },
   { tallies }: Facts,
 ): Finding {
-  // True if the server runs standalone. It then needs a different fix, because no other server has a copy of its data.
+  // A standalone server needs a different fix, because no other server has a copy of its data.
   const isStandalone = tallies.of("stand-alone").some((one) => one.stream === stream);
   return findingFromLogs("error", [sid], seen, {
     kind: "database",
@@ -27,11 +22,7 @@ export function toDatabaseFinding(
   });
 }
 
-/**
- * Builds a `disk-failed` finding.
- *
- * @param runs whether the server keeps running and retries
- */
+/** `runs` says whether the server keeps running and retries. */
 export function toDiskFinding(
   sids: readonly number[],
   seen: readonly Occurrence[],
@@ -43,12 +34,7 @@ export function toDiskFinding(
   return findingFromLogs("error", sids, seen, { kind: "disk-failed", ...detail });
 }
 
-/**
- * Returns the first disk error anywhere in a log file, or null.
- *
- * An exception normally appears right below its log message. If the user has sorted the file's lines, it can be
- * anywhere, so the whole file is searched.
- */
+/** If the user has sorted a log's lines, an exception can be anywhere in the file, not only below its message. */
 export function findDetachedDiskError({ first: { file } }: Occurrence, { tallies }: Facts): string | null {
   return tallies.of("disk-error").find(({ first }) => first.file === file)?.first.text ?? null;
 }

@@ -1,5 +1,3 @@
-/** Language-independent helpers for the instructions on how to recover lost data. */
-
 import { epochOf } from "../../zxid.ts";
 import type { Finding } from "../model/finding.ts";
 
@@ -16,12 +14,10 @@ export function numberSteps(steps: readonly string[]): string {
 }
 
 /**
- * Returns a way to recognize the data files that a server wrote after a leader overwrote its data. The user must remove
- * these new files to recover the old data.
- *
- * - `above`: the zxid in a new file's name is higher than this (hexadecimal). Used if the old data has epoch 0, as on a
- *   standalone server. A leader's epoch is at least 1, so its zxids are certain to be higher.
- * - `since`: new files were modified at or after this time. Null if the log has no timestamps.
+ * Says how to recognize the files that a server wrote after a leader overwrote its data.
+ * - `above`: their zxid is higher than this (hexadecimal). Old data of epoch 0 allows this: a leader's epoch is at
+ * least 1.
+ * - `since`: they were modified at or after this time. Null if the log has no timestamps.
  */
 export function findNewFiles({ had, last }: Overwritten): { above: string } | { since: string | null } {
   const zxid = BigInt(had);

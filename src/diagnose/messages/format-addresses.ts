@@ -1,21 +1,17 @@
-/**
- * Returns "127.0.1.1" for "zk2/127.0.1.1:3888". Returns undefined if the address is not loopback, or if the host is
- * localhost.
- */
+/** Returns "127.0.1.1" for "zk2/127.0.1.1:3888", and undefined for localhost. */
 export function loopbackOf(address: string): string | undefined {
   return /^(?!localhost)[a-z][^/]*\/(127\.[\d.]+)/i.exec(address)?.[1];
 }
 
-/** Matches a wildcard address. A server that connects to such an address reaches its own host. */
+/** A server that connects to such an address reaches its own host. */
 export const wildcardAddress = /(?:^|\/)(?:0\.0\.0\.0|\[::\]|\[0(?::0){7}\]):/;
 
-/** Suggests two different ports for a `server.N` line that has `port` twice. Example: 2888 gives "2888:3888". */
+/** For a `server.N` line that has `port` twice. */
 export function suggestPortPair(port: number): string {
   const apart = port < 64_000 ? 1000 : -1000;
   return port === 3888 ? "2888:3888" : `${port}:${port + apart}`;
 }
 
-/** Returns whether a host name looks like that of a Kubernetes pod. */
 export function isPodHost(host: string): boolean {
   return /\.svc\b|-headless\b/.test(host);
 }
@@ -33,7 +29,7 @@ export function privilegedPortOf(address: string): number | undefined {
   return port < 1024 ? port : undefined;
 }
 
-/** An example setting for each kind of port, with a port number that needs no root privileges. */
+/** Examples that need no root privileges. */
 export const portSettings = {
   client: "clientPort=2181",
   admin: "admin.serverPort=8080",

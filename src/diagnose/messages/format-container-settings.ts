@@ -1,11 +1,6 @@
 import type { FindingOf } from "../model/read-finding-fields.ts";
 
-/**
- * Formats a server list in the syntax that a Docker image expects.
- *
- * @param idVariable the image's variable for the server id, such as ZOO_SERVER_ID. It identifies the image.
- * @param servers the hosts. A host without ports gets 2888:3888.
- */
+/** `idVariable`, such as ZOO_SERVER_ID, identifies the Docker image. */
 export function formatImageServerList(idVariable: string, servers: readonly string[]): string {
   const places = servers.map((server) => (server.includes(":") ? server : `${server}:2888:3888`));
   if (idVariable === "ZOOKEEPER_SERVER_ID") return places.join(";");
@@ -13,19 +8,15 @@ export function formatImageServerList(idVariable: string, servers: readonly stri
   return places.map((place, at) => `server.${at + 1}=${place};2181`).join(" ");
 }
 
-/**
- * Turns `["zk1:2181", "zk2:2181"]` into `["zk1", "zk2"]`, for a suggested server list. Returns [] if a host occurs
- * twice, because the suggestion gives every server the same ports.
- */
+/** Returns [] if a host occurs twice, because a suggested server list gives every server the same ports. */
 export function hostsIn(listed: readonly string[] = []): string[] {
   const hosts = [...new Set(listed.map((one) => one.replace(/:\d+$/, "")))];
   return hosts.length === listed.length ? hosts : [];
 }
 
-/** The setting of Bitnami's Helm chart that lists the allowed four-letter commands, such as `mntr`. */
+/** A setting of Bitnami's Helm chart. */
 export const helmWhitelistKey = "fourlwCommandsWhitelist";
 
-/** Formats a Compose line such as `ZOO_4LW_COMMANDS_WHITELIST: "srvr, mntr"`. The default, srvr, is always included. */
 export function formatWhitelistSetting(variable: string, commands: readonly string[]): string {
   const all = [...new Set(["srvr", ...commands])];
   return variable === "KAFKA_OPTS"
@@ -33,10 +24,6 @@ export function formatWhitelistSetting(variable: string, commands: readonly stri
     : `${variable}: "${all.join(", ")}"`;
 }
 
-/**
- * Returns a corrected server list for a Docker image, such as `ZOO_SERVERS="…"`. If no addresses are known, it lists
- * the placeholders HOST1, HOST2 and HOST3.
- */
 export function formatCorrectedServerList({ name, id, addresses }: FindingOf<"bad-variable">): string {
   return `${name}="${formatImageServerList(id, addresses.length > 0 ? addresses : ["HOST1", "HOST2", "HOST3"])}"`;
 }

@@ -1,5 +1,3 @@
-/** English phrases that the messages of several topics share. */
-
 import { formatServerRanges } from "../../messages/format-server-lists.ts";
 import { list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
@@ -18,11 +16,10 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
   text: "another protocol",
 };
 
-/** The "effect" text of a finding, for a failure that ended when the server restarted. */
 export const servedAfterRestart =
   "The server was unavailable until it restarted. After the restart, the server served clients again.";
 
-/** Returns advice for restoring a broken election connection, where votes sent by `from` do not reach `to`. */
+/** Votes sent by `from` do not reach `to`. */
 export function reconnectFix(from: readonly number[], to: readonly number[]): string {
   return numberSteps([
     `Check that ${servers(from)} can connect to ${servers(to)} on the election port (3888 by default). Also check the opposite direction.`,
@@ -47,20 +44,17 @@ export const hearsOnlyItself = "Each server receives only its own vote, so no le
 export const Servers = (sids: readonly number[]) =>
   sids.length === 0 ? "A server" : `${pluralForm(sids, "Server", "Servers")} ${servers(sids)}`;
 
-/** Chooses the singular or plural verb for these servers. An empty list means "a server", so it is singular. */
+/** An empty list means "a server", so it is singular. */
 export const verb = (sids: readonly number[], one: string, many: string) =>
   pluralForm(Math.max(1, sids.length), one, many);
 
-/**
- * Returns the subject of a sentence about these servers, such as "S1 and S2". Returns "The server" if `sids` is empty.
- */
 export const subject = (sids: readonly number[]) => (sids.length === 0 ? "The server" : servers(sids));
 
 export const first = (sids: readonly number[]) => (sids[0] === undefined ? "A server" : `S${sids[0]}`);
 
 export const leaderName = (leader: number | null) => (leader === null ? "the leader" : `leader S${leader}`);
 
-/** Formats a duration, as in "800 ms", "3.9 s", "1 min 20 s" and "6 h 30 min". */
+/** As in "800 ms", "3.9 s", "1 min 20 s" and "6 h 30 min". */
 export function duration(ms: number): string {
   const seconds = Math.round(ms / 1000);
   if (ms < 1000) return `${ms} ms`;
@@ -71,16 +65,12 @@ export function duration(ms: number): string {
   return `${Math.floor(minutes / 60)} h${minutes % 60 === 0 ? "" : ` ${minutes % 60} min`}`;
 }
 
-/** Returns the time of day in a timestamp. */
 export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
 
-/** Formats how many servers or groups are available, with the unit: "2 of 3 voting servers", "1 of 3 server groups". */
 export const countSupport = (support: Support) =>
   `${support.have} of ${plural(support.of, support.unit === "votes" ? "voting server" : "server group")}`;
 
-/**
- * Says whether the remaining servers are still a quorum. Returns "" if no server is absent, or the quorum is unknown.
- */
+/** Returns "" if no server is absent, or the quorum is unknown. */
 function quorumStateText({ without, left, support, elsewhere, leader }: QuorumState): string {
   if (without.length === 0 || support.guessed) return "";
   if (elsewhere.length > 0 && support.have < support.need) {
@@ -106,20 +96,13 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
   return `${stillQuorum}, and can tolerate ${plural(spare, "more failure")}.`;
 }
 
-/** Appends a sentence to `text` that says whether the remaining servers still form a quorum. */
 export const withQuorumState = (text: string, standing: QuorumState) =>
   `${text}. ${quorumStateText(standing)}`.trimEnd();
 
-/**
- * Picks the servers from `sids` that the diagnose report describes as unable to vote.
- *
- * If the remaining servers have no quorum, some of `sids` may have formed a quorum of their own (`elsewhere`). Those
- * may still be voting, so they are left out.
- */
+/** If the rest has no quorum, servers that may have formed their own (`elsewhere`) may still be voting. */
 export const findUnableToVote = (sids: readonly number[], { elsewhere, support }: QuorumState) =>
   support.guessed || support.have >= support.need ? sids : sids.filter((sid) => !elsewhere.includes(sid));
 
-/** Says which of the servers `sids` cannot vote, and whether the remaining servers still form a quorum. */
 export function cannotVoteText(sids: readonly number[], standing: QuorumState): string {
   const absent = findUnableToVote(sids, standing);
   return absent.length === 0 ? quorumStateText(standing) : withQuorumState(`${servers(absent)} cannot vote`, standing);
@@ -133,12 +116,8 @@ export const openPortCommands: Readonly<Record<FirewallTool, (ports: readonly nu
     `iptables -I INPUT -p tcp -m multiport --dports ${ports.join(",")} -j ACCEPT, and save the rules`,
 };
 
-/** The default quorum and election ports. */
 export const usualPorts = [2888, 3888];
 
-/**
- * Returns advice with a firewall command that opens `blockedPorts`, or `requiredPorts` if none are known to be blocked.
- */
 export const openPortsFix = (
   requiredPorts: readonly number[] = usualPorts,
   by: FirewallTool = "firewalld",
@@ -148,32 +127,25 @@ export const openPortsFix = (
     ? openPortCommands[by](blockedPorts.length > 0 ? blockedPorts : requiredPorts)
     : `for the election port, run ${openPortCommands[by](requiredPorts)}. Then do the same for the quorum port (the first port in the server lines)`;
 
-/** Returns the fix for unreachable servers, depending on whether their hosts answer a ping. */
 export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
   pinged === "none"
     ? `${servers(sids)} ${pluralForm(sids, "does", "do")} not answer a ping. Check whether the ${pluralForm(sids, "host is off or has", "hosts are off or have")} a new address (ip addr), and correct /etc/hosts if needed.`
     : `${servers(sids)} ${pluralForm(sids, "answers", "answer")} a ping, so a firewall or security group probably blocks the connection. Open the election and quorum ports on ${servers(sids)}: ${openPortsFix(open)}.`;
 
-/** Returns advice for finding out why servers are unreachable, when their firewalls are already ruled out. */
 export const noFirewallHint = (sids: readonly number[]) =>
   `The firewall of ${servers(sids)} is off, so that firewall is not the cause. Check that the ${pluralForm(sids, "host answers", "hosts answer")} a ping, and that the address in the quoted line is correct (/etc/hosts). Then check the network between the servers (security groups, virtual machine networks).`;
 
-/**
- * Returns advice for a "no route to host" error. Despite its name, the error can come from a firewall: firewalld
- * rejects connections this way.
- */
+/** Despite its name, "no route to host" can come from a firewall: firewalld rejects connections this way. */
 export const noRouteHint = (sids: readonly number[], isFirewallOff?: true, open?: readonly number[]) =>
   isFirewallOff
     ? noFirewallHint(sids)
     : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up. If the host answers a ping, a firewall probably blocks the connection. In that case, open the election and quorum ports: ${openPortsFix(open)}.`;
 
-/** Lists servers and hosts, as in "S1, S2 and zk3". Returns "a machine" if there are none. */
 export function serversAndHosts(sids: readonly number[], hosts: readonly string[]): string {
   const all = [...formatServerRanges(sids, " to "), ...hosts];
   return all.length === 0 ? "a machine" : list(all);
 }
 
-/** For each reason why a server fails to start, the text that says how to fix it. */
 export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   sources:
     "Install the binary package, not the source package. The name of ZooKeeper's binary package ends in -bin.tar.gz. The name of Kafka's binary package starts with kafka_2.",
@@ -223,7 +195,6 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   other: "Correct the problem shown in the quoted log line, then start the server again.",
 };
 
-/** Where to find ZooKeeper's log if a supervisor, such as Monit, starts the server. */
 export const serverLogLocations: Readonly<Record<Supervisor, string>> = {
   Exhibitor: "zookeeper.out, in the ZooKeeper folder or in the folder where Exhibitor was started",
   Supervisor: "supervisorctl tail -100000 zookeeper",

@@ -1,5 +1,3 @@
-/** Simplified Chinese phrases that the messages of several topics share. */
-
 import { list, servers } from "../../messages/grammar.zh-CN.ts";
 import type { ForeignProtocol } from "../model/finding-types/connection-problems.ts";
 import type { FirewallTool } from "../model/finding-types/host-problems.ts";
@@ -10,13 +8,9 @@ import { numberSteps } from "./data-recovery-steps.ts";
 import { findUnableToVote, openPortCommands, usualPorts } from "./phrases.en.ts";
 import { replaceContainer, restart } from "./procedures.zh-CN.ts";
 
-/** The "effect" text of a finding, for a failure that ended when the server restarted. */
 export const servedAfterRestart = "该服务器在重启之前不可用，重启之后恢复了服务。";
 
-/**
- * Returns server names for use in a Chinese sentence, such as "S1、S2 ". The trailing space is the usual gap between
- * Latin letters and Chinese characters.
- */
+/** The trailing space, here and below, is the usual gap between Latin letters and Chinese characters. */
 export const allServerNames = (sids: readonly number[]) =>
   sids.length === 0 ? firstServerName(sids) : `${servers(sids)} `;
 
@@ -27,7 +21,6 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
   text: "其他协议",
 };
 
-/** Returns advice for restoring a broken election connection, where votes sent by `from` do not reach `to`. */
 export function reconnectFix(from: readonly number[], to: readonly number[]): string {
   return numberSteps([
     `检查 ${servers(from)} 与 ${servers(to)} 之间的选举端口（默认 3888）双向是否都能连通。`,
@@ -51,18 +44,12 @@ export const isMutual = (sids: readonly number[], peers: readonly number[]) =>
 
 export const hearsOnlyItself = "每台服务器都只收到自己的选票，选不出 Leader。";
 
-/** Names the first server, with a trailing space because Chinese text follows: 「S1 」. */
 export const firstServerName = (sids: readonly number[]) => (sids.length === 0 ? "某台服务器" : `S${sids[0]} `);
 
-/**
- * Returns the subject of a sentence about these servers, such as 「S1、S2 」. Returns 「该服务器」 (the server) if `sids` is
- * empty.
- */
 export const subject = (sids: readonly number[]) => (sids.length === 0 ? "该服务器" : `${servers(sids)} `);
 
 export const leaderName = (leader: number | null) => (leader === null ? "Leader" : `Leader S${leader}`);
 
-/** Formats a duration, as in 「800 ms」, 「3.9 秒」, 「1 分 20 秒」 and 「6 小时 30 分」. */
 export function duration(ms: number): string {
   const seconds = Math.round(ms / 1000);
   if (ms < 1000) return `${ms} ms`;
@@ -73,10 +60,8 @@ export function duration(ms: number): string {
   return `${Math.floor(minutes / 60)} 小时${minutes % 60 === 0 ? "" : ` ${minutes % 60} 分`}`;
 }
 
-/** Returns the time of day in a timestamp. */
 export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
 
-/** Says whether the remaining servers are still a quorum. */
 function quorumStateText({ without, left, support, elsewhere, leader }: QuorumState): string {
   if (without.length === 0 || support.guessed) return "";
   if (elsewhere.length > 0 && support.have < support.need) {
@@ -99,7 +84,7 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
   return `${servers(left)} 仍然过半，还能再容忍 ${spare} 台故障`;
 }
 
-/** Puts a sentence in the past by adding 「此前」 (earlier), because Chinese verbs have no tense. */
+/** Chinese verbs have no tense, so 「此前」 (earlier) marks the past. */
 export const inPast = (text: string) => `此前${/^[A-Z]/.test(text) ? " " : ""}${text}`;
 
 export const withQuorumState = (text: string, standing: QuorumState) => {
@@ -107,7 +92,6 @@ export const withQuorumState = (text: string, standing: QuorumState) => {
   return more === "" ? `${text}。` : `${text}。${more}。`;
 };
 
-/** Says which of the servers `sids` cannot vote, and whether the remaining servers still form a quorum. */
 export function cannotVoteText(sids: readonly number[], standing: QuorumState): string {
   const absent = findUnableToVote(sids, standing);
   return absent.length === 0
@@ -115,7 +99,6 @@ export function cannotVoteText(sids: readonly number[], standing: QuorumState): 
     : withQuorumState(`${servers(absent)} 不能投票`, standing);
 }
 
-/** Returns the Chinese instructions for opening ZooKeeper's ports in a firewall. */
 export const openPortsFix = (
   requiredPorts: readonly number[] = usualPorts,
   by: FirewallTool = "firewalld",
@@ -128,29 +111,19 @@ export const openPortsFix = (
   return isAll ? commands : `${commands}；这只开放了选举端口，还要同样开放 quorum 端口，即 server 行中的第一个端口`;
 };
 
-/** Returns the fix for unreachable servers, depending on whether their hosts answer a ping. */
 export const pingHint = (sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
   pinged === "none"
     ? `${servers(sids)} ping 不通。检查主机是否已关机，或地址是否已改变（ip addr）；必要时改正 /etc/hosts。`
     : `${servers(sids)} 能 ping 通，所以很可能是防火墙或安全组拦截了连接。在 ${servers(sids)} 上开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
 
-/** Returns advice for finding out why servers are unreachable, when their firewalls are already ruled out. */
 export const noFirewallHint = (sids: readonly number[]) =>
   `${servers(sids)} 的防火墙已关闭，所以另有原因。检查主机能否 ping 通，所引行中的地址是否正确（/etc/hosts），再检查中间的网络（安全组、虚拟机网络）。`;
 
-/**
- * Returns advice for a "no route to host" error. Despite its name, the error can come from a firewall: firewalld
- * rejects connections this way.
- */
 export const noRouteHint = (sids: readonly number[], isFirewallOff?: true, open?: readonly number[]) =>
   isFirewallOff
     ? noFirewallHint(sids)
     : `检查 ${servers(sids)} 是否在线。如果能 ping 通，很可能是防火墙拦截了连接：开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
 
-/**
- * Lists servers and hosts, with a trailing space because Chinese text follows. Returns 「某台机器」 (a machine) if there are
- * none.
- */
 export function serversAndHosts(sids: readonly number[], hosts: readonly string[]): string {
   const all = [...(sids.length > 0 ? [servers(sids)] : []), ...hosts];
   return all.length === 0 ? "某台机器" : `${list(all)} `;
@@ -198,7 +171,6 @@ export const abortFixes: Readonly<Record<AbortProblem, string>> = {
   other: "解决所引行中提到的问题，再启动服务器。",
 };
 
-/** Where to find ZooKeeper's log if a supervisor, such as Monit, starts the server. */
 export const serverLogLocations: Readonly<Record<Supervisor, string>> = {
   Exhibitor: "ZooKeeper 的目录或启动 Exhibitor 的目录中的 zookeeper.out",
   Supervisor: "supervisorctl tail -100000 zookeeper",

@@ -8,10 +8,7 @@ import { formatServerRanges } from "../../messages/format-server-lists.ts";
 import { list, pluralForm, servers } from "../../messages/grammar.en.ts";
 import { findNewFiles, numberSteps, type Overwritten } from "./data-recovery-steps.ts";
 
-/**
- * The phrase for a server's two data folders. Always name both, because the snapshots and the transaction logs belong
- * together. For example, a server does not start if it has transaction logs but no snapshot.
- */
+/** Always name both folders: a server does not start if it has transaction logs but no snapshot. */
 const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
 
 const askMode = "echo srvr | nc HOST 2181";
@@ -19,19 +16,15 @@ const askMode = "echo srvr | nc HOST 2181";
 const newerWritesWarning =
   "Restoring the old data undoes all writes made since the loss. Only the safety copies that you make below will still have those writes.";
 
-/** Names the servers of a finding: "S1", "S1 and zk3", or "the affected server" if the input does not identify any. */
 export function nameServers(sids: readonly number[], hosts: readonly string[] = []): string {
   return list([...formatServerRanges(sids, " to "), ...hosts]) || "the affected server";
 }
 
-/** Ends a sentence such as "Restart S1 and S2". Restarting one server at a time keeps the quorum. */
+/** Ends a sentence such as "Restart S1 and S2". */
 export const oneAtATime =
   "one at a time. If the ensemble has a leader, wait for each server to rejoin before you restart the next";
 
-/**
- * Returns an instruction such as "restart S1", with advice on how to keep the quorum. The caller must add the final
- * ".".
- */
+/** The caller must add the final ".". */
 export function restart(sids: readonly number[]): string {
   const name = nameServers(sids);
   return sids.length > 1
@@ -39,11 +32,7 @@ export function restart(sids: readonly number[]): string {
     : `restart ${name}. Caution: if ${name} is serving clients, make sure that the other servers form a quorum before you restart`;
 }
 
-/**
- * Returns the steps to replace the data of servers with the leader's data, while the ensemble keeps serving.
- *
- * @param change a step to take while the server is stopped
- */
+/** The ensemble keeps serving meanwhile. `change` is a step to take while the server is stopped. */
 export function resyncFromLeader(
   sids: readonly number[],
   { hosts = [] as readonly string[], change = "" } = {},
@@ -88,11 +77,6 @@ export function rebuildFrom(source: number | string, change = ""): string {
   ]);
 }
 
-/**
- * Returns instructions for combining separate servers into one ensemble. Only one server's data is kept.
- *
- * @param change tells the user how to correct the configuration
- */
 export function joinServers(change: string): string {
   return `ZooKeeper cannot merge the data of several servers. Build the ensemble from one server's data:${rebuildFrom(
     "Choose the server whose data you want to keep. This is the source server.",
@@ -100,15 +84,10 @@ export function joinServers(change: string): string {
   )}`;
 }
 
-/**
- * Appends a warning to the advice `fix`: if the servers already hold data, changing the configuration is not enough.
- * Also appends the steps for rebuilding the ensemble from one server's data.
- */
 export function addStepsForExistingData(fix: string): string {
   return `${fix}\nIf the servers already hold data, do not simply change the configuration and restart. ${joinServers("Change the configuration as described above.")}`;
 }
 
-/** Returns the steps to restore lost data from a backup, an old disk or another server. */
 export function restoreLostData(): string {
   return `${newerWritesWarning} Restore the data as follows:${rebuildFrom(
     "Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup.",
@@ -116,7 +95,6 @@ export function restoreLostData(): string {
   )}`;
 }
 
-/** Returns the steps to recover data that a leader overwrote, using the server's older files. */
 export function rescueOverwritten(finding: Overwritten): string {
   const [sid = 0] = finding.sids;
   const files = findNewFiles(finding);
@@ -135,9 +113,6 @@ export function rescueOverwritten(finding: Overwritten): string {
   return `Act now: the older files of S${sid} hold the data until they are purged. ${newerWritesWarning}${steps}${mixed}`;
 }
 
-/**
- * Returns numbered instructions: stop the servers, back up their data folders, make the `change`, and start them again.
- */
 function changeFiles(sids: readonly number[], change: string): string {
   const name = nameServers(sids);
   return numberSteps([
@@ -148,7 +123,7 @@ function changeFiles(sids: readonly number[], change: string): string {
   ]);
 }
 
-/** Returns the steps to remove transaction logs of 0 bytes. `files` has their names, if they are known. */
+/** `files` has the names of the logs, if they are known. */
 export function removeEmptyLogs(sids: readonly number[], files?: readonly string[]): string {
   const name = nameServers(sids);
   return files
@@ -156,20 +131,14 @@ export function removeEmptyLogs(sids: readonly number[], files?: readonly string
     : `Remove the empty file:${changeFiles(sids, `On ${name}, remove only the empty log.* file from version-2.`)}`;
 }
 
-/** Returns the steps to move snapshots to dataDir and transaction logs to dataLogDir. */
 export function sortDataFiles(sids: readonly number[]): string {
   return `Put each file into the right folder:${changeFiles(sids, `On ${nameServers(sids)}, move log.* to the version-2 folder in dataLogDir, and snapshot.* to the one in dataDir. If all files are in dataDir, you can remove dataLogDir from zoo.cfg instead.`)}`;
 }
 
-/**
- * Returns instructions for starting a server whose transaction log has a gap. The workaround is to start it once with
- * an older ZooKeeper release, which ignores gaps.
- */
 export function loadLogWithGap(sids: readonly number[]): string {
   return `ZooKeeper 3.9.3 and earlier load a transaction log even if it has a gap, and then write a new snapshot. The missing transactions stay lost. Start the server once with such a version:${changeFiles(sids, `Switch ${nameServers(sids)} to 3.9.3, or to its previous version, for one start.`)}`;
 }
 
-/** Returns the steps to restore a standalone server, which has no peer to copy data from. */
 export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { isLogDamaged: boolean }): string {
   const name = nameServers(sids);
   const withoutBackup = isLogDamaged
@@ -178,16 +147,12 @@ export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { i
   return `No other server has this data, so restore a backup:${changeFiles(sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
 }
 
-/**
- * Instructions for a safe start order when some servers have lost their data. The servers that still have data start
- * first, so that an empty server cannot be elected.
- */
+/** The servers that still have data start first, so that an empty server cannot be elected. */
 const startEmptyServersLast = [
   "Start every server that has data, if not running. Then start only as many of the empty servers as are needed for a quorum: more could elect a leader without the data.",
   `Wait until there is a leader (${askMode}), then start the remaining servers.`,
 ];
 
-/** Returns the steps to move a dataDir out of a folder that the system cleans up. */
 export function moveDataDir(sids: readonly number[]): string {
   const name = nameServers(sids);
   return numberSteps([
@@ -198,7 +163,6 @@ export function moveDataDir(sids: readonly number[]): string {
   ]);
 }
 
-/** Returns the steps to give separate folders to servers that share a dataDir. */
 export function separateDataDirs(sids: readonly number[], folder: string): string {
   const names = sids.length < 2 ? "the servers that share the folder" : servers(sids);
   return numberSteps([
@@ -211,10 +175,7 @@ export function separateDataDirs(sids: readonly number[], folder: string): strin
   ]);
 }
 
-/**
- * Returns the steps to stop a standalone server that blocks the client port of an ensemble member. `log` is the
- * standalone server's log file.
- */
+/** For a standalone server that blocks the client port of an ensemble member. */
 export function replaceStandalone(sids: readonly number[], log: string): string {
   const name = nameServers(sids);
   return `What clients wrote to the standalone server is not in the ensemble.${numberSteps([
@@ -224,10 +185,6 @@ export function replaceStandalone(sids: readonly number[], log: string): string 
   ])}\nContinue only if the two servers share their folders. ${resyncFromLeader(sids)}`;
 }
 
-/**
- * Returns instructions for making the server with the newest data the leader. The user restarts the current leader,
- * which triggers an election.
- */
 export function electNewestData(leaders: readonly number[]): string {
   return numberSteps([
     `On every server, copy the ${folders} to a safe place.`,
@@ -236,10 +193,8 @@ export function electNewestData(leaders: readonly number[]): string {
 }
 
 /**
- * Returns instructions for creating the empty databases of a new ensemble with `db.autocreate=false`.
- *
- * The user creates the marker file `initialize` by hand. zkServer-initialize.sh would put it in dataDir, but ZooKeeper
- * looks for it in dataLogDir (`FileTxnSnapLog.restore`).
+ * For `db.autocreate=false`. zkServer-initialize.sh would put the marker file in dataDir, but ZooKeeper looks for it in
+ * dataLogDir (`FileTxnSnapLog.restore`).
  */
 export function initializeEnsemble(): string {
   return numberSteps([
@@ -251,7 +206,6 @@ export function initializeEnsemble(): string {
   ]);
 }
 
-/** Returns the steps to replace a Docker container without losing the data inside it. */
 export function replaceContainer(): string {
   return numberSteps([
     "Copy dataDir and dataLogDir from the container to a safe place (docker cp).",
@@ -261,10 +215,7 @@ export function replaceContainer(): string {
   ]);
 }
 
-/**
- * Returns the steps to free disk space. They warn against deleting files by hand, because even the oldest transaction
- * log may hold the newest writes.
- */
+/** Warns against deleting files by hand, because even the oldest transaction log may hold the newest writes. */
 export function freeDiskSpace(sids: readonly number[], hosts: readonly string[] = []): string {
   const name = nameServers(sids, hosts);
   return `Add disk space on ${name} (df -h; df -i for inodes). Do not delete files in version-2 by hand: even the oldest log.* file may be needed. To free space there:${numberSteps(

@@ -1,7 +1,4 @@
-/**
- * Chinese instructions for moving or removing a server's data. `./procedures.en.ts` gives the reasons
- * for the steps.
- */
+/** `./procedures.en.ts` gives the reasons for the steps. */
 
 import { list, servers } from "../../messages/grammar.zh-CN.ts";
 import { findNewFiles, numberSteps, type Overwritten } from "./data-recovery-steps.ts";
@@ -10,19 +7,14 @@ const folders = "version-2 目录（dataDir 下的；如果设置了 dataLogDir�
 
 const askMode = "echo srvr | nc HOST 2181";
 
-/**
- * Returns server names for use in a Chinese sentence, such as " S1、S2 ". The spaces separate the Latin letters from the
- * Chinese characters around them.
- */
+/** The spaces separate the Latin letters from the Chinese characters around them. */
 export function nameServers(sids: readonly number[], hosts: readonly string[] = []): string {
   const names = list([...(sids.length > 0 ? [servers(sids)] : []), ...hosts]);
   return names === "" ? "出问题的服务器" : ` ${names} `;
 }
 
-/** The advice that follows "restart the servers", so that the ensemble keeps its quorum. */
 export const oneAtATime = "（集群有 Leader 时，等上一台重新加入后再重启下一台）";
 
-/** Returns an instruction such as "restart S1" in Chinese, with advice on how to keep the quorum. */
 export function restart(sids: readonly number[]): string {
   const name = nameServers(sids);
   return sids.length > 1
@@ -30,10 +22,6 @@ export function restart(sids: readonly number[]): string {
     : `重启${name.trimEnd()}（如果${name}正在提供服务，先确认其余服务器仍然过半）`;
 }
 
-/**
- * Returns instructions for emptying the given servers, so that they copy fresh data from the leader. The rest of the
- * ensemble keeps serving clients.
- */
 export function resyncFromLeader(
   sids: readonly number[],
   { hosts = [] as readonly string[], change = "" } = {},
@@ -53,11 +41,6 @@ export function resyncFromLeader(
   )}`;
 }
 
-/**
- * Returns instructions for replacing the data of all servers with one server's data.
- *
- * @param source the id of the server whose data is kept, or a sentence that tells the user how to choose that server
- */
 export function rebuildFrom(source: number | string, change = ""): string {
   const name = typeof source === "number" ? ` S${source} ` : "源服务器";
   return numberSteps([
@@ -72,11 +55,6 @@ export function rebuildFrom(source: number | string, change = ""): string {
   ]);
 }
 
-/**
- * Returns Chinese instructions for forming one ensemble from servers that hold different data.
- *
- * @param change the instruction that corrects the servers' configuration
- */
 export function joinServers(change: string): string {
   return `ZooKeeper 不能合并多台服务器的数据。请以其中一台的数据为准组建集群：${rebuildFrom(
     "选定要保留数据的那台服务器，下面称为源服务器。",
@@ -84,15 +62,10 @@ export function joinServers(change: string): string {
   )}`;
 }
 
-/**
- * Appends a warning to the advice `fix`: if the servers already hold data, changing the configuration is not enough.
- * Also appends the steps for rebuilding the ensemble from one server's data.
- */
 export function addStepsForExistingData(fix: string): string {
   return `${fix}\n如果这些服务器上已有数据，不要改完配置就直接重启。${joinServers("按上面的说明修改配置。")}`;
 }
 
-/** Returns the steps to restore lost data from a backup, an old disk or another server. */
 export function restoreLostData(): string {
   return `恢复出的数据不包含丢失之后的写入，这些写入只保留在下面步骤所做的备份中。恢复步骤如下：${rebuildFrom(
     "在其他服务器、旧磁盘或以前的备份中寻找丢失的数据；找不到就不要继续。以数据最新的那台为源服务器；如果使用旧磁盘或以前的备份，任选一台有投票权的服务器作为源服务器。",
@@ -100,7 +73,6 @@ export function restoreLostData(): string {
   )}`;
 }
 
-/** Returns the steps to recover data that a leader overwrote, using the server's older files. */
 export function rescueOverwritten(finding: Overwritten): string {
   const [sid = 0] = finding.sids;
   const files = findNewFiles(finding);
@@ -119,10 +91,6 @@ export function rescueOverwritten(finding: Overwritten): string {
   return `请立即处理：S${sid} 的旧文件在被自动清理之前还保存着数据。恢复出的数据不包含丢失之后的写入，这些写入只保留在下面步骤所做的备份中。${steps}${mixed}`;
 }
 
-/**
- * Returns Chinese instructions to stop a server, back up its data folders, carry out `change`, and start the server
- * again.
- */
 function changeFiles(sids: readonly number[], change: string): string {
   const name = nameServers(sids);
   return numberSteps([
@@ -133,7 +101,6 @@ function changeFiles(sids: readonly number[], change: string): string {
   ]);
 }
 
-/** Returns the steps to remove transaction logs of 0 bytes. `files` has their names, if they are known. */
 export function removeEmptyLogs(sids: readonly number[], files?: readonly string[]): string {
   const name = nameServers(sids);
   return files
@@ -141,20 +108,14 @@ export function removeEmptyLogs(sids: readonly number[], files?: readonly string
     : `删除空文件：${changeFiles(sids, `在${name}上，只从 version-2 目录删除那个空的 log.* 文件。`)}`;
 }
 
-/** Returns the steps to move snapshots to dataDir and transaction logs to dataLogDir. */
 export function sortDataFiles(sids: readonly number[]): string {
   return `把文件放回各自的目录：${changeFiles(sids, `在${nameServers(sids)}上，把 log.* 移到 dataLogDir 的 version-2 目录，把 snapshot.* 移到 dataDir 的 version-2 目录。如果所有文件都在 dataDir 中，也可以改为从 zoo.cfg 中去掉 dataLogDir。`)}`;
 }
 
-/**
- * Returns instructions for starting a server whose transaction log has a gap. The workaround is to start it once with
- * an older ZooKeeper release, which ignores gaps.
- */
 export function loadLogWithGap(sids: readonly number[]): string {
   return `即使事务日志中间有缺失，3.9.3 及以前的版本也能加载，并写出新的快照。缺少的事务无法找回。请用这样的版本启动一次：${changeFiles(sids, `把${nameServers(sids)}临时换成 3.9.3 或升级前的版本，用于下一次启动。`)}`;
 }
 
-/** Returns the steps to restore a standalone server, which has no peer to copy data from. */
 export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { isLogDamaged: boolean }): string {
   const name = nameServers(sids);
   const withoutBackup = isLogDamaged
@@ -163,16 +124,11 @@ export function restoreFromBackup(sids: readonly number[], { isLogDamaged }: { i
   return `其他服务器都没有这份数据，只能从备份恢复：${changeFiles(sids, `用以前的备份替换${name}的 version-2 目录。${withoutBackup}`)}`;
 }
 
-/**
- * Chinese instructions to start the servers that have data before the empty ones, so that an empty server is not
- * elected.
- */
 const startEmptyServersLast = [
   "先启动所有有数据但还没有运行的服务器。再启动没有数据的服务器，数量以刚好过半为准：启动得更多，就可能选出没有数据的 Leader。",
   `等到选出 Leader（${askMode}），再启动其余服务器。`,
 ];
 
-/** Returns the steps to move a dataDir out of a folder that the system cleans up. */
 export function moveDataDir(sids: readonly number[]): string {
   const name = nameServers(sids);
   return numberSteps([
@@ -183,7 +139,6 @@ export function moveDataDir(sids: readonly number[]): string {
   ]);
 }
 
-/** Returns the steps to give separate folders to servers that share a dataDir. */
 export function separateDataDirs(sids: readonly number[], folder: string): string {
   const names = sids.length < 2 ? "共用该目录的服务器" : ` ${servers(sids)} `;
   return numberSteps([
@@ -196,10 +151,6 @@ export function separateDataDirs(sids: readonly number[], folder: string): strin
   ]);
 }
 
-/**
- * Returns the steps to stop a standalone server that blocks the client port of an ensemble member. `log` is the
- * standalone server's log file.
- */
 export function replaceStandalone(sids: readonly number[], log: string): string {
   const name = nameServers(sids);
   return `客户端写到单机服务器的数据不在集群中。${numberSteps([
@@ -209,7 +160,6 @@ export function replaceStandalone(sids: readonly number[], log: string): string 
   ])}\n只有两者共用目录时才继续。${resyncFromLeader(sids)}`;
 }
 
-/** Returns the steps to force an election, which the server with the newest data wins. */
 export function electNewestData(leaders: readonly number[]): string {
   return numberSteps([
     `在每台服务器上，把 ${folders}备份到安全的位置。`,
@@ -217,7 +167,6 @@ export function electNewestData(leaders: readonly number[]): string {
   ]);
 }
 
-/** Returns the steps to create the empty databases of a new ensemble that has `db.autocreate=false`. */
 export function initializeEnsemble(): string {
   return numberSteps([
     "停止所有服务器。",
@@ -228,7 +177,6 @@ export function initializeEnsemble(): string {
   ]);
 }
 
-/** Returns the steps to replace a Docker container without losing the data inside it. */
 export function replaceContainer(): string {
   return numberSteps([
     "把容器中的 dataDir 和 dataLogDir 备份到安全的位置（docker cp）。",
@@ -238,7 +186,6 @@ export function replaceContainer(): string {
   ]);
 }
 
-/** Returns the steps to free disk space with zkCleanup.sh. */
 export function freeDiskSpace(sids: readonly number[], hosts: readonly string[] = []): string {
   const name = nameServers(sids, hosts);
   return `为${name}增加磁盘空间（df -h；inode 用 df -i 查看）。不要手工删除 version-2 中的文件：最旧的 log.* 文件也可能还有用。要清理该目录：${numberSteps(

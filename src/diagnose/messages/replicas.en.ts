@@ -1,5 +1,3 @@
-/** English phrases for replicas: several containers that start from one definition. */
-
 import type { Scaled } from "../../formats/containers/compose-servers.ts";
 import type { Setup } from "../../formats/containers/find-image.ts";
 import { formatImageServerList } from "./format-container-settings.ts";
@@ -8,9 +6,6 @@ export function copiesOf({ as, name }: Scaled): string {
   return `${as === "service" ? "containers" : "pods"} of ${name}`;
 }
 
-/**
- * Returns instructions for giving each replica its own server id, using the environment variables of the Docker image.
- */
 export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
   if (id === "")
     return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. ${uniqueReplicaIdsFix({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;

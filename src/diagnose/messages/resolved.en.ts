@@ -1,9 +1,3 @@
-/** Puts the heading of a finding in the past tense, for a problem that is over. */
-
-/**
- * Present and past forms of verbs. The `diagnose` report uses them to describe a resolved problem: "S1 cannot start"
- * becomes "S1 could not start".
- */
 const verbs: readonly (readonly [now: string, then: string])[] = [
   ["cannot", "could not"],
   ["can", "could"],
@@ -34,16 +28,11 @@ const verbs: readonly (readonly [now: string, then: string])[] = [
   ["writes", "wrote"],
 ];
 
-/** Regular expressions that match present-tense verbs, each with its past tense. */
 const patterns = verbs.map(
   ([now, then]) => [new RegExp(`(?<!\\b(?:not|to) )(?<![\\w./:@-])(?:${now})(?![\\w/@-]|[.:]\\w)`, "g"), then] as const,
 );
 
-/**
- * Rewrites the heading of a `diagnose` finding in the past tense, for a problem that is over.
- *
- * @param quoted the part of `text` that quotes a log, which is left unchanged
- */
+/** Rewrites a finding's heading for a problem that is over. `quoted`, the part that quotes a log, is left unchanged. */
 export function inPast(text: string, quoted: string): string {
   const at = quoted === "" ? -1 : text.indexOf(quoted);
   if (at >= 0) return `${inPast(text.slice(0, at), "")}${quoted}${inPast(text.slice(at + quoted.length), "")}`;

@@ -1,4 +1,4 @@
-/** The list of all `diagnose` rules. The report uses this order to break ties when it sorts the findings. */
+/** The report uses this order to break ties when it sorts the findings. */
 
 import { RuleSet } from "../engine/look-up-rules.ts";
 import { clientCutOffRule } from "./clients/client-cut-off-from-servers.ts";

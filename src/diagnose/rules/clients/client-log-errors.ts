@@ -42,8 +42,7 @@ function isReportedByServer(
   if (cause.kind === "client-log") return false;
   if (trouble === "unknown-user")
     return cause.kind === "client-refused" || (cause.kind === "mishap" && isLoginError(cause));
-  // Docker stops resolving a container's name when the container stops. So a client's failed name lookup can be the
-  // result of a server being down.
+  // Docker stops resolving a container's name when the container stops.
   if (trouble === "unresolved")
     return cause.severity === "error" && (hasTag(cause, "process-down") || cause.kind === "not-running");
   const affectsClients = cause.severity === "error" || cause.first !== null || cause.kind === "killed-by-hand";
@@ -56,7 +55,6 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
     const expiredSession = group.map((one) => matchExpiredSession(one, expired)).find(Boolean);
     const evidence = [...group.map((one) => one.evidence), ...(expiredSession ? [expiredSession.evidence] : [])];
     const [{ trouble, speaks, hadSession }] = group;
-    // True if the client's log shows why the client failed, and not just that the server did not answer.
     const isCauseKnown = isClientFault(trouble);
     const severity = isCauseKnown ? "error" : expiredSession ? "warning" : "note";
     const durations = {
@@ -74,11 +72,7 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
   });
 }
 
-/**
- * Drops client errors that only repeat a proxy's error.
- * In Strimzi's Kubernetes pods, a client connects to ZooKeeper through a proxy on localhost. When the proxy cannot
- * reach the servers, the client fails too, but only the proxy's log shows the cause.
- */
+/** In Strimzi's pods, a client connects through a proxy on localhost. Only the proxy's log shows why it fails. */
 function withoutProxied(clients: readonly ClientLog[]): readonly ClientLog[] {
   const usesLocalProxy = ({ trouble, servers }: ClientLog) =>
     /^(?:silent|closed)$/.test(trouble) && servers.length > 0 && servers.every(isOwnHost);

@@ -19,10 +19,10 @@ export const clientRefusedRule: Rule<"client-refused"> = {
   check: (facts) => [...findRefusedClients(facts), ...findFailedHandshakes(facts)],
 };
 
-/** Failed TLS handshakes are reported if there are at least this many. Fewer may come from a port scanner. */
+/** Fewer failed TLS handshakes may come from a port scanner. */
 const minFailures = 3;
 
-/** Matches handshake errors that are not about certificates: the client disconnected, or does not use TLS. */
+/** Not about certificates: the client disconnected, or does not use TLS. */
 const unrelatedErrors = /NotSslRecord|ClosedChannel|Connection (?:closed|reset)|handshake timed out/;
 
 function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
@@ -43,11 +43,10 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
       const seen = group.map((one) => one.seen);
       const sids = sidsOf(group.map(({ log }) => log));
       const finding = findingFromLogs("warning", sids, seen, { kind: "client-refused", plain: false, tls });
-      // Quote the "Caused by" line as evidence too. It is not part of `seen`, because every entry there counts as a
-      // failed TLS handshake.
+      // The "Caused by" line is not part of `seen`, because every entry there counts as a failed handshake.
       return { ...finding, evidence: [...finding.evidence.slice(0, 3), ...(reason ? [reason] : [])] };
     });
-  // Find the failed TLS handshakes that were logged without their exception, as happens at log level ERROR.
+  // At log level ERROR, a failed handshake is logged without its exception.
   const withoutException = tallies.of("client-handshake").filter(({ stream }) => {
     const log = logs.find((one) => one.stream === stream);
     return log?.tls.clients.length === 0 && tallies.of("netty-exception").every((one) => one.stream !== stream);
@@ -64,8 +63,7 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
 }
 
 function describeHandshake({ exceptionText, seen, reason }: FailedHandshake): ClientTls {
-  // If the server logs a TLS "fatal alert", the client ended the handshake, usually because it rejected the server's
-  // certificate.
+  // A "fatal alert" means that the client ended the handshake, usually because it rejected the certificate.
   const by = /fatal alert/i.test(exceptionText) ? "client" : "server";
   return {
     problem: classifyTlsError(exceptionText),
@@ -75,15 +73,11 @@ function describeHandshake({ exceptionText, seen, reason }: FailedHandshake): Cl
   };
 }
 
-/** Returns the message of the last exception in a line. */
 function messageIn({ text }: Evidence): string {
   return text.replace(/^.*(?:Exception|Error): (?=.)/, "");
 }
 
-/**
- * Minimum number of rejected client attempts to report. One or two may just come from a user who tries a command by
- * hand.
- */
+/** One or two may just come from a user who tries a command by hand. */
 const minRefusals = 3;
 
 function findRefusedClients({ tallies }: Facts): FindingOf<"client-refused">[] {

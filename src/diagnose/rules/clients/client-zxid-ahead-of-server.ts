@@ -22,15 +22,11 @@ function isOtherEpoch(text: string): boolean {
   return seen !== own;
 }
 
-/** Returns whether a "client rejected" log message shows that the server has no data (zxid 0x0). */
 function hasNoData(text: string): boolean {
   return /last zxid is 0x0\b/.test(text);
 }
 
-/**
- * Returns whether the client's zxid and the server's zxid in a log message are both in epoch 0. Only standalone servers
- * write data in epoch 0. Returns false if the server has no data.
- */
+/** Only standalone servers write data in epoch 0. */
 function areBothInEpochZero(text: string): boolean {
   const both = (zxidPair.exec(text) ?? []).slice(1);
   return !hasNoData(text) && both.length > 0 && both.every((zxid) => epochOf(BigInt(zxid)) === 0);
@@ -39,9 +35,8 @@ function areBothInEpochZero(text: string): boolean {
 function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[] {
   const all = tallies.of("client-ahead");
   const reported = all.filter(({ sid, first, last }) => {
-    // A client is often briefly ahead of a lagging server, so the problem normally has to last for `maxLagMs`. A short
-    // log excerpt cannot show that duration. In an excerpt, it is enough that the client's and the server's zxids have
-    // different epochs.
+    // A client is often briefly ahead of a lagging server. An excerpt cannot show a duration, so there, different
+    // epochs are enough.
     const isEpochGapInExcerpt = logs.some((log) => log.sid === sid && isFragment(log)) && isOtherEpoch(first.text);
     return (
       isEpochGapInExcerpt ||
@@ -56,7 +51,7 @@ function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[]
   const hasSeenNewEpoch =
     counterOf(BigInt(seen)) === 0 && seenEpoch > ownEpoch && !hasNoData(reported[0]?.first.text ?? "");
   const isStandalone = reported.every(({ first }) => areBothInEpochZero(first.text));
-  // True if the server started with no data: it wrote an empty snapshot, and its epoch is still 0 or 1.
+  // The server started with no data.
   const isFresh =
     ownEpoch <= 1 &&
     tallies

@@ -1,5 +1,3 @@
-/** English messages for the findings about clients. */
-
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";

@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about clients. */
-
 import { list, padWithinChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";

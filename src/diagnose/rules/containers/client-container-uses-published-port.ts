@@ -12,10 +12,7 @@ export const hostPortRule: Rule<"host-port"> = {
   check: findHostPortUses,
 };
 
-/**
- * Reports clients in Docker containers that connect to the wrong port of a ZooKeeper container. With the mapping
- * `22181:2181`, another container must use 2181. Port 22181 exists only on the host.
- */
+/** With the mapping `22181:2181`, another container must use 2181. Port 22181 exists only on the host. */
 function findHostPortUses({ containers }: Facts): FindingOf<"host-port">[] {
   const all = containers.flatMap(({ wrongPortAddresses }) => wrongPortAddresses);
   return groupBy(all, ({ port }) => String(port)).map((group) => {

@@ -24,10 +24,7 @@ export const noSuchHostRule: Rule<"no-such-host"> = {
   servers: { cutOff: ({ ids }) => ids },
 };
 
-/**
- * Finds configurations in which the `server.N` lines of other servers have the address 0.0.0.0. A connection to 0.0.0.0
- * goes to the local machine, so it cannot reach a server on another host.
- */
+/** A connection to 0.0.0.0 goes to the local machine, so it cannot reach a server on another host. */
 function findWildcardPeers(
   { servers, neighbours, ignored }: ConfigFile,
   owner: number | undefined,
@@ -37,8 +34,7 @@ function findWildcardPeers(
   const ports = new Set(wildcardLines.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort)));
   const isOneHost = wildcardLines.length === all.length && ports.size === wildcardLines.length;
   const others = wildcardLines.filter(({ id }) => id !== owner);
-  // 0.0.0.0 is a valid peer address when all servers run on one machine with different ports. Configurations of
-  // containers (`neighbours` is set) are left to `findWrongContainerHosts`.
+  // 0.0.0.0 is valid if all servers run on one machine. Containers are left to `findWrongContainerHosts`.
   if (neighbours !== undefined || ignored !== undefined || isOneHost || wildcardLines.length < 2) return [];
   const ids = others.map(({ id }) => id);
   const hosts = [...new Set(others.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
@@ -50,17 +46,14 @@ function findWildcardPeers(
 interface WrongHost {
   readonly id: number;
   readonly host: string;
-  /** Whether the host is localhost or 0.0.0.0, which mean the container itself. */
+  /** The host is localhost or 0.0.0.0, which mean the container itself. */
   readonly self: boolean;
   readonly owner: number | undefined;
   readonly known: readonly string[];
   readonly evidence: Evidence;
 }
 
-/**
- * Finds `server.N` lines with a host that does not work inside a Docker container. The host is either an unknown
- * container name, or a local address such as localhost given for another server.
- */
+/** Finds unknown container names, and local addresses such as localhost that are given for another server. */
 function findWrongContainerHosts(facts: Facts): FindingOf<"no-such-host">[] {
   const wrong = facts.configs.flatMap((config) => findUnusableHosts(config, facts));
   return groupBy(wrong, ({ self }) => String(self)).map((group) => {
@@ -88,12 +81,10 @@ function findUnusableHosts(config: ConfigFile, { myids, configs }: Facts): Wrong
   // The list of container names may be incomplete if this file defines fewer containers than the ensemble has servers.
   const areNamesUnknown = neighbours === "untold" || configsInSameFile.length < config.servers.size;
   const owner = findConfigOwner(config, myids, configs);
-  // Docker resolves the names of containers, so a plain host name must be one of those names. A host such as
-  // `10.0.0.1`, `zk1.example.com` or `$HOST` cannot be checked, and is assumed to be right.
+  // A plain name must be a container's. A host such as `10.0.0.1`, `zk1.example.com` or `$HOST` cannot be checked.
   const isKnown = (host: string) => areNamesUnknown || known.includes(host) || /[.:$]/.test(host);
   return [...config.servers.values()].flatMap(({ id, endpoints, evidence }): WrongHost[] => {
     const host = endpoints.map((one) => one.host).find((one) => containerLocalAddress.test(one) || !isKnown(one));
-    // Accept a local address such as localhost in the container's own `server.N` line.
     if (
       host === undefined ||
       (containerLocalAddress.test(host) && (id === owner || (owner === undefined && isWildcard(host))))
@@ -103,10 +94,7 @@ function findUnusableHosts(config: ConfigFile, { myids, configs }: Facts): Wrong
   });
 }
 
-/**
- * Reports containers that share no Docker network with the other servers. If the containers form two groups, only the
- * smaller group is reported.
- */
+/** Containers that share no network with the other servers. Of two groups, only the smaller one is reported. */
 function findIsolatedContainers({ configs, myids }: Facts): FindingOf<"no-such-host">[] {
   const affected = configs.flatMap((config) => {
     const { container, servers } = config;

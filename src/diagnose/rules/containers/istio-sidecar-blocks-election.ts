@@ -47,7 +47,6 @@ export const sidecarRule: Rule<"sidecar"> = {
   ],
 };
 
-/** Reports an Istio sidecar as the likely cause if the servers have no leader and do not listen on all addresses. */
 function findSidecars(facts: Facts): FindingOf<"sidecar">[] {
   const { answers, configs, logs, objects } = facts;
   const texts = objects.map(({ file, lines }) => ({ file, text: lines.join("\n") }));

@@ -14,7 +14,6 @@ export const hastyUpdateRule: Rule<"hasty-update"> = {
   servers: { absent: ({ sids }) => sids },
 };
 
-/** Reports a rolling update that stopped servers too quickly, if the input shows that the ensemble has no leader. */
 function findHastyUpdate(facts: Facts): FindingOf<"hasty-update">[] {
   const last = facts.hastyUpdates.at(-1);
   const isLeaderless =

@@ -38,11 +38,7 @@ export const scaledDownRule: Rule<"scaled-down"> = {
   ],
 };
 
-/**
- * Reports StatefulSets that have fewer pods than the server list needs.
- *
- * @param found findings about failed connections. They reveal the servers' host names even if there is no zoo.cfg.
- */
+/** The findings about failed connections, `found`, reveal the host names even if there is no zoo.cfg. */
 function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"scaled-down">[] {
   const listed = facts.configs.flatMap(({ servers }) =>
     [...servers.values()].flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
@@ -55,7 +51,6 @@ function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"sc
   const hosts = [...listed, ...unresolvedHosts];
   const sets = [...new Map(facts.replicas.map((one) => [`${one.namespace}/${one.set}`, one])).values()];
   return sets.flatMap(({ set, namespace, count, evidence }): FindingOf<"scaled-down">[] => {
-    // True if another Kubernetes namespace has a StatefulSet with the same name.
     const isNameAmbiguous = sets.some((other) => other.set === set && other.namespace !== namespace);
     if (isNameAmbiguous && !hosts.some(({ host }) => host.split(".").slice(1).includes(namespace))) return [];
     const pods = hosts.flatMap(({ id, host }) => {

@@ -18,10 +18,6 @@ export const unpublishedRule: Rule<"unpublished"> = {
   servers: { absent: peersOf },
 };
 
-/**
- * Finds running containers that do not publish their quorum or election port. Reports them only if connections between
- * hosts fail.
- */
 function findInContainerLists(facts: Facts): FindingOf<"unpublished">[] {
   const closed = facts.machines.processes.flatMap((one) => {
     const ports = peerPorts(serversOnHost(one.host, facts), facts).filter((port) => one.closed?.includes(port));
@@ -45,9 +41,6 @@ function findInContainerLists(facts: Facts): FindingOf<"unpublished">[] {
   ];
 }
 
-/**
- * Finds containers that do not publish their quorum or election port, although the other servers run on other hosts.
- */
 function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublished">[] {
   const bound = findHostAddressBindings({ configs, myids });
   const bindsHostAddress = (id: number) => bound.some(({ sid }) => sid === id);
@@ -60,8 +53,7 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
       others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
     if (!published || !own || !arePeersRemote) return [];
     const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
-    // Checks whether Docker publishes a port. With the mapping `22888:2888`, the `server.N` line may wrongly use the
-    // Docker host's address and port 22888. Treat 22888 as published, because another rule reports that mistake.
+    // With `22888:2888`, the `server.N` line may wrongly use the host's address and 22888. Another rule reports that.
     const isOpen = (port: number) =>
       published.includes(port) || (bindsHostAddress(own.id) && config.forwarded?.has(port));
     const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));

@@ -20,10 +20,6 @@ export const divergedRule: Rule<"diverged"> = {
   ],
 };
 
-/**
- * Reports servers whose snapshot still contains transactions that should be gone. The leader had told the server to
- * discard those transactions (TRUNC).
- */
 function findUntruncatedData({ data }: Facts): FindingOf<"diverged">[] {
   return [...data].flatMap(([sid, { remnant }]): FindingOf<"diverged">[] => {
     if (!remnant) return [];

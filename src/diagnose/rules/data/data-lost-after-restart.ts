@@ -18,16 +18,12 @@ export const dataLostRule: Rule<"data-lost"> = {
   check: findLostData,
 };
 
-/**
- * Reports servers that lost data in a restart. They all go into a single finding, because together they could elect a
- * leader that lacks the data.
- */
+/** All servers go into one finding, because together they could elect a leader that lacks the data. */
 function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   const { data, members } = facts;
-  // Do not report data loss for an id that two servers use, because it is unknown which of them had the data.
+  // If two servers use one id, it is unknown which of them had the data.
   const duplicateSids = new Set(findDuplicateServerLogs(facts.logs).map(([{ sid }]) => sid));
-  // The input can contain the same log twice, under different paths. Always use the original's path, because the paths
-  // decide below whether two logs belong to the same ensemble.
+  // The paths decide whether two logs belong to one ensemble, so use the original's path for a copy.
   const originals = new Map(facts.copies.map(({ copy, of }) => [copy.first.file, of.first.file]));
   const fileOf = ({ evidence: { file } }: LoggedZxid) => originals.get(file) ?? file;
   const isSameEnsemble = (sid: number, { beforeRestart, afterRestart }: DataLoss) => {
@@ -40,7 +36,6 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   if (losses.length === 0) return [];
   const sids = sidsOf(losses);
   const { support } = members.standing(sids);
-  // The data counts as lost if a loss is permanent, or if the servers that still have the data are not a quorum.
   const isLost = support.have < support.need || losses.some(({ isPermanent }) => isPermanent);
   const lost = losses.map(({ sid, beforeRestart, afterRestart }) => ({
     sid,
@@ -55,7 +50,6 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   return [findingFromLogs(isLost ? "error" : "warning", sids, seen, detail)];
 }
 
-/** Returns the server from which the user can restore the lost data: the unaffected server with the highest zxid. */
 function findNewestCopy(
   { data }: Facts,
   lost: readonly number[],

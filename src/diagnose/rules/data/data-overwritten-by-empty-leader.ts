@@ -17,10 +17,6 @@ export const overwrittenRule: Rule<"overwritten"> = {
   check: findOverwrittenData,
 };
 
-/**
- * Reports servers that replaced their data with a leader's empty or older data. Example: two empty servers are added to
- * a standalone server, and one of the two wins the election.
- */
 function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] {
   return [...data].flatMap(([sid, { lostToEmptyLeader, lostToOlderLeader }]): FindingOf<"overwritten">[] => {
     const one =
@@ -37,12 +33,7 @@ function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] 
   });
 }
 
-/**
- * Returns true if a new leader started an epoch number that the ensemble had already reached.
- *
- * For example, a server lost writes from epoch 5, and the new leader started epoch 1. This suggests that the servers
- * that elected the leader did not have those writes.
- */
+/** A new leader that starts an epoch which the ensemble had already reached was elected without the lost writes. */
 function reusesEpoch({ lostZxid, leader, leaderZxid }: OverwrittenData, logs: readonly ServerLog[]): boolean {
   const terms = logs.flatMap(({ sid, roles }) => (sid === leader ? roles.terms : []));
   const term = terms.filter(({ from }) => (from.ms ?? 0) <= (leaderZxid.evidence.ms ?? 0)).at(-1);

@@ -13,8 +13,7 @@ export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
   basis: "observed",
   recovery: ["serving-at-end"],
   check: findFollowersAhead,
-  // The leader logs that a follower is ahead of it, but not which follower. So the problem counts as resolved only when
-  // all running servers have recovered.
+  // The leader does not log which follower is ahead, so all running servers must have recovered.
   servers: { recovered: (_, facts) => sidsOf(facts.logs).filter((sid) => !isServerGone(sid, facts)) },
 };
 

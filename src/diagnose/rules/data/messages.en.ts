@@ -1,5 +1,3 @@
-/** English messages for the findings about lost or inconsistent data. */
-
 import { list, plural, pluralForm } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { first, Servers } from "../../messages/phrases.en.ts";
@@ -13,10 +11,6 @@ import {
   resyncFromLeader,
 } from "../../messages/procedures.en.ts";
 
-/**
- * Returns a clause such as "the last zxid was 0x100000003, and is now 0x0", or one clause per server if their zxids
- * differ.
- */
 function zxidText(lost: readonly { readonly sid: number; readonly had: string; readonly now: string }[]): string {
   const pairs = lost.map(({ had, now }) => `was ${had}, and is now ${now}`);
   if (new Set(pairs).size <= 1) return `the last zxid ${pairs[0]}`;

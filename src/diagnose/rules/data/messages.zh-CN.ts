@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about lost or inconsistent data. */
-
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { firstServerName } from "../../messages/phrases.zh-CN.ts";

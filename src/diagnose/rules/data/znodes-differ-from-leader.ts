@@ -13,7 +13,6 @@ export const znodesDifferRule: Rule<"znodes-differ"> = {
   check: compareZnodeCounts,
 };
 
-/** The number of znodes that a server reported, and its zxid at that moment. */
 interface ZnodeCount extends Pick<StatusResponse, "sid" | "host" | "mode"> {
   readonly zxid: string;
   readonly nodes: NonNullable<StatusResponse["nodes"]>;
@@ -39,7 +38,6 @@ function compareZnodeCounts({ answers }: Facts): FindingOf<"znodes-differ">[] {
   });
 }
 
-/** Returns the znode count that is assumed to be correct: the leader's count, or else the most common count. */
 function referenceCount(group: readonly [ZnodeCount, ...ZnodeCount[]]): ZnodeCount {
   const alike = groupBy(group, countOf).toSorted((a, b) => b.length - a.length);
   return group.find(({ mode }) => mode === "leader") ?? alike[0]?.[0] ?? group[0];

@@ -1,5 +1,3 @@
-/** English messages for the findings about elections. */
-
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -32,7 +30,6 @@ const missingCauses: Record<MissingCause, string> = {
   unheard: "running and receiving votes, but its own votes do not arrive",
 };
 
-/** Lists missing servers by reason, as in "S3, S4 and S5 (connection refused)". */
 function missingText(all: readonly { readonly sid: number; readonly why: MissingCause }[]): string {
   const reasons = [...new Set(all.map(({ why }) => why))];
   return list(
@@ -56,7 +53,6 @@ const electionTriggers: Partial<Record<StateReason, string>> = {
   left: "a server stopped leading or following for an unknown reason",
 };
 
-/** Returns the instructions for adding running servers to the ensemble as voters. */
 const addVotersFix = ({ sids, isStatic }: { readonly sids: readonly number[]; readonly isStatic: boolean }) =>
   isStatic
     ? `Then add ${list(sids.map((sid) => `server.${sid}`))} to zoo.cfg on all servers, and restart the servers ${oneAtATime}.`
@@ -126,8 +122,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
           : ` ${servers(others)} ${pluralForm(others, "is running, but is not a member and has", "are running, but are not members and have")} no vote.`;
       if (voteless && support.have === 0 && looking.every((sid) => voteless.sids.includes(sid)))
         return `No quorum: ${servers(looking)} ${look}, but no voting server is present. ${servers(looking)} cannot vote, because ${pluralForm(looking, "it is not a member", "they are not members")}${away}.`;
-      // None of the LOOKING servers has the right to vote, although they are in the member list. So report them as
-      // observers.
+      // The LOOKING servers are members, but none of them may vote.
       if (support.have === 0 && support.unit === "votes")
         return `No quorum: ${servers(looking)} ${look}, but ${pluralForm(looking, "is only an observer", "are only observers")}. A quorum needs ${support.need} of the ${support.of} voting servers${away}.`;
       const shortfall =
@@ -167,8 +162,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         const others = sids.filter((sid) => !unheard.includes(sid));
         return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `\nAlso start ${servers(others)}.`}`;
       }
-      // The likely cause is a firewall, or a host that is down. A running host without ZooKeeper would refuse the
-      // connection.
+      // A running host without ZooKeeper would refuse the connection.
       if (missing.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? noFirewallHint(sids)

@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about elections. */
-
 import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
@@ -57,7 +55,6 @@ const shortfall = ({ have, of: all, need, unit }: Support) =>
     ? `只有 ${have}/${all} 票，需要 ${need} 票`
     : `${all} 个服务器分组（group.N 设置）中只有 ${have} 组有足够的服务器参加，需要 ${need} 组`;
 
-/** Returns the instructions for adding running servers to the ensemble as voters. */
 const addVotersFix = ({ sids, isStatic }: { readonly sids: readonly number[]; readonly isStatic: boolean }) =>
   isStatic
     ? `然后把 ${list(sids.map((sid) => `server.${sid}`))} 写进所有服务器的 zoo.cfg，再逐台重启${oneAtATime}。`
@@ -118,8 +115,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
       const more = others.length === 0 ? "" : `${servers(others)} 也在运行，但不在成员名单中，没有投票权。`;
       if (voteless && support.have === 0 && looking.every((sid) => voteless.sids.includes(sid)))
         return `没有过半：${who}，但没有任何有投票权的服务器参加选举。${servers(looking)} 不在成员名单中，不能投票${short}。`;
-      // None of the LOOKING servers has the right to vote, although they are in the member list. So report them as
-      // observers.
+      // The LOOKING servers are members, but none of them may vote.
       if (support.have === 0 && support.unit === "votes")
         return `没有过半：${who}，但只是观察者；${support.of} 台有投票权的服务器中，需要 ${support.need} 台${short}。`;
       return `没有过半：${who}，${shortfall(support)}${short}。${more}`;
@@ -154,8 +150,7 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         const others = sids.filter((sid) => !unheard.includes(sid));
         return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `\n同时启动 ${servers(others)}。`}`;
       }
-      // The likely cause is a firewall, or a host that is down. A running host without ZooKeeper would refuse the
-      // connection.
+      // A running host without ZooKeeper would refuse the connection.
       if (away.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? noFirewallHint(sids)

@@ -22,8 +22,7 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
-  // A "no-quorum" finding can already say that votes from certain peers do not arrive. A separate finding about the
-  // same lost votes adds nothing, so it must not replace "no-quorum" in the report.
+  // A finding about lost votes that this one already names adds nothing, and must not replace it.
   ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),
   causedBy: [
     {
@@ -133,23 +132,16 @@ function lacksVoters({ missing, support }: FindingOf<"no-quorum">): boolean {
   return missing.length > 0 && support.have < support.need;
 }
 
-/**
- * Returns whether a server is absent from an election silently. Its votes do not arrive, but the other servers log no
- * error when they connect to it.
- */
+/** Its votes do not arrive, but the other servers log no error when they connect to it. */
 function isUnheard({ why }: { readonly why: MissingCause }): boolean {
   return why === "silent" || why === "mute" || why === "unheard";
 }
 
-/** Returns whether a finding is about an election that has enough servers, but is delayed by connection timeouts. */
 function isStalledByPeer(one: Finding): one is FindingOf<"no-quorum"> {
   if (one.kind !== "no-quorum" || one.support.guessed || one.support.have < one.support.need) return false;
   return one.missing.some(({ why }) => why === "timeout");
 }
 
-/**
- * Returns whether the finding `one` results from an election that an unresponsive peer has stalled (ZOOKEEPER-2164).
- */
 function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
   const isTypicalSymptom =
     one.kind === "never-synchronised" ||
@@ -161,7 +153,6 @@ function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
   return isTypicalSymptom && isStalledByPeer(other) && one.sids.every((sid) => other.looking.includes(sid));
 }
 
-/** Returns whether a finding says that a server's own configuration does not list that server as a voter. */
 function isMissingFromOwnList(one: Finding): boolean {
   return one.kind === "members-disagree" && one.sids.every((sid) => sid === one.stranger);
 }

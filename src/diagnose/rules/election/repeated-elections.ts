@@ -23,15 +23,10 @@ export const repeatedElectionsRule: Rule<"repeated-elections"> = {
   ],
 };
 
-/** Maximum number of elections within ten minutes that counts as normal. */
 const maxElections = 3;
 
 const withinMs = 600_000;
 
-/**
- * Reports more than `maxElections` elections within ten minutes. Starting up or joining an existing leader does not
- * count as an election.
- */
 function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-elections">[] {
   const reelections = elections.filter(isReelection).sort((a, b) => a.start.ms - b.start.ms);
   const densest = findDensestWindow(reelections);
@@ -60,7 +55,7 @@ function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-
   ];
 }
 
-/** Returns the elections in the ten-minute window that has the most of them. On a tie, the first window wins. */
+/** On a tie, the first window wins. */
 function findDensestWindow(inOrder: readonly ElectionSummary[]): ElectionSummary[] {
   let [from, to, next] = [0, 0, 0];
   for (const [at, { start }] of inOrder.entries()) {

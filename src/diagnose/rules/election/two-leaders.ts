@@ -43,10 +43,7 @@ function findTwoLeadersByStatus(facts: Facts): FindingOf<"two-leaders">[] {
   ];
 }
 
-/**
- * Two servers can lead at once when their configurations list different members. In that case, adds the differing
- * configuration files to the "two leaders" finding.
- */
+/** Two servers can lead at once if their configurations list different members. Adds those files to the finding. */
 function addSecondMemberList(
   finding: FindingOf<"two-leaders">,
   explained: readonly Finding[],
@@ -55,8 +52,7 @@ function addSecondMemberList(
   const differences = ofKind("members-differ", explained).filter((one) => explainsTwoLeaders(one, finding));
   if (differences.length === 0) return finding;
   const files = [...new Set(differences.flatMap((one) => one.files))];
-  // `files` are the configuration files whose server list differs from the rest. Blame their servers only if these
-  // files are a minority. Otherwise it is unclear which list is wrong.
+  // Unless the differing files are a minority, it is unclear which list is wrong.
   const isMinority = files.length * 2 < configs.length;
   const sids = isMinority ? finding.leaders.filter((sid) => differences.some((one) => one.sids.includes(sid))) : [];
   const evidence = [...finding.evidence.slice(0, 2), ...differences.flatMap((one) => one.evidence)].slice(0, 4);
@@ -67,10 +63,7 @@ interface Leading extends LeaderTerm {
   readonly log: ServerLog;
 }
 
-/**
- * Finds servers that are leaders at the same time, each with its own quorum. Only servers that still lead when their
- * log ends count.
- */
+/** Only servers that still lead when their log ends count. */
 function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
   const leading = logs.flatMap((log): Leading[] => {
     const term = log.roles.terms.at(-1);
@@ -94,10 +87,7 @@ function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
   ];
 }
 
-/**
- * Returns whether one leader's log continues past the time when another leader got its quorum. A timestamp without
- * milliseconds can be up to 1 s too early, so it gets a margin of 1 s.
- */
+/** One leader's log continues after the other got its quorum. A timestamp without ms can be up to 1 s too early. */
 function overlaps({ log }: Leading, { from }: Leading): boolean {
   const { at, ms } = from;
   return at !== null && at !== "" && log.until >= (ms ?? 0) + (hasSubsecondPrecision(at) ? 0 : 1000);

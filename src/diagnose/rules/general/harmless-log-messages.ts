@@ -16,8 +16,6 @@ export const harmlessRule: Rule<"harmless"> = {
   basis: "observed",
   stage: "late",
   check: (facts, { reported }) => {
-    // Tell the user which alarming log lines are harmless. Skip this if a real problem was found, or if the input
-    // includes a client's log.
     if (!areAllNotes(reported) || facts.clients.length > 0) return [];
     return findHarmlessLines(
       [...facts.logsWithoutElections, ...facts.logTails],
@@ -45,15 +43,8 @@ const patterns: readonly (readonly [Harmless, RegExp])[] = [
   ["admin", /Problem starting AdminServer(?! on address)|Unable to (?:start JettyAdminServer|load jetty)/],
 ];
 
-/** In a long log, most harmless messages get a note in the report only if they occur at least this many times. */
 const minRepeats = 2;
 
-/**
- * Finds log lines that look like errors but are harmless, and returns one note per kind. Skips a kind if another
- * finding already quotes one of its lines.
- *
- * @param hasLeader whether the input shows a leader with a quorum
- */
 function findHarmlessLines(
   logs: readonly LogTail[],
   hasLeader: boolean,
@@ -74,8 +65,7 @@ function findHarmlessLines(
     const sids = [...new Set(group.flatMap(({ sid }) => sid ?? []))];
     const [{ what, evidence: first }] = group;
     const finding = findingFromFiles("note", sids, [first], { kind: "harmless", what });
-    // `early` is the message "Cannot open channel to N". It is harmless during startup, but can also mean that a peer
-    // has stopped. So, unlike the other messages, it gets no "harmless" note just for being repeated in a long log.
+    // "Cannot open channel" can also mean that a peer has stopped, so repeats do not make it harmless.
     const shouldReport = isShortExcerpt || what === "admin" || (what !== "early" && group.length >= minRepeats);
     const isShown = group.some(({ evidence: { file, line } }) => shown.has(`${file}:${line}`));
     return !shouldReport || isShown ? [] : [{ ...finding, count: group.length }];

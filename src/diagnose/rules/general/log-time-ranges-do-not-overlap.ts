@@ -15,16 +15,10 @@ export const otherTimesRule: Rule<"other-times"> = {
   check: findSeparatePeriods,
 };
 
-/**
- * Logs that are more than 10 minutes apart count as coming from different periods. A shorter gap is normal, because
- * idle servers log nothing and clocks differ.
- */
+/** A shorter gap is normal, because idle servers log nothing and clocks differ. */
 const maxGapMs = 600_000;
 
-/**
- * Earliest time that counts as a real date: 1 January 2001, in ms since 1970. Some logs have only the time of day, and
- * the log parser gives those the year 2000.
- */
+/** The log parser gives the year 2000 to logs that have only the time of day. */
 const firstDatedMs = daysFromCivil(2001, 1, 1) * 86_400_000;
 
 function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
@@ -38,12 +32,8 @@ function groupByPeriod(logs: readonly ServerLog[]): ServerLog[][] {
   return all;
 }
 
-/**
- * Checks whether two servers' logs are from different times, such as one from Monday and one from Friday. If so,
- * returns the last log of every server. Otherwise returns an empty list.
- */
 function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
-  // Compare only logs that have dates and INFO lines. A log with only warnings can have gaps of hours.
+  // A log with only warnings can have gaps of hours.
   const dated = logs.filter(
     ({ sid, first, hasInfoLines }) => isKnownSid(sid) && hasInfoLines && (first.ms ?? 0) > firstDatedMs,
   );

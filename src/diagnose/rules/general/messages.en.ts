@@ -1,5 +1,3 @@
-/** English messages for general findings, such as unknown errors and harmless log lines. */
-
 import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { first, Servers, verb } from "../../messages/phrases.en.ts";
@@ -7,12 +5,7 @@ import { nameServers, oneAtATime, restart, resyncFromLeader } from "../../messag
 import type { RecoverableError } from "../../model/finding-types/process-problems.ts";
 
 interface MishapMessage {
-  /**
-   * Returns the heading of a `diagnose` finding.
-   *
-   * @param who the server's name, such as "S1" or "A server"
-   * @param about the thing that the logged error names, such as a file, a user or a Java class; "" if there is none
-   */
+  /** `about` is what the logged error names, such as a file, a user or a Java class, or "". */
   readonly what: (who: string, about: string) => string;
   readonly effect: string;
   readonly fix: string | ((sids: readonly number[]) => string);

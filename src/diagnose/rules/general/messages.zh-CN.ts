@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for general findings, such as unknown errors and harmless log lines. */
-
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { allServerNames, firstServerName } from "../../messages/phrases.zh-CN.ts";

@@ -28,12 +28,11 @@ export const mishapRule: Rule<"mishap"> = {
   ],
 };
 
-/** Errors that are downgraded to a note if the server leads or follows at the end of its log. */
 const errorsResolvedByServing: ReadonlySet<RecoverableError> = new Set([
   ...(["log-damaged", "snapshot-damaged", "init-short", "syncs-limited", "members-stale", "vote-unread"] as const),
 ]);
 
-/** Errors that healthy servers also log occasionally. They get a warning only if they repeat. */
+/** Healthy servers also log these occasionally. */
 const commonErrors: ReadonlySet<RecoverableError> = new Set(["auth-refused", "snapshots-skipped"] as const);
 
 const minRepeatsForWarning = 3;
@@ -48,12 +47,11 @@ function findRecoverableErrors(facts: Facts): FindingOf<"mishap">[] {
   return [...findLoggedErrors(facts), ...findUnreadSettings(facts), ...findOutdatedClients(facts)];
 }
 
-/** A client is in a reconnect loop if its connections are, on average, less than this many ms apart. */
+/** The longest average time between the connections of a client that is in a reconnect loop. */
 const reconnectLoopMs = 10_000;
 
 const minReconnects = 5;
 
-/** Reports old clients that may misread the responses of the server's ZooKeeper version. */
 function findOutdatedClients({ tallies }: Facts): FindingOf<"mishap">[] {
   const affectedReleases = tallies.of("odd-answers");
   const old = tallies.of("old-client").filter(({ stream }) => affectedReleases.some((one) => one.stream === stream));
@@ -90,19 +88,13 @@ function findLoggedErrors({ tallies, logs }: Facts): FindingOf<"mishap">[] {
   });
 }
 
-/**
- * Returns the root cause from the stack trace of a logged error. Stack traces are kept only for the end of a log, so
- * this is null for earlier errors.
- */
+/** Stack traces are kept only for the end of a log, so this is null for earlier errors. */
 function innermostCause({ stream, first }: FailureCount, logs: Facts["logs"]): string | null {
   const own = logs.find((log) => log.stream === stream);
   return own?.errors.find(({ errorLine }) => errorLine.line === first.line)?.reason ?? null;
 }
 
-/**
- * For each non-fatal error in a server log, the kinds of finding that describe the same problem in more detail. When
- * such a finding exists, the report shows it instead of the error.
- */
+/** The report shows a finding of these kinds instead of the error. */
 const moreSpecificKinds: Readonly<Record<RecoverableError, readonly Finding["kind"][]>> = {
   "members-unwritten": ["disk-failed"],
   "members-stale": ["members-differ", "members-disagree"],
@@ -135,8 +127,7 @@ function isRecoverableErrorExplained({ what }: FindingOf<"mishap">, other: Findi
   return (
     moreSpecificKinds[what].includes(other.kind) ||
     (what === "auth-refused" && other.kind === "mishap" && other.what === "auth-unloaded") ||
-    // When a server cannot start because its own SASL login (JAAS or Kerberos) failed, an "unknown user" error is only
-    // a symptom.
+    // If the server's own SASL login failed, "unknown user" is only a symptom.
     (what === "user-unknown" && other.kind === "aborted" && (other.problem === "jaas" || other.problem === "kdc"))
   );
 }

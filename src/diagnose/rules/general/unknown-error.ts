@@ -29,15 +29,13 @@ function findUnknownErrors(facts: Facts, { all, reported }: EarlierFindings): Fi
   return isUnexplained ? [...found, ...errorsInLogsWithoutElections(facts.logsWithoutElections)] : found;
 }
 
-/** Matches errors that are not the server's fault. They are about one client, a shutdown, or a leader that is gone. */
+/** Errors about one client, a shutdown, or a leader that is gone. */
 const unrelatedErrors =
   /\b(?:clients?(?! port| certificate)|sessions?|session 0x|handshake|selection key|command|purging|[Ii]nterrupted|socket)\b|^Unexpected [Ee]xception:? ?$|^Failed connect to \//;
 
-/** Matches errors that do no harm, such as a missing quota node or a failure to close a resource. */
 const harmlessErrors =
   /^Missing (?:node|stat|count|quota|limit)|^Failed to set parent cversion|^(?:Error|Exception) while closing|^Error closing|^Dumping request|^not all the |^Unhandled scenario for peer|only one server specified/;
 
-/** Errors that a server recovers from while it leads or follows, such as closed connections and JMX errors. */
 const harmlessWhileServing: readonly RegExp[] = [
   /^Exception while (?:sending packets|connecting to quorum learner|submitting quorum connection)|^No queue of incoming messages/,
   /^Unable to (?:access socket|insert )|^Failed to send last message|^BufferUnderflowException|^(?:Got a short|Read only \d+ bytes)/,
@@ -54,14 +52,11 @@ const requestErrors =
 const closingExceptions =
   /RejectedExecution|CancelledKey|ClosedChannel|AsynchronousClose|Interrupted|Socket closed|Broken pipe|Connection reset/;
 
-/** For each server that is not serving, reports the first unknown error at the end of its log. */
 function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
-  // Skip this check if any server runs standalone, because a standalone server's log does not show whether it still
-  // serves clients.
+  // A standalone server's log does not show whether it still serves clients.
   if (tallies.of("stand-alone").length > 0) return [];
   const last = logs.flatMap(({ sid, lastErrors, roles }) => {
-    // Matches a "Failed connect to" error about the leader. The `cannot-follow` rule reports these, so they are not
-    // unknown errors.
+    // The `cannot-follow` rule reports these.
     const isFailedLeaderConnection = ({ errorLine }: LastError) =>
       (roles.failedFollows.size > 0 || roles.failedLeaderConnections !== undefined) &&
       errorLine.text.startsWith("Failed connect to ");
@@ -81,20 +76,16 @@ function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[]
   });
 }
 
-/** Maximum number of different errors that are reported per server. Further ones probably have the same cause. */
+/** Further errors probably have the same cause. */
 const maxPerServer = 3;
 
-/**
- * Reports unknown errors of servers that lead or follow at the end of their logs. Most errors from before a server's
- * last election are ignored, because the server joined despite them.
- */
+/** Most errors from before a server's last election are ignored, because the server joined despite them. */
 function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
   const seen = logs.flatMap(({ sid, stream, start, errors, state, looking, leaderFoundMs, exit }) => {
     if (state === undefined || looking || exit) return [];
     const sinceElection = errors.filter((one) => (one.errorLine.ms ?? 0) >= leaderFoundMs);
     const isKnown = (line: number) => sinceElection.some(({ errorLine }) => errorLine.line === line);
-    // Some errors keep affecting a server until it restarts. Collect those even if they were logged before the last
-    // election.
+    // Some errors affect a server until it restarts, even if they were logged before the last election.
     const lasting = tallies.of("lasting-error").flatMap(({ first, last, cause, stream: of }): LastError[] => {
       const isOver = (last.ms ?? 0) < (start?.ms ?? 0) || isKnown(first.line) || isKnown(last.line);
       return of !== stream || isOver
@@ -122,17 +113,14 @@ function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-er
   });
 }
 
-/** Returns the error text with every number replaced by 0, so that repeats of one error compare as equal. */
 function messageKey({ errorLine, reason }: LastError): string {
   return `${errorLine.text} ${reason}`.replace(/\d[\da-fx]*/g, "0");
 }
 
-/** Matches an error line up to the start of its message. */
 const errorLevel = /^.{0,200}?\b(?:ERROR|FATAL|SEVERE)\b[\]:]?\s*(?:\[[^\]]*(?:\[[^\]]*\])?[^\]]*\]\s*)?(?:- )?/;
 
 const exceptionLine = /^(?:Caused by: )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
 
-/** Reports the first unknown error in each short log that has no election messages. */
 export function errorsInLogsWithoutElections(logs: readonly LogTail[]): FindingOf<"unknown-error">[] {
   return logs.flatMap(({ file, tail, sid }): FindingOf<"unknown-error">[] => {
     const lines = tail.isWhole ? tail.text.split("\n") : [];
@@ -151,7 +139,6 @@ export function errorsInLogsWithoutElections(logs: readonly LogTail[]): FindingO
   });
 }
 
-/** Parses the error in `lines[at]`, and the innermost exception in its stack trace. */
 function errorAt(at: number, lines: readonly string[], file: string): LastError {
   const next = lines.findIndex((line, below) => below > at && errorLevel.test(line));
   const below = lines.slice(at + 1, next < 0 ? at + 100 : next).flatMap((line) => exceptionLine.exec(line)?.[1] ?? []);

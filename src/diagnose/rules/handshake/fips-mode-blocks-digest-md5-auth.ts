@@ -27,7 +27,6 @@ export const fipsDigestRule: Rule<"fips-digest"> = {
   ],
 };
 
-/** Returns whether a thread that connects to peers died of an authentication error. */
 function isSaslFailure(one: Finding): boolean {
   return one.kind === "ended" && /SaslClient|QuorumConnectionThread/.test(`${one.said} ${one.reason}`);
 }

@@ -24,10 +24,7 @@ export const badGreetingRule: Rule<"bad-greeting"> = {
   ],
 };
 
-/**
- * The protocol versions that a server sends first when it connects to a peer's election port
- * (QuorumCnxManager.PROTOCOL_VERSION_V1 and V2).
- */
+/** QuorumCnxManager.PROTOCOL_VERSION_V1 and V2 */
 const protocolVersions: ReadonlySet<string> = new Set(["-65536", "-65535"]);
 
 function findBadGreetings({ tallies, logs }: Facts): FindingOf<"bad-greeting">[] {

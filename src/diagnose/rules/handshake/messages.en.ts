@@ -1,5 +1,3 @@
-/** English messages for the findings about authentication, TLS and other handshake failures. */
-
 import { capitalize, list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";
@@ -17,7 +15,6 @@ import { nameServers, oneAtATime } from "../../messages/procedures.en.ts";
 import type { Certificate, TlsProblem } from "../../model/finding-types/connection-problems.ts";
 import type { QuorumState } from "../../model/finding-types/quorum-state.ts";
 
-/** Returns the fix for a server whose authentication fails. */
 function saslFix(sids: readonly number[], peer: number | null, reason: string): string {
   if (/clock skew/i.test(reason)) return clockFix;
   return /digest/i.test(reason)
@@ -44,7 +41,6 @@ function certificateValidity({ of, ends, begins }: Certificate): string {
   return `${isOne ? "is" : "are"} not currently valid`;
 }
 
-/** Returns whether the servers reject each other's certificates. */
 const rejectEachOther = ({ of, by }: Certificate) => of.length > 1 && by.every((sid) => of.includes(sid));
 
 export const certificateText = {
@@ -93,7 +89,6 @@ export const certificateText = {
   },
 };
 
-/** Returns the heading for failed TLS connections between servers, if no certificate was rejected. */
 function describeTlsFailure(sids: readonly number[], peers: readonly number[], problem: TlsProblem): string {
   const isPlain = problem === "plain";
   const why = problem === "version" ? ": the two sides have no protocol version or cipher in common" : "";

@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about authentication, TLS and other handshake failures. */
-
 import { list, padWithinChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";
@@ -16,7 +14,6 @@ import { nameServers, restart } from "../../messages/procedures.zh-CN.ts";
 import type { Certificate, TlsProblem } from "../../model/finding-types/connection-problems.ts";
 import type { certificateText as englishCertificate } from "./messages.en.ts";
 
-/** Returns the fix for a server whose authentication fails. */
 function saslFix(sids: readonly number[], peer: number | null, reason: string): string {
   if (/clock skew/i.test(reason)) return clockFix;
   return /digest/i.test(reason)
@@ -34,9 +31,6 @@ function certificateValidity({ of, ends, begins }: Certificate): string {
   return "不在有效期内";
 }
 
-/**
- * Returns true if the servers reject each other's TLS certificates: for example, S1 rejects S2's and S2 rejects S1's.
- */
 const rejectEachOther = ({ of, by }: Certificate) => of.length > 1 && by.every((sid) => of.includes(sid));
 
 const certificateText: typeof englishCertificate = {

@@ -21,7 +21,6 @@ export const saslRefusedRule: Rule<"sasl-refused"> = {
   servers: { involved: ({ sids, peer }) => (peer === null ? sids : [...sids, peer]) },
 };
 
-/** Reports servers that reject a peer's SASL authentication. */
 function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const { tallies, logs, members } = facts;
   const refused = tallies.of("sasl-refused");
@@ -30,13 +29,10 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const hosts = [...new Set(addresses.map(ipOf))];
   const refusing = sidsOf(refused);
   const misconfigured = findMisconfiguredServer(facts);
-  // A server with wrong SASL settings can fail in both directions: it cannot log in to its peers, and it rejects their
-  // logins. The `sasl-failed` rule already reports that server. So report nothing here if no other server rejects
-  // logins.
+  // A server with wrong SASL settings can fail in both directions. The `sasl-failed` rule already reports it.
   const failed = tallies.of("sasl-failed").filter((one) => isSaslError(one) && one.sid === misconfigured);
   if (failed.length > 1 && refusing.every((sid) => sid === misconfigured)) return [];
-  // Guess which server's SASL login was rejected. A rejected server cannot join the ensemble, so look for one that is
-  // still LOOKING. Servers that reject logins themselves are not candidates.
+  // A rejected server cannot join the ensemble, so it is still LOOKING.
   const candidates = logs.filter(({ sid, looking }) => looking !== undefined && !refusing.includes(sid));
   const onlyCandidate = new Set(sidsOf(candidates)).size === 1 ? (candidates[0]?.sid ?? null) : null;
   const peer = refusing.some((sid) => sid !== misconfigured) ? (misconfigured ?? onlyCandidate) : onlyCandidate;
@@ -46,15 +42,10 @@ function findSaslRefusals(facts: Facts): FindingOf<"sasl-refused">[] {
   const authError = refused.map(({ cause }) => cause).find((cause) => /GSS|DIGEST-MD5/.test(cause));
   const reason = authError === undefined ? null : (kerberosReason(authError) ?? exceptionMessageOf(authError));
   const detail = { kind: "sasl-refused", peer, addresses: hosts, observes, principal, reason } as const;
-  // `peer` is the server that fails SASL authentication. The finding's evidence comes only from the logs of the servers
-  // that reject `peer`.
   const refusalsByOthers = refused.filter(({ sid }) => sid !== peer);
   return [findingFromLogs("error", sidsOf(refusalsByOthers), [...unlistedPrincipals, ...refusalsByOthers], detail)];
 }
 
-/**
- * Returns the server whose SASL settings are probably wrong, such as the one involved in every failed authentication.
- */
 function findMisconfiguredServer({ tallies, logs }: Facts): number | undefined {
   const pairs = tallies
     .of("sasl-failed")

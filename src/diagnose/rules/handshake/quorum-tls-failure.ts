@@ -65,11 +65,10 @@ export const tlsRule: Rule<"tls"> = {
 function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   const all = facts.logs.flatMap((log) => findCertificateRefusals(log).filter((one) => isOngoing(one, log, facts)));
   const wrongHostName = all.filter(({ problem }) => problem === "name");
-  // Also report certificates that have the wrong host name. The log message gives the host, but no server id.
+  // This message gives the host, but no server id.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
     if (wrongHostName.some(({ loggedBy }) => loggedBy === tally.sid)) return [];
-    // Since ZooKeeper 3.9.4, "Failed to verify host" can be about a client's certificate as well as a peer's. Ignore
-    // that log message if a client's handshake with this server failed because of a wrong host name.
+    // Since ZooKeeper 3.9.4, "Failed to verify host" can also be about a client's certificate.
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ exceptionText }) => classifyTlsError(exceptionText) === "name")) return [];
     const { sid, args, cause } = tally;
@@ -92,7 +91,6 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   return groupBy(known, ({ problem }) => problem).map((group) => toTlsFinding(group, facts));
 }
 
-/** Returns whether a TLS certificate rejection may still be a problem at the end of the server's log. */
 function isOngoing(
   { rejectedBy, certificateOwner, seen }: Refusal,
   { sid, heard }: ServerLog,
@@ -103,10 +101,7 @@ function isOngoing(
   return others.length === 0 || others.some((one) => (heard.get(one)?.last ?? 0) <= (seen.last.ms ?? 0));
 }
 
-/**
- * Fills in why each TLS certificate was rejected. Often only one end of a connection logs the reason (such as
- * "expired"), so the reason is copied to the other end's entry.
- */
+/** Often only one end of a connection logs the reason, such as "expired", so it is copied to the other end. */
 function addReasons(all: readonly Refusal[]): Refusal[] {
   const isReasonOf = (why: Refusal, one: Refusal) =>
     why.problem !== "refused" &&
@@ -141,8 +136,7 @@ function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): Fi
 function summarizeCertificate(group: readonly Refusal[]): Certificate {
   const isKnown = (sid: number | null): sid is number => sid !== null && isKnownSid(sid);
   const pairs = group.map(({ certificateOwner, rejectedBy }) => ({ of: certificateOwner, by: rejectedBy }));
-  // Each failed TLS handshake involves two servers. If one single server is involved in all the failures, it is
-  // probably the misconfigured one.
+  // The only server that is involved in all failures is probably the misconfigured one.
   const inEveryFailure = sortUnique(new Set(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown))).filter((sid) =>
     pairs.every(({ of, by }) => of === sid || by === sid),
   );
@@ -159,33 +153,29 @@ function summarizeCertificate(group: readonly Refusal[]): Certificate {
 }
 
 function serversExcludedByCertificate({ of, by, ends }: Certificate): readonly number[] {
-  // Normally, blame the owners of the rejected certificates (`of`).
-  // If one server rejects several certificates and no expiry is logged, blame the rejecting server (`by`) instead.
+  // If one server rejects several certificates and no expiry is logged, blame that server instead of the owners.
   return by.length === 1 && of.length > 1 && ends === null ? by : of;
 }
 
-/** Returns whether the finding `one` is only a symptom of the rejected certificate that `other` reports. */
 function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   if (!other.certificate) return false;
   const excluded = serversExcludedByCertificate(other.certificate);
   const areExcluded = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => excluded.includes(sid));
   if (one.kind === "unreachable") {
-    // A peer with a rejected TLS certificate is already reported as left out of the ensemble. So "Connection refused"
-    // from that peer gets no finding of its own.
+    // The peer is already reported as left out of the ensemble.
     if (one.cause === "refused") return areExcluded(one.peers);
     return one.cause === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   }
   if (one.kind === "tls")
     return !one.certificate && one.problem === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areExcluded(one.sids));
-  // The logs may show which servers rejected a certificate (`by`), but not who owns it (`of` is empty). In that case,
-  // treat `one` as a symptom of the TLS failure if it is only about the rejecting servers.
+  // The logs may show who rejected a certificate, but not who owns it.
   const { of, by } = other.certificate;
   if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
   return areExcluded(one.sids) || ("peers" in one && areExcluded(one.peers));
 }
 
-/** Reports failed TLS handshakes on incoming election connections. The log does not show which peer opened them. */
+/** The log does not show which peer opened the connection. */
 function findFailedIncomingHandshakes({ tallies, members }: Facts): FindingOf<"tls">[] {
   const refused = tallies
     .of("challenge")

@@ -18,8 +18,7 @@ export const saslFailedRule: Rule<"sasl-failed"> = {
 };
 
 function findFailedLogins({ tallies }: Facts): FindingOf<"sasl-failed">[] {
-  // In FIPS mode, every DIGEST-MD5 login fails. The `fips-digest` rule reports that cause, so the failed logins need no
-  // finding here.
+  // In FIPS mode, every DIGEST-MD5 login fails. The `fips-digest` rule reports that.
   if (tallies.of("fips-digest").length > 0) return [];
   return groupBy(tallies.of("sasl-failed").filter(isSaslError), ({ sid }) => String(sid)).map((group) => {
     const peers = sortUnique(group.map(({ args }) => Number(args["to"])));

@@ -14,10 +14,6 @@ export const tlsDiffersRule: Rule<"tls-differs"> = {
   check: findMixedTls,
 };
 
-/**
- * Reports that some servers use TLS (`sslQuorum`) and others do not. Reports nothing if all TLS servers set
- * `portUnification`.
- */
 function findMixedTls(facts: Facts): FindingOf<"tls-differs">[] {
   const completeConfigs = facts.configs.filter(({ settings }) => settings.has("dataDir"));
   const isOn = ({ settings }: ConfigFile, key: string) => settings.get(key)?.value.toLowerCase() === "true";

@@ -44,8 +44,7 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     const twins = [...new Set(pairs.flat())];
     const failed = tallies.of("cannot-listen").filter(({ stream }) => twins.some((log) => log.stream === stream));
     const starts = twins.map((log) => singleOccurrence(log.start ?? log.first));
-    // True if one file holds the logs of two servers that have the same id. The report then needs more than the file
-    // name to identify each server.
+    // The file name alone then does not identify a server.
     const shareOneFile = new Set(twins.map(({ first }) => first.file)).size < twins.length;
     const files = twins.map(({ name }, at) => {
       const { file = "", line = 0 } = starts[at]?.first ?? {};
@@ -74,8 +73,7 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
     ({ id }) => String(id),
   ).filter((group) => group.length > 1 && !known.has(group[0].id ?? -1));
   const inFiles = duplicateMyids.length === 0 ? [] : [toDuplicateFilesFinding(duplicateMyids.flat(), facts)];
-  // A server logs a warning when a peer connects with the server's own id. Skip that warning if a duplicate id is
-  // already reported. Also skip it if the server seems to be connecting to itself through 0.0.0.0.
+  // A server that meets its own id may be connecting to itself through 0.0.0.0.
   const hasOtherExplanation =
     known.size + inFiles.length > 0 ||
     logs.some(({ longestLooking, looking }) => hasRepeatedDrops(longestLooking, looking));
@@ -90,15 +88,11 @@ function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
   ];
 }
 
-/**
- * Checks whether a printed myid value only repeats a container's setting. One input file can hold both a container's
- * definition and the output of `cat myid`. That is one server seen twice, not a duplicate id.
- */
+/** A container's definition and the output of `cat myid` in one file are one server seen twice. */
 function belongsToContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
   return host === "" && all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);
 }
 
-/** Builds the finding for myid files that have the same id. The finding also lists the unused ids. */
 function toDuplicateFilesFinding(twins: readonly MyidFile[], facts: Facts): FindingOf<"duplicate-sid"> {
   const ids = sortUnique(new Set(twins.flatMap(({ id }) => id ?? [])));
   const all = facts.myids.flatMap(({ id }) => id ?? []);
@@ -120,7 +114,6 @@ function hasRepeatedDrops(...periods: ServerLog["longestLooking"][]): boolean {
   return periods.some((looking) => [...(looking?.droppedConnections ?? [])].some(([, { count }]) => count >= 3));
 }
 
-/** Returns whether a finding shows that the id `sid` is used by more than one `server.N` line in the zoo.cfg files. */
 function isSharedId(sid: number, other: Finding): boolean {
   if (other.kind === "id-twice") return other.id === sid;
   return other.kind === "members-differ" && other.how === "id" && other.ids.includes(sid);

@@ -1,5 +1,3 @@
-/** English messages for the findings about server ids. */
-
 import { capitalize, list, pluralForm, servers, spellOutCount } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";
@@ -8,9 +6,7 @@ import { first, subject, verb } from "../../messages/phrases.en.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../messages/procedures.en.ts";
 import { copiesOf, uniqueReplicaIdsFix } from "../../messages/replicas.en.ts";
 
-/**
- * Returns instructions for correcting the server id of a container: apply `correction`, then remove the old myid file.
- */
+/** Some images do not overwrite the old myid file. */
 function recreateMyid(sids: readonly number[], correction: string): string {
   return numberSteps([
     correction,
@@ -18,7 +14,6 @@ function recreateMyid(sids: readonly number[], correction: string): string {
   ]);
 }
 
-/** Returns the steps that add a server by dynamic reconfiguration. */
 function addByReconfig(id: number, file: string): string {
   return numberSteps([
     `Add server.${id} to the ${file} that S${id} reads, next to the lines of the current members.`,

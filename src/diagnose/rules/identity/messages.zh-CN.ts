@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about server ids. */
-
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";
@@ -8,10 +6,7 @@ import { firstServerName, subject } from "../../messages/phrases.zh-CN.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../messages/procedures.zh-CN.ts";
 import { copiesOf, uniqueReplicaIdsFix } from "../../messages/replicas.zh-CN.ts";
 
-/**
- * Returns the instructions for fixing a wrong ZooKeeper server id in a container. Step 1 is `correction`. Step 2
- * deletes the old myid file, because some images do not overwrite it.
- */
+/** Some images do not overwrite the old myid file. */
 function recreateMyid(sids: readonly number[], correction: string): string {
   return numberSteps([
     correction,
@@ -19,7 +14,6 @@ function recreateMyid(sids: readonly number[], correction: string): string {
   ]);
 }
 
-/** Returns the steps that add a server by dynamic reconfiguration. */
 function addByReconfig(id: number, file: string): string {
   return numberSteps([
     `在 S${id} 读取的${file}中，除现有成员外再加上 server.${id}。`,

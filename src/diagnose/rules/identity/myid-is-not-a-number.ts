@@ -14,7 +14,7 @@ export const myidNotNumberRule: Rule<"myid-not-number"> = {
   isSameFault: (logged, inFile) => withoutNumber(logged.found) === withoutNumber(inFile.found),
 };
 
-/** Removes the number at the end of a pod name, so that the pods of one StatefulSet compare as equal. */
+/** Makes the pods of one StatefulSet compare as equal. */
 function withoutNumber(found: string): string {
   return found.trim().replace(/(?<=\D)\d+$/, "");
 }

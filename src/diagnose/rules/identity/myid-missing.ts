@@ -29,7 +29,6 @@ export const myidMissingRule: Rule<"myid-missing"> = {
   ],
 };
 
-/** Returns whether the myid file is missing because the whole data folder was deleted from /tmp. */
 function wasDeletedWithTmp(one: FindingOf<"myid-missing">, other: FindingOf<"disk-failed">): boolean {
   return one.swept === true && !one.sids.some(isKnownSid) && other.problem === "gone" && other.reason.includes("/tmp/");
 }

@@ -36,16 +36,13 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     ...(usesDynamicConfig && { dynamic: true as const }),
     ...(isRefused && { refused: true as const }),
   } as const;
-  // A server may log the "not in the peer list" error twice: as a message and in the fatal exception. Count it once.
+  // A server may log the error twice: as a message and in the fatal exception.
   const fatalErrors = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
   const messagesOnly = tallies
     .of("not-in-list")
     .filter(({ stream }) => !fatalErrors.some((other) => other.stream === stream));
-  // Returns true if the server was once an ensemble member: an older server list has its id, or it once led or
-  // followed.
   const wasMember = (id: number) =>
     facts.formerMembers.has(id) || logs.some((log) => log.sid === id && Number.isFinite(log.leaderFoundMs));
-  // Returns true if this server id has never been in the ensemble's server list.
   const wasNeverListed = (id: number) => members.sids.length > 0 && !members.has(id) && !wasMember(id);
   const keyOf = (tally: FailureCount) => (wasNeverListed(Number(idIn(tally))) ? "strangers" : idIn(tally));
   const inLogs = groupBy([...fatalErrors, ...messagesOnly], keyOf).map((group) => {
@@ -55,8 +52,6 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
     return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
   });
-  // Checks whether the logs make it unnecessary to report a myid file with this id. That is so if a log already reports
-  // the id as unlisted, or shows a running server with this id.
   const isCoveredByLog = (id: number) =>
     inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
   const unlistedMyids = configs.some(({ servers }) => servers.size > 0)
@@ -74,10 +69,6 @@ function idIn(tally: FailureCount): string {
   return String(notInPeerList.exec(fullTextOf(tally))?.[1]);
 }
 
-/**
- * Servers fail to start when zoo.cfg has no `server.N` line for their id. Returns whether the finding `other` explains
- * why the line is missing, for example by a typo in its key.
- */
 function isServerLineMisread({ ids }: FindingOf<"not-in-list">, other: Finding): boolean {
   if (other.kind === "id-twice")
     return other.free === undefined ? ids.length < other.times : ids.every((id) => id === other.free);

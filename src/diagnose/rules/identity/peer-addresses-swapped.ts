@@ -52,24 +52,17 @@ interface Listener extends SocketAddress {
   readonly seen: FailureCount;
 }
 
-/**
- * Parses a logged address into its host name, IP address and port. If it lists several addresses, the first is used.
- */
 function parseSocketAddress(address: string): SocketAddress | undefined {
   const [, name = "", ip = "", port = ""] = ipSocketAddress.exec(address.split("|")[0] ?? "") ?? [];
   return ip === "" || isWildcard(ip) ? undefined : { name, ip, port };
 }
 
-/**
- * Returns whether two addresses have the same IP address and port. If both have a host name, the names must match too,
- * because IP addresses get reassigned.
- */
+/** If both have a host name, the names must match too, because IP addresses get reassigned. */
 function isSameAddress(one: SocketAddress, other: SocketAddress): boolean {
   if (one.name !== "" && other.name !== "" && one.name !== other.name) return false;
   return one.ip === other.ip && one.port === other.port;
 }
 
-/** Reports servers that have two peers' addresses swapped, and so contact one peer at the address of the other. */
 function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-exchanged">[] {
   const listeners = new Map<number, Listener>();
   for (const seen of tallies.of("listens")) {
@@ -86,10 +79,8 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
       );
       return at ? [{ peer, at, own, evidence }] : [];
     });
-    // Look for true swaps: S2 is contacted at S3's address, and S3 at S2's. A single wrong address may only mean that
-    // an IP address was reassigned.
+    // Look for true swaps. A single wrong address may only mean that an IP address was reassigned.
     const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
-    // Checks whether the last failed connection to a peer went to an address where that peer does not listen.
     const isContactedAtWrongAddress = (at: Listener) => {
       const place = parseSocketAddress(lastFailedAddresses.get(at.sid)?.address ?? "");
       return place !== undefined && !isSameAddress(place, at);

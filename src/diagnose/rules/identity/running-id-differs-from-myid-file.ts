@@ -23,9 +23,7 @@ export const idNotReadRule: Rule<"id-not-read"> = {
 
 const halfYearMs = 183 * 86_400_000;
 
-/**
- * Reports servers whose running id differs from the id in their myid file. A server reads that file only at startup.
- */
+/** A server reads its myid file only at startup. */
 function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
   const { myids, logs, myidTimes } = facts;
   const given = myids.filter(({ id, setup }) => id !== undefined && !setup);
@@ -39,7 +37,6 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
     const [bindFailure] = facts.tallies
       .of("cannot-listen")
       .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
-    // True if there is evidence that the myid file has the right id, and the running server has the wrong one.
     const isFileIdCorrect = isChangedAfterStart || isListed || bindFailure !== undefined;
     const how = isChangedAfterStart === false ? "elsewhere" : isFileIdCorrect ? "changed" : "unknown";
     const { isSeen, leader, following } = determineLeadership(facts);
@@ -51,7 +48,6 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
   });
 }
 
-/** Returns the log of the server that a myid file belongs to, matched by host or folder. */
 function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed }: Facts): ServerLog | undefined {
   const known = logs.filter(({ sid, first }) => !assumed.some((one) => one.file === first.file && one.sid === sid));
   const folder = folderOf(file);
@@ -65,7 +61,6 @@ function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed 
   return others.length === 0 && (named.length === 1 || isOnly) ? own : undefined;
 }
 
-/** Returns whether a server line `server.<id>` has this host. */
 function isHostOf(host: string, id: number, { configs }: Facts): boolean {
   return (
     host !== "" &&
@@ -75,10 +70,7 @@ function isHostOf(host: string, id: number, { configs }: Facts): boolean {
   );
 }
 
-/**
- * Returns whether a file was modified after the server started, according to a line of `ls -l` output. Returns
- * undefined if that is unknown.
- */
+/** The evidence is a line of `ls -l`. Returns undefined if the order is unknown. */
 function isWrittenAfter({ text }: Evidence, { start }: ServerLog): boolean | undefined {
   const started = findTimestamps(start?.at ?? "")[0]?.stamp;
   if (!started || started.yearless !== undefined) return undefined;

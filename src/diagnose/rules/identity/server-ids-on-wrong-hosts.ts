@@ -39,7 +39,6 @@ function findMovedIds(facts: Facts): FindingOf<"ids-moved">[] {
     const wanted = idOfHost(place.host, facts) ?? (foreign.length > 0 ? idOfPod(place.host, places) : undefined);
     return wanted === undefined || wanted === place.id ? [] : [{ ...place, wanted }];
   });
-  // Checks that a server id is unique and has a `server.N` line.
   const isListedAndUnique = ({ id }: HostWithId) =>
     isListed(id, facts) && places.filter((one) => one.id === id).length === 1;
   if (moved.length === 0 || !moved.every(isListedAndUnique)) return [];
@@ -53,10 +52,7 @@ function isListed(id: number, { configs }: Facts): boolean {
   return configs.every(({ servers }) => servers.size === 0 || servers.has(id));
 }
 
-/**
- * Finds servers that run on the wrong host, for example after a machine was cloned. Example: the server on host zk3 has
- * id 2, but zoo.cfg says `server.3=zk3`.
- */
+/** For example after cloning a machine: the server on zk3 has id 2, but zoo.cfg says `server.3=zk3`. */
 function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
   const { tallies, logs, misnamed } = facts;
   const ms = ({ last }: FailureCount) => last.ms ?? 0;
@@ -70,8 +66,7 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
     const { sid: id, stream, args, first } = tally;
     const host = args["host"] ?? "";
     const wanted = idOfHost(host, facts) ?? idFromLoggedAddresses(host, facts);
-    // True if a server with another id logs the same host name. The two probably share a machine, so the host name does
-    // not tell which id is right.
+    // Two servers that log the same host name probably share a machine, so the name does not tell which id is right.
     const isShared = latest.some((one) => one !== tally && one.args["host"] === host && one.sid !== id);
     const serves = logs.some((log) => log.stream === stream && log.roles.isSynchronised);
     const isIdDuplicated = latest.some((one) => one !== tally && one.sid === id);
@@ -85,7 +80,6 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
   return [findingFromLogs("error", sids, [...moved.map(({ seen }) => seen), ...foreign], { kind: "ids-moved", hosts })];
 }
 
-/** Determines which host a myid file is from, using the shell prompt or the folder names in its path. */
 function hostsOfMyid({ file, host = "", id, evidence }: MyidFile, facts: Facts): HostWithId[] {
   if (id === undefined) return [];
   const hosts = host === "" ? file.split(/[/\\]/).slice(0, -1) : [host];
@@ -93,10 +87,6 @@ function hostsOfMyid({ file, host = "", id, evidence }: MyidFile, facts: Facts):
   return known.map((one) => ({ host: one, id, evidence }));
 }
 
-/**
- * Returns the id in the server line for `host`, where `zk1` also matches `zk1.example.com`. Returns undefined if no id
- * or several ids match.
- */
 function idOfHost(host: string, { configs }: Facts): number | undefined {
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);
   return idAmong(
@@ -105,7 +95,6 @@ function idOfHost(host: string, { configs }: Facts): number | undefined {
   );
 }
 
-/** Returns the server id of a host, taken from the peer addresses in the logs. */
 function idFromLoggedAddresses(host: string, { logs }: Facts): number | undefined {
   return idAmong(
     logs.flatMap((log) => [...log.hosts].map(([id, place]) => ({ id, host: stripPort(place) }))),
@@ -119,10 +108,7 @@ function idAmong(all: readonly { readonly id: number; readonly host: string }[],
   return ids.size === 1 ? [...ids][0] : undefined;
 }
 
-/**
- * Returns the usual server id of a pod: 1 for `zk-0`, 2 for `zk-1`, and so on. Returns undefined if the ensemble
- * numbers its servers in another way.
- */
+/** Returns 1 for `zk-0`, 2 for `zk-1`, and so on, or undefined if the ensemble is numbered in another way. */
 function idOfPod(host: string, places: readonly HostWithId[]): number | undefined {
   const numbers = places.map((place) => numberOf(place.host));
   const ids = new Set(places.map(({ id }) => id));

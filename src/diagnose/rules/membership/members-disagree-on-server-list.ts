@@ -23,13 +23,8 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
   ],
 };
 
-/**
- * Finds log messages in which a server complains about an id that is not in its server list. Returns one finding per
- * such id.
- */
 function findUnknownMembers({ tallies, lists }: Facts): FindingOf<"members-disagree">[] {
-  // Ignore messages from before the last membership change. Also ignore negative ids: those are temporary ids that
-  // ZooKeeper gives to observers.
+  // Negative ids are temporary ids that ZooKeeper gives to observers.
   const all = tallies
     .of(...Object.keys(unknownMemberMessages))
     .filter((tally) => unknownSidOf(tally) >= 0 && (tally.last.ms ?? 0) >= lists.changedMs);

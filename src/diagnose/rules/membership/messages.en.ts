@@ -1,5 +1,3 @@
-/** English messages for the findings about the member list. */
-
 import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { first, Servers, verb, withQuorumState } from "../../messages/phrases.en.ts";
@@ -13,12 +11,7 @@ const refusals = {
   quorum: "too few servers in the new member list are connected and up to date",
 };
 
-/**
- * Returns true if a server complains that its own id is missing from its server list, and no other server complains.
- *
- * @param sids the servers that complain about a missing id
- * @param stranger the missing id
- */
+/** Only the server itself complains that its id, `stranger`, is missing from the list. */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
 export const messages: Messages<

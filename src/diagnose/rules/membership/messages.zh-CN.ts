@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about the member list. */
-
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { firstServerName, withQuorumState } from "../../messages/phrases.zh-CN.ts";
@@ -13,12 +11,7 @@ const refusals = {
   quorum: "新成员中连上并已同步的不过半",
 };
 
-/**
- * Returns true if a server complains that its own id is missing from its server list, and no other server complains.
- *
- * @param sids the servers that complain about a missing id
- * @param stranger the missing id
- */
+/** Only the server itself complains that its id, `stranger`, is missing from the list. */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
 export const messages: Messages<

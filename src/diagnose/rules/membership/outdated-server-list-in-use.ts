@@ -40,18 +40,14 @@ export const oldListRule: Rule<"old-list"> = {
   ],
 };
 
-/**
- * Matches zoo.cfg keys that reveal ZooKeeper 3.5 or later. Only those versions can receive an outdated server list from
- * a peer.
- */
+/** These keys reveal ZooKeeper 3.5 or later. Only those versions can receive a server list from a peer. */
 const settingsSince35 = /^(?:reconfigEnabled|standaloneEnabled|dynamicConfigFile|4lw\.commands\.whitelist|admin\.\w+)$/;
 
-/** A server counts as removed if it is in no zoo.cfg and has been silent for this many ms. */
+/** A server counts as removed if it is in no zoo.cfg and has been silent this long. */
 const removedAfterMs = 600_000;
 
 interface Caller {
   readonly log: ServerLog;
-  /** The sids of unknown peers: this server keeps failing to connect to them, although no zoo.cfg lists them. */
   readonly strangers: readonly number[];
 }
 
@@ -70,9 +66,6 @@ function findServersContactingUnlistedPeers({ answers, configs, logs }: Facts): 
   });
 }
 
-/**
- * Returns whether the input shows that this server could have got its server list from a peer (ZooKeeper 3.5 or later).
- */
 function canReceiveListFromPeer({ sid, isAtLeast36 }: ServerLog, { configs, myids }: Facts): boolean {
   const lists = configs.filter(({ servers }) => servers.size > 1);
   const isOwn = lists.some(
@@ -98,8 +91,7 @@ function findOldLists(facts: Facts): FindingOf<"old-list">[] {
     const strangers = sortUnique(new Set(group.flatMap((one) => one.strangers)));
     const seen = group.flatMap(({ log }) => strangers.flatMap((sid) => log.unreachable.get(sid)?.seen ?? []));
     const times = seen.flatMap(({ first, last }) => [first.ms ?? 0, last.ms ?? 0]);
-    // A server that is starting may briefly try to connect to members that were removed. Report this only if the
-    // attempts continue.
+    // A server that is starting may briefly try to connect to members that were removed.
     if (seen.length === 0 || (how !== "unread" && Math.max(...times) - Math.min(...times) < graceMs)) return [];
     const sids = sidsOf(group.map(({ log }) => log));
     return [findingFromLogs(isLed ? "warning" : "error", sids, seen, { kind: "old-list", how, strangers, isLed })];

@@ -15,12 +15,10 @@ export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   needs: ["server logs"],
   basis: "observed",
   check: findRefusedReconfigs,
-  // A `reconfig` that was refused for lack of a quorum is probably the result of another problem. So it goes further
-  // down in the report.
+  // A refusal for lack of a quorum is probably the result of another problem.
   rank: ({ why }) => (why === "quorum" ? "server" : "host"),
 };
 
-/** Reports refused `reconfig` requests. Both the leader's log and the client's log can show them. */
 function findRefusedReconfigs({ tallies, kills, logs }: Facts): FindingOf<"reconfig-refused">[] {
   const whyOf = ({ args }: FailureCount) => reconfigRefusals.find((why) => args[why]) ?? "quorum";
   return groupBy(tallies.of("reconfig-refused"), whyOf).map((group) => {

@@ -22,7 +22,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
   tags: ["link-broken", "config-line"],
   check: (facts) => {
     const listed = facts.configs.filter(({ servers }) => servers.size > 0);
-    // Compare `server.N` lists only within one configuration version, because `reconfig` changes the list on purpose.
+    // Compare only within one version, because `reconfig` changes the list on purpose.
     return groupBy(listed, (config) => String(versionOf(config))).flatMap((configs) => findDifferences(configs, facts));
   },
   servers: { involved: ({ sids, ids }) => [...sids, ...ids], absent: ({ standing }) => standing?.without ?? [] },
@@ -53,13 +53,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
   ],
 };
 
-/**
- * Works out whether a quorum is still possible when the servers' lists of members differ, and adds the answer to
- * `finding`.
- *
- * A server can be cut off because it listens on one address while its peers connect to another. The quorum is counted
- * without such servers.
- */
+/** Counts the quorum without the servers that listen on one address while their peers connect to another. */
 function addQuorumState(
   finding: FindingOf<"members-differ">,
   explained: readonly Finding[],
@@ -80,15 +74,10 @@ interface Difference {
   readonly how: DifferenceKind;
   readonly files: readonly string[];
   readonly right?: string;
-  /** True if the conflicting `server.N` lines name the same host and differ only in their ports. */
   readonly ports?: boolean;
   readonly evidence: readonly Evidence[];
 }
 
-/**
- * Finds `server.N` lines that are missing or different in some configuration files. Similar differences are reported
- * together.
- */
 function findDifferences(configs: readonly ConfigFile[], facts: Facts): FindingOf<"members-differ">[] {
   const ids = sortUnique(configs.flatMap(({ servers }) => [...servers.keys()]));
   const all = ids.flatMap((id) => differenceOf(id, configs, facts) ?? []);
@@ -107,10 +96,7 @@ function findDifferences(configs: readonly ConfigFile[], facts: Facts): FindingO
   });
 }
 
-/**
- * Reports files that differ only in the ids of their servers. Example: zk1 is `server.1` in one file and `server.2` in
- * another.
- */
+/** For example, zk1 is `server.1` in one file and `server.2` in another. */
 function findRenumbering(
   configs: readonly ConfigFile[],
   all: readonly Difference[],
@@ -138,8 +124,6 @@ function findRenumbering(
     const [{ server }] = place;
     return id === undefined || other === undefined ? [] : [{ host: server.endpoints[0]?.host ?? "", id, other }];
   });
-  // This check is for files that list the same hosts under different ids. Give up if one file does not list such a host
-  // at all.
   if (renamed.length < moved.length) return undefined;
   const [first] = moved;
   const lineIn = (config: ConfigFile) => first?.find((line) => line.config === config)?.server.evidence;
@@ -176,9 +160,6 @@ function differenceOf(id: number, configs: readonly ConfigFile[], facts: Facts):
 
 type Line = { readonly config: ConfigFile; readonly server: ConfigServer };
 
-/**
- * Returns the files that have the wrong address for server `id`. Also returns the correct server line, if it is known.
- */
 function findWrongAddress(
   id: number,
   groups: readonly (readonly Line[])[],
@@ -186,8 +167,7 @@ function findWrongAddress(
 ): Omit<Difference, "id" | "how"> {
   const { myids, configs, logs } = facts;
   const hasOwn = (group: readonly Line[]) => group.some(({ config }) => findConfigOwner(config, myids, configs) === id);
-  // The zoo.cfg files disagree about the address of server `id`. If that server receives no votes, its own file is
-  // probably the wrong one.
+  // If the server receives no votes, its own file is probably the wrong one.
   const receivesNoVotes = logs.some((log) => log.sid === id && log.looking !== undefined && log.heard.size === 0);
   const weightOf = (group: readonly Line[]) => group.length - (receivesNoVotes && hasOwn(group) ? 0.5 : 0);
   const [minority = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
@@ -196,17 +176,13 @@ function findWrongAddress(
   const hostsOf = ([line]: readonly Line[]) => line?.server.endpoints.map(({ host }) => host).join();
   const right = majority[0]?.server.evidence.text.trim();
   const isClear = others.length === 1 && weightOf(minority) < weightOf(majority);
-  // Normally, suggest the `server.N` line that most files have. But if the server's own zoo.cfg is the one with a
-  // different host, the server may have moved. Then suggest nothing.
+  // If only the server's own zoo.cfg has a different host, the server may have moved.
   const isRightLineKnown =
     isClear && right !== undefined && (!hasOwn(minority) || hostsOf(minority) === hostsOf(majority));
   return isRightLineKnown ? { ...wrongFiles, right } : wrongFiles;
 }
 
-/**
- * Takes the different versions of one `server.N` line, and returns the files that have the rarest version. The evidence
- * shows one example of each version.
- */
+/** Returns the files that have the rarest version of a line, and one example of each version. */
 function describeMinority(groups: readonly (readonly Line[])[]): Pick<Difference, "files" | "evidence"> {
   const [fewest = [], ...others] = [...groups].sort((a, b) => a.length - b.length);
   const evidence = [fewest, ...others].flatMap((group) => group.slice(0, 1).map(({ server }) => server.evidence));
@@ -222,7 +198,6 @@ function unresolvedServers(one: Finding): readonly number[] {
   return one.kind === "cannot-follow" && one.cause === "unresolved" && one.leader !== null ? [one.leader] : [];
 }
 
-/** Returns whether a finding says that server `sid` has no vote, because it is not in its leader's server list. */
 function hasNoVote(sid: number, others: readonly Finding[]): boolean {
   return others.some((other) => other.kind === "no-vote" && other.sids.includes(sid));
 }

@@ -13,8 +13,7 @@ export const firewalledRule: Rule<"firewalled"> = {
   summary: "A firewall is on, and does not open the quorum or election port. It is a warning if no log shows any harm.",
   severities: ["error", "warning"],
   needs: ["host output"],
-  // A firewall is a proven cause only if its rules show that a ZooKeeper port is closed. Otherwise, blaming the
-  // firewall is a guess.
+  // Unless its rules show a closed port, blaming the firewall is a guess.
   basis: ({ ports }) => (ports.length > 0 ? "observed" : "inferred"),
   rank: "link",
   tags: ["seen-from-outside"],
@@ -27,9 +26,8 @@ interface Blocked {
   readonly wall: Firewall;
   readonly sids: readonly number[];
   readonly ports: readonly number[];
-  /** The servers that fail to connect to the host behind the firewall `wall`. */
+  /** The servers that fail to connect to the firewall's host. */
   readonly callers: readonly number[];
-  /** The servers that seem to be blocked: connections to them time out, or fail with "no route to host". */
   readonly peers: readonly number[];
   readonly evidence: readonly Evidence[];
 }
@@ -57,7 +55,6 @@ function findBlockingFirewalls(facts: Facts): FindingOf<"firewalled">[] {
   });
 }
 
-/** Returns the ports and servers that a firewall blocks, or undefined if it seems to block nothing. */
 function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   const sids = serversOnHost(wall.host, facts);
   // If the servers work after the firewall was stopped, the firewall was the cause.
@@ -80,11 +77,9 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
     const callers = sortUnique(new Set(cannotReachLeader.map(({ caller }) => caller)));
     return { wall, sids, ports, callers, peers: [], evidence: cannotReachLeader.map(({ seen }) => seen.first) };
   }
-  // Keep the failed connections to servers behind this firewall. The input may not say which host the firewall runs on.
-  // In that case, keep all of them.
+  // The input may not say which host the firewall runs on.
   const failed = failing.filter(({ peer }) => (wall.host === "" ? true : sids.includes(peer)));
-  // A firewall causes timeouts and "no route to host". "Connection refused" usually means that the firewall let the
-  // connection through.
+  // "Connection refused" usually means that the firewall let the connection through.
   const looksBlocked = ({ cause }: Pick<FailedConnections, "cause">) => cause === "timeout" || cause === "no-route";
   if (failed.some(looksBlocked) && (ports.length > 0 || isUnknown)) {
     const callers = new Set(failed.filter(looksBlocked).map(({ caller }) => caller));

@@ -1,5 +1,3 @@
-/** English messages for the findings about network problems. */
-
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";
@@ -31,16 +29,11 @@ const connectionErrors: Record<ConnectCause, string> = {
   other: "the connection cannot be opened",
 };
 
-/**
- * Names what may block an address: "NetworkPolicy" if the address belongs to a pod, otherwise "firewall, security
- * group".
- */
 const firewallsFor = (address: string) => (isPodHost(address) ? "NetworkPolicy" : "firewall, security group");
 
 const cachedAddresses =
   "Without a restart, Java and older ZooKeeper releases may keep using the cached address (networkaddress.cache.ttl).";
 
-/** Returns a clause such as "S1 cannot reach S2 and S3", or "S1, S2 and S3 cannot reach each other". */
 function cannotReachText(sids: readonly number[], peers: readonly number[]): string {
   if (isMutual(sids, peers)) return `${servers(sids)} cannot reach each other`;
   const others = peers.filter((peer) => peer !== sids[0]);
@@ -237,7 +230,7 @@ export const messages: Messages<
         ]);
       const lines = peers.length === 0 ? "the server line" : list(peers.map((peer) => `server.${peer}`));
       const correct = `Correct ${lines} in zoo.cfg on ${servers(sids)}, or correct the ${pluralForm(peers, "host's entry", "hosts' entries")} in /etc/hosts or DNS. Any other server with the same line needs the same correction.`;
-      // Host names without a domain may be Docker container names, so add a hint about containers.
+      // Host names without a domain may be Docker container names.
       return hosts.every((host) => /^[a-z][\w-]*$/i.test(host))
         ? `${correct} A container's name resolves only while that container is running, and only within the same network.`
         : correct;

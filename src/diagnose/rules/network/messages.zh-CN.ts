@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about network problems. */
-
 import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";
@@ -30,12 +28,8 @@ const connectionErrors: Record<ConnectCause, string> = {
   other: "无法建立连接",
 };
 
-/**
- * Returns what may block a port: NetworkPolicy for the address of a pod, and otherwise firewalls and security groups.
- */
 const firewallsFor = (address: string) => (isPodHost(address) ? "NetworkPolicy" : "防火墙、安全组");
 
-/** Returns a clause that says which servers cannot reach which peers, or that they cannot reach each other. */
 function cannotReachText(sids: readonly number[], peers: readonly number[]): string {
   if (isMutual(sids, peers)) return `${servers(sids)} 互相连不上`;
   const others = peers.filter((peer) => peer !== sids[0]);
@@ -217,7 +211,7 @@ export const messages: Messages<
         ]);
       const lines = peers.length === 0 ? "相应 server 行" : ` ${list(peers.map((peer) => `server.${peer}`))}`;
       const correct = `在 ${servers(sids)} 上改正 zoo.cfg 中的${lines}，或改正 /etc/hosts 或 DNS 中的记录。其他服务器如果有同样的配置行，也要一并改正。`;
-      // Host names without a domain may be Docker container names, so add a hint about containers.
+      // Host names without a domain may be Docker container names.
       return hosts.every((host) => /^[a-z][\w-]*$/i.test(host))
         ? `${correct}容器之间，只有对方在运行、并且处于同一个网络时，名字才能解析。`
         : correct;

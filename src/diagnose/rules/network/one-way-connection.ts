@@ -75,25 +75,15 @@ export const oneWayRule: Rule<"one-way"> = {
   ],
 };
 
-/**
- * Before the first leader is elected, two servers may miss each other's votes for this many ms without being reported.
- */
 const firstElectionMs = 60_000;
 
-/**
- * Returns whether two servers missed each other's votes only briefly, before the first leader was elected. That is
- * normal while their hosts are still booting.
- */
+/** Briefly missing each other's votes before the first leader is normal while the hosts are still booting. */
 function isSlowFirstElection(finding: FindingOf<"one-way">, { logs }: Facts): boolean {
   const firstLeaderMs = Math.min(...logs.flatMap(({ roles: { terms } }) => terms[0]?.from.ms ?? []));
   return finding.mutual && (finding.last?.ms ?? 0) < firstLeaderMs && durationMs(finding) < firstElectionMs;
 }
 
-/**
- * Returns whether `peers` stopped voting because they think that the election is over. This happens if a server is
- * elected just as some of its voters switch to another candidate. That server and its remaining followers then wait for
- * a quorum that never comes.
- */
+/** If some voters switch just as a server is elected, it and its remaining followers stop voting and wait in vain. */
 function belongToAbandonedLeader({ peers }: FindingOf<"one-way">, other: Finding): boolean {
   if (other.kind !== "never-synchronised" || !other.deserted) return false;
   return peers.every((peer) => other.sids.includes(peer) || other.late.includes(peer));

@@ -37,13 +37,8 @@ export const endsAtOnceRule: Rule<"ends-at-once"> = {
   ],
 };
 
-/** A peer is reported if at least this many connections to it close before any vote arrives. */
 const minClosed = 3;
 
-/**
- * Reports election connections that open, but close before any vote arrives. The usual cause is a proxy in front of the
- * peer.
- */
 function findClosedConnections({ logs, members }: Facts): FindingOf<"ends-at-once">[] {
   const lost = logs
     .flatMap((log) => closedAtOnce(log).map(([peer, seen]) => ({ log, peer, seen })))
@@ -61,8 +56,6 @@ function findClosedConnections({ logs, members }: Facts): FindingOf<"ends-at-onc
 function closedAtOnce(log: ServerLog): [number, Occurrence][] {
   const { looking } = log;
   if (!looking) return [];
-  // How many times the connection to a peer must close before it is reported. Once is enough if the log is a short
-  // excerpt and the server has been LOOKING for a while.
   const minCount = isFragment(log) && lookingDurationMs(looking) >= graceMs ? 1 : minClosed;
   return [...looking.brokenConnections].filter(
     ([peer, { count }]) => count >= minCount && !looking.firstVoteMs.has(peer),

@@ -28,8 +28,7 @@ function findWrongHostAddresses(facts: Facts): FindingOf<"other-address">[] {
       return isWrong(name, number) ? [{ name, address: number, evidence: seen.first }] : [];
     }),
   );
-  // Find /etc/hosts entries that give a host an IP address which the host does not have. Check only private addresses.
-  // A cloud machine's public address is often missing from its own network interfaces, and would look wrong.
+  // Check only private addresses: a cloud machine's public address is often missing from its own interfaces.
   const listed = addresses.filter(
     ({ host, name, address }) => host !== name && privateAddress.test(address) && isWrong(name, address),
   );

@@ -29,7 +29,6 @@ export const loopbackRule: Rule<"loopback"> = {
   ],
 };
 
-/** Finds servers that listen only on a loopback address, although the ensemble seems to span several hosts. */
 function findInLogs({ tallies, logs }: Facts): FindingOf<"loopback">[] {
   const local = tallies.of("listens").filter(({ args }) => loopbackPattern.test(args["address"] ?? ""));
   const isRemoteAddress = ({ address, cause }: FailedConnections) =>
@@ -48,10 +47,7 @@ function findInLogs({ tallies, logs }: Facts): FindingOf<"loopback">[] {
   return [findingFromLogs("error", sidsOf(reported), reported, { kind: "loopback", addresses })];
 }
 
-/**
- * Finds hosts whose /etc/hosts maps their own name to a loopback address. A server that listens on that name is
- * unreachable from other hosts.
- */
+/** A server that listens on a name which /etc/hosts maps to loopback is unreachable from other hosts. */
 function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
   const { ownNames, configs, answers } = facts;
   if (hasNoServerEvidence(facts) && ownNames.length > 0) {
@@ -78,10 +74,6 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
   return [findingFromFiles("error", sidsOf(reported).filter(isKnownSid), evidence, { kind: "loopback", addresses })];
 }
 
-/**
- * Checks whether the server on `host` seems unreachable: it is not serving, and the input shows trouble such as a
- * refused connection.
- */
 function seemsUnreachable(host: string, facts: Facts): boolean {
   const { logs, answers } = facts;
   const hasRefusedConnection = logs.some(({ unreachable }) =>
@@ -93,10 +85,6 @@ function seemsUnreachable(host: string, facts: Facts): boolean {
   );
 }
 
-/**
- * Finds servers that list themselves with a loopback address in a multi-host ensemble. Example: server 1 has
- * `server.1=localhost:2888:3888`, so it listens where other hosts cannot reach it.
- */
 function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
   const { configs, myids } = facts;
   const { isSeen, leader, following } = determineLeadership(facts);
@@ -107,8 +95,7 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
     const isLoopback = (one: ConfigServer) => one.endpoints.every(({ host }) => loopbackPattern.test(`${host}:`));
     const isOpen = config.settings.get("quorumListenOnAllIPs")?.value === "true" || config.neighbours !== undefined;
     if (!own || isOpen || others.length === 0 || !isLoopback(own) || others.some(isLoopback)) return [];
-    // Report nothing if the server joined the ensemble anyway. That is possible for the server with the highest id: it
-    // opens all of its election connections, so no peer has to connect to it.
+    // The server with the highest id can join anyway, because it opens all of its election connections itself.
     if (isSeen && (own.id === leader || following.includes(own.id))) return [];
     return [own];
   });
@@ -125,7 +112,6 @@ function isAt(endpoints: readonly { readonly host: string }[], name: string): bo
   return endpoints.some(({ host }) => host === name);
 }
 
-/** Returns whether a server is LOOKING for a long time and receives no votes, although it logs no connection errors. */
 function receivesNoVotes({ sid, looking, longestLooking, unreachable }: ServerLog): boolean {
   const long = longerPeriod(longestLooking, looking);
   const isAlone = long !== undefined && [...long.firstVoteMs.keys()].every((peer) => peer === sid);

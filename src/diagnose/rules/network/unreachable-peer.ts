@@ -18,7 +18,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   recovery: ["closing-status"],
   check: (facts) => findingsOf("unreachable", connectionFindings, facts),
   basis: "observed",
-  // If connections to a peer failed only briefly, the complete log is needed to see whether the peer came back.
+  // After a brief failure, only the complete log shows whether the peer came back.
   needsWholeLog: (finding) => durationMs(finding) < graceMs,
   servers: { involved: sidsAndPeers, absent: peersOf },
   enrich: (finding, facts, all) => ({
@@ -90,11 +90,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   ],
 };
 
-/**
- * Adds to an "unreachable" finding the servers that probably still use a peer's old IP address.
- * When a server gets an election connection from a lower id, it closes that connection and opens its own. With an
- * outdated address, the new connection never arrives.
- */
+/** A server closes a connection from a lower id and opens its own, which never arrives if the address is outdated. */
 function findPeersNotConnectingBack(
   finding: FindingOf<"unreachable">,
   all: readonly Finding[],
@@ -118,7 +114,6 @@ function isUnreachableAcrossPartition(
   );
 }
 
-/** Returns whether the finding `one` ("S1 cannot reach S2") is a redundant mirror of `other` ("S2 cannot reach S1"). */
 function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"unreachable">): boolean {
   const isReverse =
     one.sids.every((sid) => other.peers.includes(sid)) && one.peers.every((peer) => other.sids.includes(peer));

@@ -56,12 +56,7 @@ function undefinedHosts(findings: readonly Finding[]): string[] {
   return findings.flatMap((one) => (one.kind === "no-such-host" || one.kind === "pods-unnamed" ? one.hosts : []));
 }
 
-/**
- * Returns true if a stopped Kubernetes pod explains why the name `host` does not resolve.
- *
- * For example, `zk-2` has no DNS name while that pod is down. A StatefulSet starts its pods in order, so a stopped
- * `zk-0` or `zk-1` also explains it.
- */
+/** A pod has no DNS name while it is down. A StatefulSet starts its pods in order, so earlier pods count too. */
 function waitsForPod(host: string, findings: readonly Finding[]): boolean {
   const parsePodName = (name: string) => /^(.+)-(\d{1,4})(?=[. ]|$)/.exec(name.split(".")[0] ?? "") ?? [];
   const [, set, ordinal] = parsePodName(host);
@@ -69,7 +64,7 @@ function waitsForPod(host: string, findings: readonly Finding[]): boolean {
   return findings.some((one) => {
     if (one.kind !== "killed" || one.by === "probe") return false;
     const [, other, before] = parsePodName(one.pod ?? "");
-    // Without a pod name, derive the pod's number from the server id: server 1 runs in pod 0.
+    // Without a pod name, assume that server 1 runs in pod 0.
     if (other === undefined) return one.sids.some((sid) => sid - 1 <= Number(ordinal));
     return other === set && Number(before) <= Number(ordinal);
   });

@@ -80,11 +80,8 @@ function checkOwnAddress({ servers, image }: ConfigFile, sids: readonly number[]
   ];
 }
 
-/**
- * Matches the ZooKeeper versions with bug ZOOKEEPER-2164: a server that listens on 0.0.0.0 tells its peers to connect
- * to 0.0.0.0.
- */
+/** In these versions, a server that listens on 0.0.0.0 tells its peers to connect to 0.0.0.0 (ZOOKEEPER-2164). */
 const affectedVersions = /^3\.(?:5\.[0-7]|6\.0)$/;
 
-/** Matches the image tags "3.5" and "3.6", which may point to a version with the 0.0.0.0 bug (ZOOKEEPER-2164). */
+/** These image tags may point to an affected version. */
 const floatingTags = /^3\.[56]$/;

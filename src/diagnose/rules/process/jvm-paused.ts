@@ -15,7 +15,7 @@ export const pausedRule: Rule<"paused"> = {
   check: (facts) => [...findLoggedPauses(facts.logs), ...findGcPauses(facts)],
 };
 
-/** The shortest JVM pause that is reported, in ms. A pause this long can make client sessions expire. */
+/** A pause this long can make client sessions expire. */
 const longPauseMs = 4000;
 
 function findLoggedPauses(logs: readonly ServerLog[]): FindingOf<"paused">[] {

@@ -1,5 +1,3 @@
-/** English messages for the findings about stopped or paused processes. */
-
 import { plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import {
@@ -45,7 +43,6 @@ const exitCodeMeanings: Readonly<Record<ExitCode, string>> = {
   14: "the election port could not be opened",
 };
 
-/** Returns two sentences: how many pods of the ensemble are ready, and whether the ensemble still serves clients. */
 function readyText({ namespace, ready, of }: PodEnsemble): string {
   const need = Math.floor(of / 2) + 1;
   const where = namespace === "" ? "" : ` in ${namespace}`;
@@ -104,8 +101,7 @@ export const messages: Messages<
   },
   killed: {
     what: ({ sids, by, restarts, severity, code }) => {
-      // `restarts` counts restarts for any reason, not only kills. So the text says "restarted 5 times" and not "killed
-      // 5 times".
+      // `restarts` counts restarts for any reason, not only kills.
       const restartsText = (restarts ?? 1) > 1 ? `, and restarted ${restarts} times` : "";
       if (by === "memory")
         return `${Servers(sids)} ${verb(sids, "was", "were")} killed for using too much memory${restartsText}.`;

@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about stopped or paused processes. */
-
 import { padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import {
@@ -22,9 +20,6 @@ import type {
   PodEnsemble,
 } from "../../model/finding-types/process-problems.ts";
 
-/**
- * Returns a message that says how many pods of the ensemble are ready, and whether the ensemble still serves clients.
- */
 function readyText({ namespace, ready, of: count }: PodEnsemble): string {
   const need = Math.floor(count / 2) + 1;
   const left = `${namespace === "" ? "" : `${namespace} 中的 `}${count} 台服务器只有 ${ready} 台就绪，${count === 2 ? "两台缺一不可" : `需要 ${need} 台`}`;

@@ -23,10 +23,7 @@ export const supervisedRule: Rule<"supervised"> = {
   ],
 };
 
-/**
- * Matches an entry in Exhibitor's server list that other hosts cannot use, such as `S:1:localhost` or
- * `S:1:unavailable`.
- */
+/** An entry of Exhibitor's server list that other hosts cannot use, such as `S:1:localhost`. */
 const localName = /^(?:[A-Z]:)?\d+:(?:unavailable|localhost|127\.[\d.]+)$/;
 
 function checkSupervisorLogs({ supervised }: Facts): FindingOf<"supervised">[] {
@@ -65,10 +62,6 @@ function checkSupervisorLogs({ supervised }: Facts): FindingOf<"supervised">[] {
 
 type Supervised = FindingOf<"supervised">;
 
-/**
- * Returns the lines of one supervisor log, oldest first. Exhibitor, a ZooKeeper supervisor, prints the newest line
- * first.
- */
 function linesOldestFirst(all: readonly SupervisorReport[], log: LineContext): SupervisorReport[] {
   const own = all.filter((one) => one.log === log);
   const isReverse = (own[0]?.evidence.ms ?? 0) > (own.at(-1)?.evidence.ms ?? 0);
@@ -84,10 +77,6 @@ interface Stop {
   readonly serves: SupervisorReport;
 }
 
-/**
- * Finds the first period without a quorum that a supervisor program caused by stopping servers. Returns the
- * supervisor's log entries for the start and the end of that period.
- */
 function findQuorumGap(
   stops: readonly Stop[],
   servers: number,
@@ -102,10 +91,6 @@ function findQuorumGap(
   return from && back && [from, back];
 }
 
-/**
- * Finds the last time that a supervisor program stopped the server. Returns the log lines at which the server stopped
- * and began serving again.
- */
 function lastStop(log: readonly SupervisorReport[]): Stop | undefined {
   const at = log.findLastIndex(({ event }) => event === "stops");
   const serves = log.slice(at).find(({ event }) => event === "serves");

@@ -30,14 +30,8 @@ export const serverDownRule: Rule<"server-down"> = {
   ],
 };
 
-/** While the ensemble has a leader, a server is reported only after it has been down for this many ms. */
 const minDownMs = 60_000;
 
-/**
- * Reports voters that stopped or never ran.
- *
- * @param reported servers to skip, because another finding already reports them as absent
- */
 function findMissingServers(facts: Facts, reported: ReadonlySet<number>): FindingOf<"server-down">[] {
   const gone = facts.members.participants.flatMap((sid) => {
     const found = reported.has(sid) ? undefined : findServerAbsence(sid, facts);
@@ -74,11 +68,10 @@ function reportGoneServers(
   const standing = facts.members.standing([...new Set([...gone.map(({ sid }) => sid), ...reported])]);
   const { have, need } = standing.support;
   const { leader } = determineLeadership(facts);
-  // If too few servers are left for a quorum, the `no-quorum` rule reports the problem instead.
+  // The `no-quorum` rule reports this.
   if (have < need) return [];
   const neverSeen = gone.filter(({ since }) => !since);
   const each = groupByDeparture(gone.filter(({ since }) => since));
-  // Group the servers that never appear in the logs, so that they are reported together.
   const neverSeenGroup = {
     sids: neverSeen.map(({ sid }) => sid),
     since: undefined,
@@ -87,12 +80,10 @@ function reportGoneServers(
   return [...each, ...(neverSeen.length > 0 ? [neverSeenGroup] : [])].flatMap(
     ({ sids, since, seen }): FindingOf<"server-down">[] => {
       const lastedMs = facts.endMs - (since?.ms ?? seen[0]?.first.ms ?? facts.endMs);
-      // Logs at level WARN do not show who leads. If all logs are at that level, assume that there is a leader.
+      // Logs at level WARN do not show who leads.
       const mayHaveLeader = leader !== null || !facts.logs.some(({ hasInfoLines }) => hasInfoLines);
       const isRecent =
         lastedMs < (mayHaveLeader || facts.logs.every((log) => !sids.includes(log.sid)) ? minDownMs : graceMs);
-      // Skip a server that has been down only briefly. But if the ensemble has no leader, even a recent stop is
-      // reported.
       if (isRecent && (mayHaveLeader || since === undefined)) return [];
       const severity = have === need && !isRecent ? "warning" : "note";
       return [

@@ -36,10 +36,9 @@ export const endedRule: Rule<"ended"> = {
   ],
 };
 
-/** A leader that stops processing requests normally starts an election or exits within this many ms. */
+/** A leader that stops processing requests normally starts an election or exits within this time. */
 const shutdownMs = 10_000;
 
-/** Finds leaders that keep leading after an exception ended the thread that processes requests. */
 function findLeadersWithoutProcessor({ tallies, logs }: Facts): FindingOf<"ended">[] {
   const thrown = tallies.of("peer-exception");
   return tallies.of("requests-end").flatMap(({ sid, last: { ms } }) => {

@@ -21,8 +21,7 @@ export const killedRule: Rule<"killed"> = {
   basis: "observed",
   tags: ["process-down"],
   check: findKills,
-  // A process that exits by itself is reacting to some other fault. So the report lists the exit after the likely
-  // causes.
+  // A process that exits by itself is reacting to some other fault.
   rank: ({ by }) => (by === "itself" ? "symptom" : "server"),
   causedBy: [
     {
@@ -56,21 +55,16 @@ export const killedRule: Rule<"killed"> = {
   ],
 };
 
-/**
- * Causes of a killed process that a restart can overcome. If the container is running again, such a kill is a warning
- * instead of an error.
- */
+/** A restart can overcome these. */
 const transientKillers: ReadonlySet<Killer> = new Set(["memory", "signal"]);
 
-/** Returns one finding for each reason why servers were stopped, such as a memory limit or a failed probe. */
 function findKills(facts: Facts): FindingOf<"killed">[] {
   const { kills, logs, answers } = facts;
   const { isSeen } = determineLeadership(facts);
   const isRunningAgain = ({ by, name }: SystemKill) =>
     transientKillers.has(by) && name !== "" && answers.some(({ host, mode }) => host === name && mode === "running");
   const reported = kills.map((kill) => {
-    // A message about a killed process does not always name the server. If the same file also contains one server's
-    // log, assume that this server was killed.
+    // A kill message may not name the server. If its file also contains one server's log, assume that server.
     const { file } = kill.evidence;
     const own = kill.name === "" ? logs.filter(({ first }) => first.file === file) : [];
     const listed =
@@ -81,8 +75,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isCrashed = reported.some(({ by }) => by === "crashed");
   const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
   const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
-  // Returns the Kubernetes pod of a killed server. Some kill messages have only the pod's name, so the details then
-  // come from another message about that pod.
+  // Some kill messages have only the pod's name.
   const podOf = ({ pod, name }: SystemKill) => pod ?? reported.find((other) => other.pod?.name === name)?.pod;
   const placeOf = (kill: SystemKill) => {
     const pod = podOf(kill);
@@ -96,8 +89,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
     const evidence = group.flatMap((kill) => [...(hasLastMessage && kill.said ? [kill.said] : []), kill.evidence]);
     const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);
     const [code = null] = codes.size === 1 ? codes : [];
-    // An image built for another CPU usually works under emulation, just slowly. Report only a note, unless Java
-    // crashed.
+    // An image built for another CPU usually works under emulation, just slowly.
     const severity = by === "emulated" && !isCrashed ? "note" : isRunningAgain(group[0]) ? "warning" : "error";
     const [unit, ...others] = new Set(group.map((kill) => kill.unit));
     return findingFromFiles(severity, sids, evidence, {
@@ -107,14 +99,12 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
       code,
       ...(unit !== undefined && others.length === 0 && { unit }),
       pod: firstPodName(group),
-      // The report can say how many Kubernetes pods are ready. Leave that out if the logs show a working leader,
-      // because the pod list may be older or newer than the logs.
+      // The pod list may be older or newer than logs that show a working leader.
       ensemble: isSeen ? null : countReadyPods(podOf(group[0]), facts),
     });
   });
 }
 
-/** Counts the ready Kubernetes pods, as in "2 of 3". The total is at least the number of voters in zoo.cfg. */
 function countReadyPods(pod: SystemKill["pod"], { configs, members }: Facts): PodEnsemble | null {
   const ensemble = pod?.ensemble;
   const voters = configs.some(({ servers }) => servers.size > 0) ? members.participants.length : 0;

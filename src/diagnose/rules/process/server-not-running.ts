@@ -23,10 +23,6 @@ export const notRunningRule: Rule<"not-running"> = {
   ],
 };
 
-/**
- * Checks whether the number of running servers is a usual ensemble size (3, 5, …), which suggests that no server is
- * missing.
- */
 const isUsualEnsembleSize = (running: number) => running >= 3 && running % 2 === 1;
 
 function findHostsWithoutServer(facts: Facts): FindingOf<"not-running">[] {

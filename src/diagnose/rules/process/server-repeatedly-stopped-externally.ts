@@ -24,10 +24,7 @@ export const stoppedOutsideRule: Rule<"stopped-outside"> = {
   ],
 };
 
-/**
- * A series of quick restarts gets a note if the server started more than this many times. A shorter series may just be
- * a user trying things out.
- */
+/** A shorter series of quick restarts may just be a user trying things out. */
 const maxManualRestarts = 6;
 
 function findSilentRestarts({ lives, configs }: Facts): FindingOf<"stopped-outside">[] {
@@ -45,7 +42,7 @@ function findSilentRestarts({ lives, configs }: Facts): FindingOf<"stopped-outsi
     kind: "stopped-outside",
     starts: starts.length,
     withinMs: Math.max(...times) - Math.min(...times),
-    // True if most of the restarts stopped a server that was leading. A server's first start is not a restart.
+    // A server's first start is not a restart.
     led: starts.filter(({ wasLeader }) => wasLeader).length * 2 > starts.length - restarting.length,
     mute: mute !== undefined,
   });

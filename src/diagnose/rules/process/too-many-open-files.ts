@@ -13,7 +13,7 @@ export const openFilesRule: Rule<"open-files"> = {
 };
 
 function findOpenFileErrors({ tallies, machines }: Facts): FindingOf<"open-files">[] {
-  // Also quote LimitNOFILE from the systemd unit. Under systemd, that limit applies instead of the shell's ulimit.
+  // Under systemd, LimitNOFILE applies instead of the shell's ulimit.
   const limits = machines.units.flatMap(({ openFilesLimit }) => openFilesLimit ?? []);
   return groupBy(tallies.of("open-files"), ({ sid }) => String(sid)).map((group) => {
     const one = findingFromLogs("error", sidsOf(group), group, { kind: "open-files" });

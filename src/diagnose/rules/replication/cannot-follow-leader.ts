@@ -31,7 +31,7 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
   basis: "observed",
   needsWholeLog: ({ cause, reason, count, sids }) => {
-    // True if each follower failed to connect only once, which is normal when a leader stops.
+    // One failure per follower is normal when a leader stops.
     const isSingle = reason === "" && count <= sids.length;
     return cause === "read-timeout" || cause === "closed" || isSingle;
   },
@@ -130,20 +130,16 @@ function hasNewerDataThanLeader(sid: number, leader: number | null, data: Readon
   return own?.lastZxid !== undefined && others !== undefined && own.lastZxid.zxid > others;
 }
 
-/** A follower that is loading a snapshot may take this many ms to notice that its leader is gone. */
+/** A follower that is loading a snapshot may take this long to notice that its leader is gone. */
 const snapshotLoadMs = 600_000;
 
-/** Returns whether the followers failed because their leader disconnected them during synchronization. */
 function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"follower-silent">): boolean {
   const isOfLeader = one.leader === null || other.sids.includes(one.leader);
   const lasts = (one.last?.ms ?? 0) - (other.last?.ms ?? 0) < snapshotLoadMs;
   return other.loading === true && isOfLeader && lasts && one.sids.every((sid) => other.followers.includes(sid));
 }
 
-/**
- * Looks for a second IP address for the leader's host name. The followers `sids` failed to reach the leader at
- * `triedAddress`, so this searches the logs and /etc/hosts files of the remaining servers.
- */
+/** Looks for a second IP address of the leader's name, in the logs and /etc/hosts files of the other servers. */
 function findAlternativeAddress(
   triedAddress: string,
   sids: readonly number[],
@@ -169,17 +165,12 @@ function findAlternativeAddress(
   return other && { name, address: other.address, evidence: other.evidence };
 }
 
-/**
- * Reports servers that fail to follow their leader. Most errors are reported only if they repeat, because one error may
- * just mean that the leader stopped.
- */
 function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const { logs, data, configs, myids, tallies } = facts;
   const failed = logs.flatMap((log) => [
     ...[...log.roles.failedFollows].map(([cause, one]) => ({
       ...{ sid: log.sid, cause, ...one },
-      // Normally a follower must fail twice to be reported. `isSure` means that once is enough: the log is a short
-      // excerpt, or the leader's quorum port seems to be blocked.
+      // Otherwise a follower must fail twice, because one error may just mean that the leader stopped.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
     ...findOngoingAttempts(log, logs),
@@ -195,8 +186,6 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
     if (failure) return failure;
     const sids = group.map(({ sid }) => sid);
     const [called, ...others] = serversListedOnHost(leaderHostOf(reason), facts);
-    // Identify the leader that the followers could not join. Use the host name in the error message if it belongs to
-    // exactly one server.
     const leader =
       called !== undefined && others.length === 0 ? called : (commonLeaderOf(group) ?? onlyLeader(logs, sids));
     const seen = group.map((one) => one.seen);
@@ -214,8 +203,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       observes: logs.every(({ sid, observes }) => observes || !sids.includes(sid)),
       reason: /^Exception when /.test(reason) ? "" : exceptionMessageOf(reason),
     });
-    // The follower has no address for its leader, probably because a `server.N` line says 0.0.0.0. Add such lines to
-    // the finding's evidence.
+    // A `server.N` line with 0.0.0.0 is the likely reason why the follower has no address for its leader.
     const lines =
       cause === "no-address" ? wildcards.flatMap((config) => findOwnServerLine(config, myids, configs) ?? []) : [];
     return { ...finding, evidence: [...finding.evidence, ...lines].slice(0, 4) };
@@ -230,7 +218,6 @@ interface FailedFollow {
   readonly leaders: ReadonlySet<number>;
 }
 
-/** Reports a network problem if several leaders were elected in turn, and none was reachable. */
 function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): FindingOf<"cannot-follow"> | undefined {
   const all = failed.filter(({ cause }) => cause === "unreachable");
   const deserted = sidsOf(facts.logs.filter(({ roles }) => roles.neverSynchronised !== undefined));
@@ -249,10 +236,6 @@ function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): 
   return findingFromLogs("error", sids, seen, { kind: "cannot-follow", ...detail });
 }
 
-/**
- * Picks the leader's address from the addresses that followers tried. If no host name matches the leader, picks the
- * last address tried.
- */
 function findLeaderAddress(leader: number | null, tried: readonly FailureCount[], logs: readonly ServerLog[]): string {
   const all = tried.map(({ args }) => args["address"] ?? "");
   const hostIn = (address: string) => address.replace(/[/:].*$/, "");
@@ -260,30 +243,22 @@ function findLeaderAddress(leader: number | null, tried: readonly FailureCount[]
   return all.findLast((address) => hosts.includes(hostIn(address))) ?? all.at(-1) ?? "";
 }
 
-/**
- * Returns the leader's address as a follower tried it. That is `host:port` for a failed connection, and only the host
- * for a failed name lookup. For other errors, returns "".
- */
+/** Returns `host:port` for a failed connection, the host for a failed name lookup, and otherwise "". */
 function leaderAddress(cause: FollowCause, reason: string, tried: string): string {
   const named = /Failed connect to (\S+:\d+)/.exec(reason)?.[1] ?? tried;
   if (cause === "unresolved") return named.replace(/[/:].*$/, "");
   return cause === "unreachable" ? named.replace(/^\//, "") : "";
 }
 
-/** A newly elected leader may need up to this many ms to open its quorum port. */
+/** A newly elected leader may need this long to open its quorum port. */
 const maxPortOpeningMs = 2000;
 
-/** Returns the failed connections of a follower that is still trying to reach its leader when its log ends. */
 function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   const { failedLeaderConnections, leader, isSynchronised } = log.roles;
   if (!failedLeaderConnections || failedLeaderConnections.count < 2) return [];
   const triedMs = (failedLeaderConnections.last.ms ?? 0) - (failedLeaderConnections.first.ms ?? 0);
   const isTrying =
     (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised && triedMs >= maxPortOpeningMs;
-  // A new leader needs up to `maxPortOpeningMs` to open its port, so a follower's connections may fail briefly. Report
-  // the failures in a short log excerpt in either of these cases:
-  // - They last at least that long.
-  // - The user supplied only excerpts, and no server ends up LEADING in them.
   const isReportedFromExcerpt =
     isFragment(log) && (triedMs >= maxPortOpeningMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
   if (!isReportedFromExcerpt && !(isTrying && log.until - (failedLeaderConnections.last.ms ?? 0) < partitionWindowMs))
@@ -294,10 +269,6 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   return [{ sid: log.sid, cause, seen: failedLeaderConnections, reason, leader, leaders, address, isSure: true }];
 }
 
-/**
- * Returns the server whose own log ends in LEADING, if there is exactly one. Used when the followers' logs do not name
- * their leader.
- */
 function onlyLeader(logs: readonly ServerLog[], followers: readonly number[]): number | null {
   const [leader, ...others] = sidsOf(logs.filter(({ sid, state }) => state === "LEADING" && !followers.includes(sid)));
   return leader !== undefined && isKnownSid(leader) && others.length === 0 ? leader : null;

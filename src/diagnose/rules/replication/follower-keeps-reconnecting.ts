@@ -28,13 +28,8 @@ export const followerReturnsRule: Rule<"follower-returns"> = {
   ],
 };
 
-/** A follower is reported if it joins and immediately leaves the same leader at least this many times. */
 const minRejoins = 3;
 
-/**
- * Reports followers that reconnect repeatedly. Uses the follower's log, or the leader's log if the follower's is
- * missing.
- */
 function findRejoiningFollowers(logs: readonly ServerLog[]): FindingOf<"follower-returns">[] {
   return [...logs.flatMap(findInFollowerLog), ...findInLeaderLogs(logs)];
 }

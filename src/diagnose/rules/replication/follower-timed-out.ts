@@ -23,15 +23,10 @@ export const followerSilentRule: Rule<"follower-silent"> = {
   ],
 };
 
-/**
- * Reports the followers that timed out, based on their leader's log. Reports nothing if the leader lost its quorum or
- * never had one.
- */
 function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
   const { sid, roles } = log;
   const { followerTimeouts, quorumLost, neverSynchronised, droppedFollowers } = roles;
-  // A short log excerpt may show that connections to followers closed, but not why. If it is the only log, assume that
-  // followers that disconnected at about the same time have timed out.
+  // An excerpt may not show why connections closed. Assume that followers that left together have timed out.
   const ended = isFragment(log) && logs.length === 1 ? droppedFollowers.lostTogether : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();

@@ -23,16 +23,11 @@ export const leaderLostRule: Rule<"leader-lost"> = {
   causedBy: leaderLossCauses,
 };
 
-/** Two followers lost their leader at the same moment if their log lines are less than this many ms apart. */
 const simultaneousMs = 2000;
 
-/** A follower that loses its leader more often than this is reported. */
 const maxUnreportedLosses = 2;
 
-/**
- * Reports followers that lost their leader repeatedly. A log at level WARN has no election messages, so these losses
- * are the only hint that elections took place.
- */
+/** A log at level WARN has no election messages, so these losses are the only hint that elections took place. */
 function findLostLeaders(logs: readonly ServerLog[]): FindingOf<"leader-lost">[] {
   const lost = logs.flatMap((log) => {
     const { sid, roles } = log;
@@ -59,10 +54,6 @@ interface Loss extends Occurrence {
   readonly isChosen: boolean;
 }
 
-/**
- * Returns whether two followers repeatedly lost their leader at the same moments. Compares the times of their first
- * losses and of their last losses. Applies only to short log excerpts.
- */
 function isSameLoss(one: Loss, other: Loss): boolean {
   const isAt = (a: Evidence, b: Evidence) => Math.abs((a.ms ?? 0) - (b.ms ?? 0)) < simultaneousMs;
   const isAgain = one.count > 1 && other.count > 1 && one.isChosen && other.isChosen;

@@ -1,5 +1,3 @@
-/** English messages for the findings about leaders and their followers. */
-
 import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { wildcardAddress } from "../../messages/format-addresses.ts";
@@ -27,7 +25,7 @@ const followProblems: Record<FollowCause, string> = {
   other: "synchronization does not finish",
 };
 
-/** Says which followers were synchronized. ZooKeeper's list `synced` usually includes the leader itself. */
+/** ZooKeeper's list `synced` usually includes the leader itself. */
 function syncedText(synced: readonly number[] | null, leader: number | undefined): string {
   if (synced === null) return "";
   const others = synced.filter((sid) => sid !== leader);
@@ -35,17 +33,9 @@ function syncedText(synced: readonly number[] | null, leader: number | undefined
   return `${others.length < synced.length ? "apart from the leader, " : ""}only ${servers(others)} ${pluralForm(others, "was", "were")} synchronized`;
 }
 
-/**
- * Returns ". A quorum needs N servers, including the leader", to be appended to a sentence. Returns "" if enough
- * servers are known to be synchronized with the leader.
- */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `. A quorum needs ${need} servers, including the leader` : "";
 
-/**
- * Returns the fix for servers whose epoch is higher than the leader's. The user must choose whose data to keep: theirs
- * or the leader's.
- */
 function newerEpochFix(sids: readonly number[]): string {
   const name = nameServers(sids);
   const [only] = sids.length === 1 ? sids : [];
@@ -58,7 +48,6 @@ function newerEpochFix(sids: readonly number[]): string {
 const portsInBrackets = (ports: readonly number[] | undefined) =>
   ports?.length ? ` (${list(ports.map(String))})` : "";
 
-/** Names followers by id or address: "S1 and the follower at 10.0.0.4". Returns `none` if neither is known. */
 function lostFollowers(sids: readonly number[], hosts: readonly string[], none = "a follower"): string {
   const at = hosts.length === 0 ? [] : [`the ${pluralForm(hosts, "follower", "followers")} at ${list(hosts)}`];
   const all = [...(sids.length === 0 ? [] : [servers(sids)]), ...at];

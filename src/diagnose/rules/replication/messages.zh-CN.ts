@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about leaders and their followers. */
-
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { wildcardAddress } from "../../messages/format-addresses.ts";
@@ -25,7 +23,7 @@ const followProblems: Record<FollowCause, string> = {
   other: "同步没有完成",
 };
 
-/** Says which followers were synchronized. ZooKeeper's list `synced` usually includes the leader itself. */
+/** ZooKeeper's list `synced` usually includes the leader itself. */
 function syncedText(synced: readonly number[] | null, leader: number | undefined): string {
   if (synced === null) return "";
   const others = synced.filter((sid) => sid !== leader);
@@ -33,17 +31,9 @@ function syncedText(synced: readonly number[] | null, leader: number | undefined
   return `${others.length < synced.length ? "除 Leader 外，" : ""}只有 ${servers(others)} 处于同步状态`;
 }
 
-/**
- * Returns the Chinese for "; a quorum needs N servers (including the leader)". Returns "" if enough servers are known
- * to be synchronized with the leader.
- */
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `；过半需要 ${need} 台（含 Leader）` : "";
 
-/**
- * Returns the fix for servers whose epoch is higher than the leader's. The user must choose whose data to keep: theirs
- * or the leader's.
- */
 function newerEpochFix(sids: readonly number[]): string {
   const name = nameServers(sids);
   const [only] = sids.length === 1 ? sids : [];
@@ -51,7 +41,6 @@ function newerEpochFix(sids: readonly number[]): string {
   return `暂时不要重启其他服务器：一旦选举，${name.trimStart()}可能当选并覆盖其他服务器的数据。如果其他服务器被误清空或恢复成了旧数据，按方案 A 处理；如果其他服务器的数据是对的，按方案 B。\nA：用${name}的数据重建集群：${rebuild}\nB：${resyncFromLeader(sids)}`;
 }
 
-/** Lists followers by id or address in Chinese. Returns the text `none` if there are none to list. */
 function lostFollowers(sids: readonly number[], hosts: readonly string[], none: string): string {
   if (sids.length + hosts.length === 0) return none;
   const at = hosts.length === 0 ? "" : ` ${hosts.join("、")} 上的跟随者`;

@@ -54,7 +54,6 @@ function checkLeader(
   if (!failure) return [];
   const deaf = silent.flatMap((one) => (one.kind === "one-way" ? unheardPeers(sid, one.sids, one.peer) : []));
   const synced = parseSyncedSids(failure.reason);
-  // The late followers: those that had connected to the leader, but were not yet synchronized when the leader gave up.
   const late = failure.came.filter((one) => one !== sid && !synced?.includes(one));
   const [to] = failure.deserters.values();
   const deserted = to === undefined ? {} : { deserted: { by: sortUnique(failure.deserters.keys()), to } };
@@ -63,12 +62,7 @@ function checkLeader(
   ];
 }
 
-/**
- * Returns the servers whose votes do not reach server `sid`, according to one finding about lost votes.
- *
- * For example, if server 1 gets no votes from server 2, the finding has `sids` [1] and `peer` 2. If votes are lost in
- * both directions, `sids` is [1, 2].
- */
+/** `sids` and `peer` are from a `one-way` finding. If votes are lost in both directions, `sids` has both servers. */
 function unheardPeers(sid: number, sids: readonly number[], peer: number): number[] {
   if (sids[0] === sid) return [peer];
   return sids.slice(0, 1).filter(() => sids.includes(sid));

@@ -23,10 +23,7 @@ function findRepeatedIds({ duplicateIds, servers }: ConfigFile, sids: readonly n
   });
 }
 
-/**
- * Returns the one id that completes a consecutive numbering: 2 for `[1, 3]`, or 3 for `[1, 2]`. Returns undefined if
- * several ids are missing, as in `[1, 5]`.
- */
+/** Returns 2 for `[1, 3]`, 3 for `[1, 2]`, and undefined for `[1, 5]`. */
 function findFreeId(ids: readonly number[]): number | undefined {
   const from = ids.includes(0) ? 0 : 1;
   const missing = Array.from({ length: ids.length + 1 }, (_, at) => from + at).filter((id) => !ids.includes(id));

@@ -14,12 +14,10 @@ export const longLimitRule: Rule<"long-limit"> = {
   check: (facts) => checkEachConfig(facts, checkLimits),
 };
 
-/** If initLimit or syncLimit, multiplied by tickTime, reaches this many ms, it is probably a mistake. */
 const maxLimitMs = 1_800_000;
 
 const defaultTickMs = 3000;
 
-/** Reports a very large initLimit or syncLimit. The user probably meant milliseconds, but both settings count ticks. */
 function checkLimits({ settings, isPartial }: ConfigFile, sids: readonly number[]): FindingOf<"long-limit">[] {
   if (isPartial && !settings.has("tickTime")) return [];
   const tickMs = Number(settings.get("tickTime")?.value ?? defaultTickMs);

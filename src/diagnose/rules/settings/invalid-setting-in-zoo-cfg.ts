@@ -40,16 +40,10 @@ export const refusedSettingRule: Rule<"refused-setting"> = {
   ],
 };
 
-/**
- * The zoo.cfg problems that are reported as warnings instead of errors, because the file may be valid, for example with
- * another ZooKeeper version.
- */
+/** The file may be valid despite these, for example with another ZooKeeper version. */
 const uncertainProblems: readonly RefusedProblem[] = ["election-algorithm", "several-addresses", "no-data-dir"];
 
-/**
- * A zoo.cfg mistake listed here is not reported if the server is known to be older than the given ZooKeeper version.
- * Older versions may accept it.
- */
+/** Older ZooKeeper versions may accept these. */
 const rejectedSince: Partial<Record<RefusedProblem, string>> = {
   "election-algorithm": "3.6",
   "session-timeouts": "3.5",
@@ -65,7 +59,7 @@ interface Refusal {
   readonly evidence: readonly (Evidence | undefined)[];
 }
 
-/** Reports the settings that ZooKeeper 3.8 rejects (QuorumPeerConfig.parse). Syntax errors have their own rules. */
+/** Follows QuorumPeerConfig.parse of ZooKeeper 3.8. Syntax errors have their own rules. */
 function findRefusedSettings(
   config: ConfigFile,
   sids: readonly number[],
@@ -117,11 +111,9 @@ function checkValues(config: ConfigFile): Refusal[] {
   ];
 }
 
-/** Finds settings that lack another setting they depend on, such as `clientPortAddress` without `clientPort`. */
 function checkPrerequisites(config: ConfigFile): Refusal[] {
   const { settings, isPartial, shown } = config;
-  // Returns undefined if zoo.cfg has the setting. Otherwise returns true for a complete file, and false for a file that
-  // may be only an excerpt.
+  // Undefined if zoo.cfg has the setting. False if the file may be only an excerpt.
   const lacks = (key: string) => (settings.has(key) ? undefined : !isPartial && !shown);
   const needs = (key: string, other: string): Refusal[] => [
     { problem: "needs", key, other, evidence: [settings.get(key)?.evidence, settings.get(other)?.evidence] },
@@ -143,7 +135,6 @@ function checkPrerequisites(config: ConfigFile): Refusal[] {
 
 const defaultTickMs = 3000;
 
-/** Checks that minSessionTimeout is not above maxSessionTimeout. They default to 2 and 20 ticks. */
 function checkSessionTimeouts(config: ConfigFile): Refusal[] {
   const { settings, isPartial, shown } = config;
   const tickMs = settings.has("tickTime") || isPartial || shown ? numberOf(config, "tickTime") : defaultTickMs;
@@ -155,17 +146,13 @@ function checkSessionTimeouts(config: ConfigFile): Refusal[] {
   return [{ problem: "session-timeouts", key: "minSessionTimeout", value: String(min), other: String(max), evidence }];
 }
 
-/**
- * The client port can be set twice: with `clientPort` and `clientPortAddress`, and at the end of the server's own
- * `server.N` line (`;2181`). Checks that the two agree.
- */
+/** `clientPort` and `clientPortAddress` must agree with the end of the server's own line (`;2181`). */
 function checkClientAddress(config: ConfigFile, owner: number | undefined): Refusal[] {
   const { settings, servers } = config;
   const port = numberOf(config, "clientPort");
   const host = settings.get("clientPortAddress")?.value ?? "0.0.0.0";
   const isIpv4 = (name: string) => /^[\d.]+$/.test(name);
-  // Checks whether the client address in a `server.N` line is certainly different from `clientPortAddress`. Host names
-  // are not compared, because two names can mean the same machine.
+  // Host names are not compared, because two names can mean the same machine.
   const isOtherHost = (other = "0.0.0.0") =>
     !isWildcard(host) &&
     !host.includes(":") &&
@@ -186,13 +173,12 @@ function checkMembers(config: ConfigFile): Refusal[] {
   const { settings, servers, isPartial, shown, container } = config;
   const all = [...servers.values()];
   const several = all.find(({ endpoints }) => endpoints.length > 1);
-  // By default, ZooKeeper rejects a `server.N` line with several addresses, so report it as invalid. Allowing it takes
-  // the system property zookeeper.multiAddress.enabled, which zoo.cfg cannot set.
+  // Several addresses need the system property zookeeper.multiAddress.enabled, which zoo.cfg cannot set.
   const refusals: Refusal[] =
     several && settings.has("dataDir") && !container
       ? [{ problem: "several-addresses", key: `server.${several.id}`, evidence: [several.evidence] }]
       : [];
-  // The checks below count voters, so they need a complete zoo.cfg whose server list is not in a separate dynamic file.
+  // Counting voters needs a complete zoo.cfg whose server list is not in a dynamic file.
   if (!settings.has("dataDir") || settings.has("dynamicConfigFile") || isPartial) return refusals;
   const voters = all.filter(({ role }) => role === "participant").length;
   const standalone = settings.get("standaloneEnabled");
@@ -208,10 +194,7 @@ function checkMembers(config: ConfigFile): Refusal[] {
   return refusals;
 }
 
-/**
- * Checks the `group.N` lines: each server in them must be a voter, and in only one group (QuorumHierarchical.parse,
- * computeGroupWeight). ZooKeeper ignores groups if `oraclePath` is set.
- */
+/** Follows QuorumHierarchical.parse and computeGroupWeight. ZooKeeper ignores groups if `oraclePath` is set. */
 function checkGroups({ groups, servers, weights, settings, isPartial, shown }: ConfigFile): Refusal[] {
   const mayLackServers = servers.size === 0 && (shown !== undefined || !settings.has("dataDir"));
   if (settings.has("oraclePath") || isPartial || mayLackServers) return [];
@@ -225,7 +208,6 @@ function checkGroups({ groups, servers, weights, settings, isPartial, shown }: C
   return [...refuse("group-twice", repeated), ...refuse("group-member", nonVoter)];
 }
 
-/** Reports a zoo.cfg that has no `dataDir` but otherwise looks complete. */
 function checkDataDir(config: ConfigFile): Refusal[] {
   const { settings, file, firstSetting } = config;
   const usualKeys = ["tickTime", "initLimit", "syncLimit", "clientPort"].filter((key) => settings.has(key));

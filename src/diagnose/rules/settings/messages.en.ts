@@ -1,5 +1,3 @@
-/** English messages for the findings about zoo.cfg settings. */
-
 import { expandExponent } from "../../../messages/format-numbers.ts";
 import { list, pluralForm, servers, spellOutCount } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -9,10 +7,10 @@ import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 
-/** Returns whether a key that ZooKeeper does not recognize is plain ASCII, so that the user can see the mistake. */
+/** In plain ASCII, the user can see the mistake. */
 const isMisspelled = (read: string) => /^[\x21-\x7e]+$/.test(read);
 
-/** Returns the texts for a setting that ZooKeeper rejects: the problem, the fix and, optionally, the effect. */
+/** Returns the problem, the fix and, optionally, the effect. */
 function describeRefusal({ problem, key, value, other }: FindingOf<"refused-setting">): [string, string, string?] {
   switch (problem) {
     case "zero":

@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about zoo.cfg settings. */
-
 import { expandExponent } from "../../../messages/format-numbers.ts";
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -9,13 +7,10 @@ import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
 
-/** Returns whether a key that ZooKeeper does not recognize is plain ASCII, so that the user can see the mistake. */
+/** In plain ASCII, the user can see the mistake. */
 const isMisspelled = (read: string) => /^[\x21-\x7e]+$/.test(read);
 
-/**
- * Describes a zoo.cfg setting that ZooKeeper rejects, as [problem, fix, effect]. The default effect is that the server
- * does not start.
- */
+/** Returns the problem, the fix and, optionally, the effect. */
 function describeRefusal({ problem, key, value, other }: FindingOf<"refused-setting">): [string, string, string?] {
   switch (problem) {
     case "zero":

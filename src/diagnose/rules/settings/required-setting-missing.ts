@@ -17,23 +17,19 @@ export const settingMissingRule: Rule<"setting-missing"> = {
   perFileFields: ["key", "keys"],
 };
 
-/**
- * Reports a missing initLimit or syncLimit, which a member of an ensemble requires (QuorumPeerConfig.checkValidity).
- */
+/** A member of an ensemble requires both limits (QuorumPeerConfig.checkValidity). */
 function findMissingLimits(
   config: ConfigFile,
   sids: readonly number[],
   { tallies }: Facts,
 ): FindingOf<"setting-missing">[] {
   const { file, settings, lines, isPartial } = config;
-  // Skip a file without `dataDir`: it may be a zoo.cfg.dynamic, which never has initLimit or syncLimit.
+  // A file without `dataDir` may be a zoo.cfg.dynamic, which never has the limits.
   const dataDir = settings.get("dataDir");
   if (!dataDir || isPartial || !isEnsembleConfig(config)) return [];
-  // A slightly wrong key, such as `initlimit` or `.initLimit`, counts as present here. The rule for misspelled keys
-  // reports those.
+  // A slightly wrong key, such as `initlimit`, counts as present. The rule for misspelled keys reports it.
   const hasKey = (key: string) => lines.some((line) => line.key.toLowerCase().endsWith(key.toLowerCase()));
-  // True if a log confirms that initLimit or syncLimit is missing. A pasted zoo.cfg cannot prove it: it may be
-  // incomplete.
+  // A pasted zoo.cfg may be incomplete, so only a log can confirm that a limit is missing.
   const isConfirmed = tallies.of("caused-by").some(({ args }) => /Limit is not set/.test(args["cause"] ?? ""));
   if (!isConfirmed && !hasKey("tickTime") && !/\.(?:cfg|conf|properties)$/.test(file)) return [];
   const keys = ["initLimit", "syncLimit"].filter((key) => !hasKey(key));

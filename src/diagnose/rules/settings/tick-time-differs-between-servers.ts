@@ -22,10 +22,7 @@ export const ticksDifferRule: Rule<"ticks-differ"> = {
   ],
 };
 
-/**
- * Reports servers with different values of tickTime. It is an error if a follower's timeout (syncLimit × tickTime) ends
- * before the leader's next ping. A leader pings twice per tick (Leader.lead).
- */
+/** A follower waits syncLimit × tickTime for a ping, and a leader pings twice per tick (Leader.lead). */
 function compareTickTimes(facts: Facts): FindingOf<"ticks-differ">[] {
   const all = checkEachConfig(facts, ({ settings, servers }, sids) => {
     const tick = settings.get("tickTime");

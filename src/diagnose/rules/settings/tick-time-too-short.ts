@@ -20,15 +20,12 @@ export const shortTicksRule: Rule<"short-ticks"> = {
   ],
 };
 
-/** tickTime is reported as too short if tickTime × syncLimit is below this many ms. */
 const minSyncMs = 500;
 
-/** Reports a tickTime that is so short that it was probably meant as seconds instead of ms. */
 function checkTickTime({ settings, servers }: ConfigFile, sids: readonly number[]): FindingOf<"short-ticks">[] {
   const tick = settings.get("tickTime");
   const [tickMs, ticks] = [Number(tick?.value), Number(settings.get("syncLimit")?.value)];
-  // tickTime × syncLimit is how long the leader and a follower wait for each other, in ms. A value of 0 is left to the
-  // `refused-setting` rule.
+  // This is how long a leader and a follower wait for each other. 0 is left to the `refused-setting` rule.
   if (!tick || servers.size < 2 || !(tickMs * ticks > 0 && tickMs * ticks < minSyncMs)) return [];
   return [findingFromFiles("error", sids, [tick.evidence], { kind: "short-ticks", tickMs, ms: tickMs * ticks })];
 }

@@ -14,12 +14,10 @@ export const lineEndsRule: Rule<"line-ends"> = {
 
 function findWindowsLineEndings(facts: Facts): FindingOf<"line-ends">[] {
   const { configs, strayFolders, isFromWindows } = facts;
-  // Ignore CRLF in zoo.cfg if the logs have it too, because copying the files through Windows probably added it.
+  // If the logs have CRLF too, copying the files through Windows probably added it.
   const lines = isFromWindows ? [] : configs.flatMap(({ crlfLine }) => crlfLine ?? []);
   const evidence = [...strayFolders, ...lines];
   if (evidence.length === 0) return [];
-  // Report a note instead of a warning if the line endings did no visible harm. That means that the ensemble has a
-  // leader, and no folder has a carriage return in its name.
   const severity = strayFolders.length === 0 && determineLeadership(facts).isSeen ? "note" : "warning";
   return [findingFromFiles(severity, [], evidence, { kind: "line-ends" })];
 }

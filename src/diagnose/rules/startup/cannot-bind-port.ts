@@ -62,7 +62,6 @@ export const cannotBindRule: Rule<"cannot-bind"> = {
   ],
 };
 
-/** For a "port in use" finding, adds the process that holds the port, if output such as netstat's shows it. */
 function addPortOwner(
   finding: FindingOf<"cannot-bind">,
   { machines }: Facts,
@@ -78,10 +77,7 @@ function addPortOwner(
   return { ...finding, evidence: [...finding.evidence.slice(0, 3), owner.evidence], holder };
 }
 
-/**
- * Reports servers that could not listen on their election or quorum port. Skips servers that share their id with
- * another process, because the duplicate id is the real cause.
- */
+/** Skips servers that share their id with another process, because the duplicate id is the real cause. */
 function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const { tallies, logs } = facts;
   const duplicateIdStreams = new Set(
@@ -93,9 +89,7 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const portOf = ({ signature }: FailureCount) => (signature === "cannot-bind" ? "quorum" : "election");
   const placeOf = (tally: FailureCount) => `${tally.sid} ${portOf(tally)}`;
   const unresolvedListeners = new Set(all.filter(isUnresolved).map(placeOf));
-  // The ports that failed to bind because the address belongs to another host. They are reported together.
   const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
-  // The ports for which the log says why binding failed.
   const withLoggedReason = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
   const groups = groupBy(all, (tally) => {
     const place = placeOf(tally);
@@ -117,7 +111,7 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   });
 }
 
-/** Returns whether the myid files seem to be swapped. For example, `zk1.log` was written by server 2. */
+/** For example, `zk1.log` was written by server 2. */
 function isSwapped(group: readonly FailureCount[], logs: readonly ServerLog[]): boolean {
   const isFromZero = areNamesZeroBased(logs.map(({ first }) => first.file));
   const named = group.map(({ sid, first }) => ({ sid, name: sidFromName(first.file, isFromZero) }));
@@ -128,10 +122,7 @@ function isUnresolved({ cause, args }: FailureCount): boolean {
   return /Unresolved address|UnknownHost/.test(cause) || (args["address"] ?? "").includes("<unresolved>");
 }
 
-/**
- * Reports containers that are configured to listen on the Docker host's address. That always fails, so no log is needed
- * as proof.
- */
+/** Listening on the Docker host's address always fails, so no log is needed as proof. */
 function addHostAddressBindings(
   findings: readonly FindingOf<"cannot-bind">[],
   facts: Facts,
@@ -165,11 +156,7 @@ function addHostAddressBindings(
 
 type Remedy = Pick<FindingOf<"cannot-bind">, "services" | "apart">;
 
-/**
- * Chooses the fix for containers that cannot listen on their configured address:
- * - If one Compose file defines all containers, use the service names as addresses.
- * - Otherwise, each server should listen on 0.0.0.0.
- */
+/** If one Compose file defines all containers, the fix is to use the service names. Otherwise, to listen on 0.0.0.0. */
 function findBindRemedy(facts: Facts): Remedy | undefined {
   const setup = findCommonSetup(facts, []);
   const own = facts.containers.filter(({ network }) => network !== undefined);
@@ -193,13 +180,9 @@ function showsSwappedIds(other: Finding): boolean {
   return other.kind === "ids-moved" || (other.kind === "id-not-read" && other.severity === "error");
 }
 
-/** The usual port numbers, used if an error message does not give the number. */
 const defaultPorts = { client: 2181, admin: 8080, quorum: 2888, election: 3888, metrics: 7000 } as const;
 
-/**
- * Explains "client port in use" when an earlier, standalone process of the same server probably holds the port. Adds
- * that process's log line to the finding.
- */
+/** An earlier, standalone process of the same server probably holds the client port. */
 function addStandaloneOwner(one: FindingOf<"cannot-bind">, findings: readonly Finding[]): FindingOf<"cannot-bind"> {
   const loner = findings.find(
     ({ kind, sids, first }) =>

@@ -12,7 +12,6 @@ export const emptyDynamicRule: Rule<"empty-dynamic"> = {
   check: findEmptyDynamicFiles,
 };
 
-/** Reports dynamic configuration files that have no `server.N` lines. */
 function findEmptyDynamicFiles({ configs, myids, lives }: Facts): FindingOf<"empty-dynamic">[] {
   const empty = configs.filter((config) => isDynamic(config) && config.servers.size === 0);
   const ends = lives.flatMap((one) => [...one.ends.values()]);

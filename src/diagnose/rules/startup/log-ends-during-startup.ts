@@ -14,21 +14,13 @@ export const startUnfinishedRule: Rule<"start-unfinished"> = {
   check: (facts, earlier) => findUnfinishedStarts(facts, findServersReportedAbsent(earlier)),
 };
 
-/**
- * Reports servers whose log ends during startup.
- *
- * @param reported servers to skip, because another finding already reports them as absent
- */
 function findUnfinishedStarts(facts: Facts, reported: ReadonlySet<number>): FindingOf<"start-unfinished">[] {
   const current = lastLogs(facts.logs);
-  // Report nothing if every log ends during startup: the user probably collected the logs while the servers were
-  // starting.
+  // The user probably collected the logs while the servers were starting.
   if (current.every(({ state, exit }) => state === undefined && !exit)) return [];
-  // Report nothing if all logs cover only a few seconds, because clock differences could make one log seem to end
-  // early.
+  // In logs of a few seconds, clock differences could make one seem to end early.
   if (current.every(({ first, until }) => until - (first.ms ?? until) < graceMs)) return [];
-  // Complete logs rarely have exactly the same number of lines. If these do, the user probably shortened them, for
-  // example with `head`.
+  // Logs with exactly the same number of lines were probably shortened, for example with `head`.
   const [length, ...lengths] = new Set(current.map((log) => log.length));
   if (current.length > 1 && length !== undefined && lengths.length === 0) return [];
   return current.flatMap(

@@ -1,5 +1,3 @@
-/** English messages for the findings about server startup. */
-
 import { extractInvalidNumber } from "../../../messages/format-numbers.ts";
 import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -22,7 +20,6 @@ const doesNotStart = "The server does not start.";
 
 type StandAlone = FindingOf<"stand-alone">;
 
-/** Tells the user how to change the configuration so that standalone servers form an ensemble. */
 function describeChange({ unread, listed, image }: StandAlone): string {
   if (unread?.why === "later") return `Check that ${unread.read} now has the server lines.`;
   if (unread?.why === "elsewhere")
@@ -61,8 +58,6 @@ const standAlone: Messages["stand-alone"] = {
     if (!meant) return "No action is needed if you want only one server and no ensemble.";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
-    // Offer two procedures. The first copies the leader's data to this server, while the other servers keep running.
-    // The second stops all servers and forms a new ensemble.
     return `If the other servers are already an ensemble with the data that you want, use procedure A. Otherwise use procedure B.\nA: ${resyncFromLeader(sids, { hosts, change })}\nB: ${joinServers(change)}`;
   },
 };
@@ -99,10 +94,6 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
   other: "Correct zoo.cfg, then start the server again.",
 };
 
-/**
- * Returns advice for a container that cannot start because ZooKeeper is not where the start script expects it. Usually
- * the script was written for a different Docker image.
- */
 function imageMismatchFix({ image, path }: { readonly image: string; readonly path: string }): string {
   const missing = `The image${image === "" ? "" : ` (${image})`} has no ZooKeeper ${path === "" ? "in the folder that the start script uses" : `at ${path}`}.`;
   const since = path.includes("apache-zookeeper")
@@ -113,7 +104,6 @@ function imageMismatchFix({ image, path }: { readonly image: string; readonly pa
 
 type CannotBind = FindingOf<"cannot-bind">;
 
-/** Returns the fix for a server line whose address does not belong to the host. */
 function foreignAddressFix({ sids, address }: CannotBind): string {
   const name = nameServers(sids);
   if (isPodHost(address))

@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about server startup. */
-
 import { extractInvalidNumber } from "../../../messages/format-numbers.ts";
 import { list, padAfterChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -27,7 +25,6 @@ import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 type StandAlone = FindingOf<"stand-alone">;
 
-/** Returns advice, in Chinese, on the configuration change that turns standalone servers into one ensemble. */
 function describeChange({ unread, listed, image }: StandAlone): string {
   if (unread?.why === "later") return `确认 ${unread.read} 中现在已有 server 行。`;
   if (unread?.why === "elsewhere")
@@ -62,8 +59,6 @@ const standAlone: Messages["stand-alone"] = {
     if (!meant) return "如果本来就是单机，不必处理。";
     const change = describeChange(finding);
     if (sids.length + hosts.length > 1) return joinServers(change);
-    // Offer two procedures. The first copies the leader's data to this server, while the other servers keep running.
-    // The second stops all servers and forms a new ensemble.
     return `如果其余服务器已经组成集群，并且有你要保留的数据，按方案 A 处理；否则按方案 B。\nA：${resyncFromLeader(sids, { hosts, change })}\nB：${joinServers(change)}`;
   },
 };
@@ -91,7 +86,6 @@ const settingFixes: Readonly<Record<SettingProblem, string>> = {
   other: "改正 zoo.cfg，再启动服务器。",
 };
 
-/** Returns the fix for a start command that looks for ZooKeeper in a folder that the Docker image does not have. */
 const imageMismatchFix = ({ image, path }: { readonly image: string; readonly path: string }) => {
   const since = path.includes("apache-zookeeper") ? "（3.5.5 及以后的镜像才有这个目录）" : "";
   return `镜像${image === "" ? "" : ` ${image} `}中${path === "" ? "脚本查找的位置" : ` ${path} `}没有 ZooKeeper${since}。请使用 chart 或启动脚本自带的镜像标签，或换用与该镜像配套的 chart。还要确认没有存储卷挂载在该目录上。`;

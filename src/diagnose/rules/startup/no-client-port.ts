@@ -22,7 +22,6 @@ export const noClientPortRule: Rule<"no-client-port"> = {
   ],
 };
 
-/** Reports servers without a client port, according to their log or configuration. */
 function findMissingClientPorts({ logs, configs, tallies }: Facts): FindingOf<"no-client-port">[] {
   const isIn = (signature: string, stream: number) => tallies.of(signature).some((one) => one.stream === stream);
   const isPortlessStandalone = ({ stream, isStarting }: ServerLog) =>
@@ -43,10 +42,6 @@ function findMissingClientPorts({ logs, configs, tallies }: Facts): FindingOf<"n
   return [findingFromFiles("error", sids, lines, { kind: "no-client-port" })];
 }
 
-/**
- * Returns whether a configuration certainly has no client port. Also checks the server lines and the dynamic
- * configuration file.
- */
 function isPortless({ settings, servers, isPartial }: ConfigFile, configs: readonly ConfigFile[]): boolean {
   if (isPartial) return false;
   if (!settings.has("dataDir") || settings.has("clientPort") || settings.has("secureClientPort")) return false;

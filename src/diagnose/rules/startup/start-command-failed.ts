@@ -11,7 +11,7 @@ export const notStartedRule: Rule<"not-started"> = {
   check: findFailedStartCommand,
 };
 
-/** Reports the last failed start command. Earlier failures are ignored, because the user has usually corrected them. */
+/** The user has usually corrected the earlier failures. */
 function findFailedStartCommand(facts: Facts): FindingOf<"not-started">[] {
   return facts.failedStarts
     .slice(-1)

@@ -54,8 +54,7 @@ function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
   const { answers } = facts;
   const standalone = responsesInMode("standalone", facts);
   if (standalone.length === 0) return [];
-  // A server answered "Mode: standalone". That is an error only if the user meant to run an ensemble. Assume so if the
-  // input has status responses from several servers.
+  // Responses from several servers suggest that the user meant to run an ensemble.
   const meant =
     standalone.length > 1 ||
     answers.some(({ mode }) => mode === "leader" || mode === "follower") ||
@@ -66,14 +65,12 @@ function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
 
 type StandAlone = FindingOf<"stand-alone">;
 
-/** Reports servers whose log says that they run standalone. */
 function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const { tallies, myids, members, configs, logs, readConfigs } = facts;
   const standalone = tallies.of("stand-alone");
   if (standalone.length === 0) return [];
   const streams = new Set(standalone.map(({ stream }) => stream));
-  // A standalone server needs no myid, so having one suggests that the user wanted an ensemble. A single container with
-  // id 1 does not count, because Docker images set that id by default.
+  // A standalone server needs no myid. A single container with id 1 does not count: images set that id by default.
   const hasId = myids.length > 1 || myids.some(({ id, setup }) => !setup || id !== 1);
   const isKnown = streams.size > 1 || hasId || members.sids.length > 1;
   const list = longestConnectString(facts);
@@ -81,8 +78,7 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const meant = isKnown || others.length > 0;
   const read = readConfigs.find(({ evidence }) => standalone.some(({ first }) => first.file === evidence.file));
   const given = configs.find(({ servers }) => servers.size > 1);
-  // True if every log in the input is from a standalone server. Only then can we assume that the zoo.cfg in the input
-  // was meant for a standalone server, and not for a peer.
+  // Otherwise the zoo.cfg in the input may belong to a peer.
   const isOnlyServer = logs.every(({ stream }) => streams.has(stream));
   const unread = read && given && isOnlyServer ? { unread: explainUnreadConfig(given, read) } : {};
   const configsWithoutServers = configs.filter(
@@ -91,9 +87,7 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const unseen = [read?.evidence ?? [], [...(given?.servers.values() ?? [])][0]?.evidence ?? []].flat();
   const lines = "unread" in unread ? unseen : configsWithoutServers.map(({ firstSetting }) => firstSetting);
   const seen = [...standalone, ...[...lines, ...(isKnown ? [] : others)].map(singleOccurrence)];
-  // A standalone server never logs its id, so zk-elect guesses it, for example from the file name. Distrust the guess
-  // if another log shows an ensemble member that had already started with that id. The id probably belongs to that
-  // member.
+  // A standalone server never logs its id, so the id is a guess. It probably belongs to a member that already had it.
   const isIdOfOtherProcess = ({ sid, last }: FailureCount) =>
     logs.some((log) => log.sid === sid && log.logsState && (log.start?.ms ?? 0) <= (last.ms ?? 0));
   const named = sidsOf(standalone.filter((one) => !isIdOfOtherProcess(one))).filter(isKnownSid);
@@ -107,10 +101,7 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   return [findingFromLogs(meant ? "error" : "note", sids, seen, detail)];
 }
 
-/**
- * Guesses the id of a standalone server from its peers' logs. A standalone server does not open its election port, so
- * the peers get "Connection refused". Returns the refusing id that has no log in the input, if there is exactly one.
- */
+/** A standalone server does not open its election port, so its peers get "Connection refused". */
 function findRefusingServer(logs: readonly ServerLog[]): number[] {
   const refused = logs.flatMap(({ unreachable }) =>
     [...unreachable].flatMap(([peer, { cause }]) => (mayBeRefused(cause) ? [peer] : [])),
@@ -123,7 +114,6 @@ function longestConnectString({ connectStrings }: Facts): ConnectString | undefi
   return connectStrings.toSorted((a, b) => b.servers.length - a.servers.length)[0];
 }
 
-/** Returns input lines that show that there are several ZooKeeper pods or containers, such as `zk-0` and `zk-1`. */
 function findReplicaEvidence({ answers, replicas }: Facts): Evidence[] {
   const running = answers.filter(({ mode, sid }) => (mode === "running" || mode === "unready") && sid !== undefined);
   const isSeveral = looksLikeEnsemble([...new Set(running.map(({ host }) => host))], []);
@@ -131,10 +121,6 @@ function findReplicaEvidence({ answers, replicas }: Facts): Evidence[] {
   return [...(isSeveral ? running : []), ...sets].map(({ evidence }) => evidence);
 }
 
-/**
- * Explains why a server runs standalone although the user's zoo.cfg has server lines. For example, it read another
- * file.
- */
 function explainUnreadConfig(
   { file, shown, origin }: ConfigFile,
   { path }: LoadedConfigPath,

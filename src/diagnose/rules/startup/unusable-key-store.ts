@@ -22,7 +22,7 @@ export const keyStoreRule: Rule<"key-store"> = {
   ],
 };
 
-/** Reports unusable key stores for client TLS. A server reads them when the first client connects, not at startup. */
+/** A server reads the stores for client TLS when the first client connects, not at startup. */
 function findClientStoreErrors(facts: Facts): FindingOf<"key-store">[] {
   return groupBy(facts.tallies.of("client-store"), ({ stream }) => String(stream)).flatMap((group) => {
     const reason = describeKeyStoreError(group[0].cause, group[0].stream, facts);

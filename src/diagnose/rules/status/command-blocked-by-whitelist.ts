@@ -31,10 +31,6 @@ function findRefusalsByStatus(facts: Facts): FindingOf<"command-blocked">[] {
     : [findingFromResponses("note", refused, { kind: "command-blocked", probed: false, commands })];
 }
 
-/**
- * Finds output of a monitoring tool in which ZooKeeper refuses a four-letter command such as `ruok`. Reports nothing if
- * a server's log already shows such a refusal.
- */
 function findRefusalsInClientOutput(facts: Facts): FindingOf<"command-blocked">[] {
   const { refusedCommands, configs, tallies } = facts;
   if (refusedCommands.length === 0 || tallies.of("command-blocked").length > 0) return [];
@@ -55,17 +51,13 @@ function severityOf(probed: boolean, facts: Facts): Severity {
   return determineLeadership(facts).isSeen ? "note" : "warning";
 }
 
-/** Returns the container variable or Helm value that lists the allowed four-letter commands, if it is known. */
 function findWhitelistSetting(facts: Facts, sids: readonly number[]): { readonly variable?: string } {
   const isOfChart = facts.objects.some(({ lines }) => lines.some((line) => /fourlwCommandsWhitelist/.test(line)));
   const variable = isOfChart ? "fourlwCommandsWhitelist" : findCommonSetup(facts, sids)?.commands;
   return variable ? { variable } : {};
 }
 
-/**
- * The four-letter commands that liveness probes send. If ZooKeeper's whitelist blocks such a command, the probe fails
- * and a healthy server is restarted.
- */
+/** Liveness probes send these. If the whitelist blocks one, a healthy server is restarted. */
 const probeCommands: ReadonlySet<string> = new Set(["ruok", "srvr", "stat"]);
 
 function findRefusalsInLogs(facts: Facts): FindingOf<"command-blocked">[] {

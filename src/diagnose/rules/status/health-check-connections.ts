@@ -12,15 +12,10 @@ export const probedRule: Rule<"probed"> = {
   needs: ["server logs"],
   basis: "inferred",
   stage: "late",
-  // Health checks that connect to a port and hang up are harmless. Mention them only if no real problem was found, so
-  // that they do not distract the user.
+  // Health checks are harmless, and must not distract from a real problem.
   check: (facts, { all }) => (areAllNotes(all) ? findProbes(facts) : []),
 };
 
-/**
- * A health check opens a connection and closes it without sending data. At least this many such connections are needed
- * for a report.
- */
 const minProbes = 3;
 
 interface Probed extends Occurrence {
@@ -32,8 +27,7 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const hangsUp = ({ cause }: { readonly cause: string }) => /EOFException|Connection reset/.test(cause);
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
-  // A connection to the quorum port that closes without sending a server id is probably a health check. A log at level
-  // WARN does not record received ids. Use such a log only if its stack traces indicate that no id arrived (`areSure`).
+  // A log at level WARN does not record received ids, so its stack traces must show that none arrived (`areSure`).
   const quorums = logs.flatMap(({ sid, roles: { unidentifiedConnections }, logsState }) =>
     unidentifiedConnections && (logsState || unidentifiedConnections.areSure)
       ? [{ ...unidentifiedConnections, sid }]
@@ -43,8 +37,7 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
     seen.map((one) => ({ ...one, port }));
   const all = [...at("election", elections), ...at("quorum", quorums), ...at("client", clients)];
   const frequent = groupBy(all, ({ port, sid }) => `${port} ${sid}`).filter(
-    // On the client port, report even a single health check. The server logs a NullPointerException for it, which
-    // worries users.
+    // On the client port, even one check logs a NullPointerException, which worries users.
     (group) => group[0].port === "client" || group.reduce((sum, { count }) => sum + count, 0) >= minProbes,
   );
   const isOfClients = ({ port }: Probed) => port === "client";

@@ -1,5 +1,3 @@
-/** English messages for the findings about status commands. */
-
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";
@@ -15,7 +13,6 @@ const roles: Readonly<Record<string, string>> = {
   "read-only": "is read-only because it has no leader",
 };
 
-/** Returns the fix for a server whose own log does not say why it rejects clients. */
 function notServingFix(name: string, restartedAt: string | undefined): string {
   return restartedAt === undefined
     ? `These lines do not show the cause. Check whether ${name} has a leader (echo srvr | nc HOST 2181), and provide the logs of the other servers.`

@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about status commands. */
-
 import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";
@@ -7,7 +5,6 @@ import { formatWhitelistSetting, helmWhitelistKey } from "../../messages/format-
 import { allServerNames, noRouteHint, timeOf } from "../../messages/phrases.zh-CN.ts";
 import { nameServers, oneAtATime } from "../../messages/procedures.zh-CN.ts";
 
-/** Returns advice, in Chinese, for a server that refuses to serve clients for an unknown reason. */
 function notServingFix(name: string, restartedAt: string | undefined): string {
   return restartedAt === undefined
     ? `这些日志没有说明原因。检查${name}是否有 Leader（echo srvr | nc HOST 2181），并提供其他服务器的日志。`

@@ -55,10 +55,6 @@ function findUnansweredRequests(facts: Facts): FindingOf<"no-answer">[] {
   ];
 }
 
-/**
- * Checks whether the `unreachable` servers cost the ensemble its quorum. If so, returns the remaining voters and the
- * quorum size. Otherwise returns undefined.
- */
 function findRemainingMinority(
   unreachable: readonly StatusResponse[],
   { members, configs }: Facts,
@@ -69,7 +65,6 @@ function findRemainingMinority(
   return { sids: [...left], need: support.need, of: support.of };
 }
 
-/** Returns whether a finding is about failed connections to this host. */
 function isConnectionTarget({ kind, evidence }: Finding, host: string): boolean {
   return (kind === "unreachable" || kind === "no-quorum") && evidence.some(({ text }) => text.includes(`/${host}:`));
 }

@@ -90,15 +90,12 @@ function findNonServingByStatus(facts: Facts): FindingOf<"not-serving">[] {
   );
 }
 
-/**
- * Returns whether a status response comes from a server that is known to be running. `zkServer.sh status` prints "Error
- * contacting service" for running and stopped servers alike, so that response needs other proof.
- */
+/** `zkServer.sh status` prints "Error contacting service" for running and stopped servers alike. */
 function isRunning({ evidence, host }: StatusResponse, facts: Facts): boolean {
   return !evidence.text.startsWith("Error contacting service") || (host !== "" && isRunningOnHost(host, facts));
 }
 
-/** Returns whether a "not serving" response may come from a healthy leader that has `leaderServes=no`. */
+/** A healthy leader with `leaderServes=no` gives the same response. */
 function mayBeNonServingLeader(silent: readonly StatusResponse[], { answers, configs }: Facts): boolean {
   const isMute = configs.some(({ settings }) => settings.get("leaderServes")?.value === "no");
   const isOne = new Set(answers.map(({ host, sid }) => sid ?? host)).size === 1;
@@ -114,13 +111,11 @@ function isRunningOnHost(host: string, facts: Facts): boolean {
   );
 }
 
-/** Finds servers that are still rejecting all clients when their log ends. */
 function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   const { tallies, logs } = facts;
   const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
     const log = logs.find((one) => one.sid === sid);
-    // Report a server as not serving if its log is a short excerpt with nothing but rejected client connections. An
-    // excerpt cannot show how long the problem lasted, so no minimum duration applies.
+    // An excerpt with nothing but rejected clients cannot show how long the problem lasted.
     if (log && isFragment(log) && log.recordCount === count) return true;
     const isServing = log?.roles.isSynchronised === true && (log.state === "LEADING" || log.state === "FOLLOWING");
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
@@ -133,7 +128,7 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
   return [restart?.at ? { ...finding, evidence: [restart, ...finding.evidence], restartedAt: restart.at } : finding];
 }
 
-/** Returns the log line of a restart after which the server never served clients, yet logged no fatal error. */
+/** A restart after which the server never served clients, yet logged no fatal error. */
 function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | undefined {
   const { start, lastSessionMs = Number.NaN } = logs.find((log) => log.stream === stream) ?? {};
   const hasFailed = lives.some((one) => one.stream === stream && one.ends.size > 0);
@@ -142,10 +137,6 @@ function findSilentRestart(stream: number, { logs, lives }: Facts): Evidence | u
     : undefined;
 }
 
-/**
- * Returns whether a problem on the hosts explains a whole "not serving" finding. The problem (no ZooKeeper process, or
- * a full disk) must affect all servers in that finding.
- */
 function coversAllNonServing(
   { sids, hosts }: FindingOf<"not-serving">,
   hostFinding: FindingOf<"not-running" | "disk-full">,

@@ -15,10 +15,7 @@ export const answerRule: Rule<"answer"> = {
   check: summarizeResponses,
 };
 
-/**
- * Status responses with these modes are left out of the note that lists each server's role. They either show no role,
- * or are reported by other rules.
- */
+/** These modes show no role, or are reported by other rules. */
 const skippedModes: readonly StatusMode[] = [
   "not-serving",
   "refused",
@@ -46,11 +43,9 @@ function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
   return [findingFromResponses("note", responses, { kind: "answer", answers })];
 }
 
-/** Returns whether responses to commands such as `srvr` add anything to what the logs show about the leader. */
 function addsToLogs(facts: Facts): boolean {
   if (facts.logs.length === 0) return true;
-  // Ignore responses that the report already quotes elsewhere. This happens if the user passes the log of a stuck
-  // server plus `srvr` output from its working peers: the finding about the stuck election quotes that output.
+  // The finding about a stuck election already quotes the responses of the working peers.
   return (
     currentResponses(facts).length > responsesOfServingPeers(facts).length &&
     !determineLeadership({ ...facts, answers: [] }).isSeen

@@ -30,10 +30,7 @@ export const databaseRule: Rule<"database"> = {
   merge: mergeEmptyLogs,
 };
 
-/**
- * An empty transaction log can be found twice: in the server's log and in a directory listing. Merges these two
- * findings.
- */
+/** An empty transaction log can be found twice: in the server's log and in a directory listing. */
 function mergeEmptyLogs(
   finding: FindingOf<"database">,
   all: readonly FindingOf<"database">[],
@@ -48,12 +45,7 @@ function mergeEmptyLogs(
   return { ...finding, evidence, empty: listed.flatMap((one) => one.empty ?? []) };
 }
 
-/**
- * Database errors that must not be merged with an error of a different kind.
- *
- * The diagnosis can find one error in a server's log and another in its data files. It normally treats the two as the
- * same fault, even if their kinds differ.
- */
+/** Other problems in a server's log and in its data files count as one fault, even if they differ. */
 const unmergedProblems: ReadonlySet<DatabaseProblem> = new Set([
   "current-epoch",
   "accepted-epoch",
@@ -70,10 +62,7 @@ interface DataProblem {
 /** The highest epoch that fits in a signed 64-bit zxid. One more election would overflow it. */
 const maxEpoch = 2 ** 31 - 1;
 
-/**
- * Checks the epoch files, snapshots and logs of each data folder, as QuorumPeer.loadDataBase and FileTxnSnapLog.restore
- * do.
- */
+/** Follows QuorumPeer.loadDataBase and FileTxnSnapLog.restore. */
 function checkDataDirectories({ epochs, dataFiles, myids }: Facts): FindingOf<"database">[] {
   return groupBy([...epochs, ...dataFiles], ({ evidence }) => folderOf(evidence.file)).flatMap(
     (group): FindingOf<"database">[] => {
@@ -117,8 +106,7 @@ function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[
       ...{ problem: "cut-short", reason: empty.evidence.file, evidence: [empty.evidence] },
       ...(empty.which === "log" && { empty: [empty.name] }),
     };
-  // Transaction logs without a snapshot can simply mean that the user passed only some files. If the epoch files are
-  // there too, assume that the folder is complete and the snapshot is really missing.
+  // The user may have passed only some files. With the epoch files there too, assume that the folder is complete.
   const isSnapshotMissing = epochs.length > 0 && files.every(({ which }) => which === "log");
   return isSnapshotMissing
     ? { problem: "no-snapshot", reason: newest.evidence.file, evidence: [newest.evidence] }

@@ -38,7 +38,6 @@ export const diskFailedRule: Rule<"disk-failed"> = {
 
 const hardwareProblems: ReadonlySet<DiskProblem> = new Set(["read-only", "broken", "full"] as const);
 
-/** Finds servers that cannot write their epoch file, and so can neither lead nor follow. */
 function findUnwrittenEpochs({ logs }: Facts): FindingOf<"disk-failed">[] {
   const failed = logs.flatMap(({ sid, roles }) => [...roles.diskErrors].map(([disk, one]) => ({ sid, disk, ...one })));
   return groupBy(failed, ({ disk }) => disk).map((group) => {

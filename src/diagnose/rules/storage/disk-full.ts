@@ -21,7 +21,6 @@ export const diskFullRule: Rule<"disk-full"> = {
   ],
 };
 
-/** Reports each full disk as an error, or as a warning if the server on that host still leads or follows. */
 function findFullDisks(facts: Facts): FindingOf<"disk-full">[] {
   const full = facts.machines.disks.map((one) => {
     const sids = serversOnHost(one.host, facts);

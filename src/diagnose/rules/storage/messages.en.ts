@@ -1,5 +1,3 @@
-/** English messages for the findings about disks and data files. */
-
 import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";
@@ -45,10 +43,8 @@ const databaseProblems: Record<DatabaseProblem, string> = {
   other: "the files cannot be read",
 };
 
-/** The data loading problems whose message also quotes the Java exception. */
 const quotesException: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
 
-/** Returns the fix for a standalone server, which has no peer to copy data from. */
 const standaloneDatabaseFix = (sids: readonly number[], problem: DatabaseProblem) => {
   if (problem === "gap") return loadLogWithGap(sids);
   const upgraded = problem === "no-snapshot" ? `${trustEmptySnapshotFix(sids)} ` : "";

@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for the findings about disks and data files. */
-
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { numberSteps } from "../../messages/data-recovery-steps.ts";
@@ -43,10 +41,8 @@ const databaseProblems: Record<DatabaseProblem, string> = {
   other: "文件无法读取",
 };
 
-/** For these database problems, the heading of the finding also quotes the exception. */
 const quotesException: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
 
-/** Returns the fix for a standalone server, which has no peer to copy data from. */
 const standaloneDatabaseFix = (sids: readonly number[], problem: DatabaseProblem) => {
   if (problem === "gap") return loadLogWithGap(sids);
   const upgraded = problem === "no-snapshot" ? trustEmptySnapshotFix(sids) : "";

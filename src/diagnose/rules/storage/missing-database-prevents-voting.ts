@@ -19,15 +19,11 @@ export const noDatabaseRule: Rule<"no-database"> = {
 };
 
 /**
- * The zxid of a server without a database: -1 as an unsigned number (FileTxnSnapLog.restore). Such a server does not
- * count votes, and its own vote is ignored (FastLeaderElection.lookForLeader).
+ * -1 as an unsigned number (FileTxnSnapLog.restore). A server with this zxid does not count votes, and its own vote is
+ * ignored (FastLeaderElection.lookForLeader).
  */
 const noZxid = 0xffff_ffff_ffff_ffffn;
 
-/**
- * Reports an election that cannot reach a quorum because some servers have no database. A server without a database
- * cannot vote.
- */
 function findEmptyDatabases(facts: Facts): FindingOf<"no-database">[] {
   const { data, tallies, members, configs, logs } = facts;
   const loggedMessages = tallies.of("no-database");

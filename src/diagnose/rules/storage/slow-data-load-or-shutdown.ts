@@ -16,15 +16,14 @@ export const standstillRule: Rule<"standstill"> = {
   servers: { cutOff: ({ sids }) => sids },
 };
 
-/** A server must hang for this many ms to be reported. Shorter pauses are normal if it has a lot of data. */
+/** Shorter pauses are normal if a server has a lot of data. */
 const minStandstillMs = 60_000;
 
 function findStandstills({ logs }: Facts): FindingOf<"standstill">[] {
   return logs.flatMap((log): FindingOf<"standstill">[] => {
     const { sid, stalls, hasGaps } = log;
     const { slowestDataAccess, slowestShutdown } = stalls;
-    // A long time between two log lines can mean that the server hung, or just that lines were cut from the log. True
-    // if the log is complete enough to conclude that the server hung.
+    // A long time between two log lines can also mean that lines were cut from the log.
     const canTrustPause = !hasGaps && (slowestDataAccess !== undefined || !isFragment(log));
     const slowShutdown =
       slowestShutdown && canTrustPause && slowestShutdown.ms >= minStandstillMs ? slowestShutdown : undefined;

@@ -15,14 +15,10 @@ export const slowDiskRule: Rule<"slow-disk"> = {
   check: ({ logs }) => findSlowDisks(logs),
 };
 
-/**
- * A single disk write (fsync) is reported if it takes this many ms. Shorter delays are reported only if they repeat.
- */
 const longFsyncMs = 2000;
 
 const minSlowFsyncs = 3;
 
-/** Returns one finding for all slow disks. If a leader lost its quorum while a disk was slow, the finding says so. */
 function findSlowDisks(logs: readonly ServerLog[]): FindingOf<"slow-disk">[] {
   const slow = logs.flatMap(({ sid, roles: { slowDisk } }) => (slowDisk ? [{ sid, ...slowDisk }] : []));
   const reported = slow.filter(({ longestMs, count }) => longestMs >= longFsyncMs || count >= minSlowFsyncs);

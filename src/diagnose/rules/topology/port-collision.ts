@@ -50,15 +50,13 @@ interface AssignedPort extends PortUse {
   readonly evidence: Evidence;
 }
 
-/** Finds ports that one configuration assigns twice on the same host. */
 function findRepeatedPorts(config: ConfigFile, owner: number | undefined): FindingOf<"port-collision">[] {
   const uses = [...config.servers.values()].flatMap(({ id, endpoints, clientPort, evidence }): AssignedPort[] =>
     endpoints.flatMap(({ host, quorumPort, electionPort }) => {
-      // `where` identifies the machine that a port is on. The address 0.0.0.0 can mean a different machine for each
-      // server, so it is made unique with the server id.
+      // 0.0.0.0 can mean a different machine for each server.
       const where = isWildcard(host) ? `${host} ${id}` : host;
       const use = (what: PortUse["what"], port: number): AssignedPort => ({ id, what, host: where, port, evidence });
-      // Containers can all use the same client port without a collision, because each has its own network.
+      // Each container has its own network, so their client ports do not collide.
       const client = clientPort === null || config.neighbours ? [] : [use("client", clientPort)];
       return [use("quorum", quorumPort), use("election", electionPort), ...client];
     }),
@@ -74,7 +72,7 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
   const collisions = [...usesByHostAndPort.values()].filter(
     (group) => new Set(group.map(({ id, what }) => `${id} ${what}`)).size > 1,
   );
-  // A mistake such as `host:2888:2888` is usually repeated in every `server.N` line, so report it only once.
+  // A mistake such as `host:2888:2888` is usually repeated in every line, so report it only once.
   const isWithinOneLine = (group: readonly AssignedPort[]) =>
     group.map(({ id, what }) => `${id} ${what}`).join() === peerPortsKey(group[0]);
   return groupBy(collisions, (group) => (isWithinOneLine(group) ? String(group[0]?.port) : hostAndPortOf(group))).map(
@@ -94,10 +92,6 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
   );
 }
 
-/**
- * Returns the key for a server whose quorum port is also its election port, as in `server.3=host:2888:2888`. For server
- * 3, the key is "3 quorum,3 election".
- */
 function peerPortsKey(use: AssignedPort | undefined): string {
   return `${use?.id} quorum,${use?.id} election`;
 }
@@ -106,10 +100,7 @@ function hostAndPortOf([first]: readonly AssignedPort[]): string {
   return `${first?.host} ${first?.port}`;
 }
 
-/**
- * Returns the `clientPort` setting of a zoo.cfg, together with the server that listens on it. Returns an empty list if
- * the port or the server is unknown, or if that server's `server.N` line has its own client port.
- */
+/** Returns [] if the port or the server is unknown, or if the server's line has its own client port. */
 function ownClientPort(
   { settings, servers }: ConfigFile,
   owner: number | undefined,
@@ -129,9 +120,8 @@ function ownClientPort(
   return isInServerLine ? [] : [{ id: own, what: "client", host, port, evidence: setting.evidence }];
 }
 
-/** Finds servers on one host with the same `clientPort`. */
 function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
-  // Containers on one host can share a `clientPort` value without a collision, because each has its own network.
+  // Each container has its own network.
   const own = settingsByHost("clientPort", facts).filter(({ config }) => config.neighbours === undefined);
   const ports = own.map((one) => ({ ...one, port: Number(one.value) }));
   return groupBy(ports, ({ host, port }) => `${host} ${port}`).flatMap((group): FindingOf<"port-collision">[] => {
@@ -150,10 +140,6 @@ function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
   });
 }
 
-/**
- * Returns whether two port collisions are about the same servers: `one` on the election or client port, and `other` on
- * the quorum port. Reporting `other` is then enough.
- */
 function isOtherPortOfSameServers(one: Collision, other: Collision): boolean {
   const ids = ({ uses }: Collision, what: string) =>
     uses.every((use) => use.what === what) ? uses.map(({ id }) => id).join() : undefined;

@@ -26,10 +26,8 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
   ],
 };
 
-/** Finds servers on one host that share a dataDir, and therefore also a myid file. */
 function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
-  // Compare only absolute dataDir paths outside containers. A container has its own file system, and a relative path
-  // depends on the working directory.
+  // A container has its own file system, and a relative path depends on the working directory.
   const own = settingsByHost("dataDir", facts).filter(
     ({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value),
   );
@@ -37,8 +35,7 @@ function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
     (group): FindingOf<"shared-folder">[] => {
       const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
       const evidence = group.map((one) => one.evidence);
-      // A zoo.cfg whose server is unknown may be just a copy of another file. Use `clientPort` to tell such files
-      // apart: files with the same port count as one server.
+      // A zoo.cfg of an unknown server may be a copy. Files with the same `clientPort` count as one server.
       const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
       const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
       const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));

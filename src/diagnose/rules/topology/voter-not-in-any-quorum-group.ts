@@ -17,8 +17,7 @@ export const grouplessRule: Rule<"groupless"> = {
 function findServersWithoutGroup(config: ConfigFile, sids: readonly number[], facts: Facts): FindingOf<"groupless">[] {
   const { groups, weights, settings, isPartial } = config;
   if (groups.length + weights.size === 0 || settings.has("oraclePath") || isPartial) return [];
-  // A zoo.cfg with `weight.N` lines but no `group.N` lines is valid before ZooKeeper 3.5, which just ignores the
-  // weights. Since 3.5, it is an error.
+  // Before 3.5, ZooKeeper ignores `weight.N` lines if there are no `group.N` lines.
   if (groups.length === 0 && isReleaseBefore("3.5", config, facts)) return [];
   const ids = membersOf(config)
     .filter(({ role, group }) => role === "participant" && group === undefined)
