@@ -3,8 +3,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { AnyRule } from "../../../src/diagnose/engine/look-up-rules.ts";
-import type { Cause, Tag } from "../../../src/diagnose/engine/rule.ts";
-import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { rules } from "../../../src/diagnose/rules/index.ts";
 
 const rulesFolder = join(import.meta.dirname, "../../../src/diagnose/rules");
@@ -17,27 +15,14 @@ This page lists everything that [\`diagnose\`](diagnose.md) can report. \`npm ru
 - **Severity** applies while the fault lasts. Notes do not count as problems.
 - **Input** is where the fault can show. "Containers" are Compose files, \`docker run\` commands, Kubernetes manifests and pod lists.
 - **Basis** is the \`basis\` in \`--json\`. It is "observed" if the quoted lines show the fault, and "inferred" if the fault is concluded from
-  missing lines or is only the likeliest cause. An inferred finding never comes before an observed cause for the same servers.`;
+  missing lines or is only the likeliest cause. An inferred finding never comes before an observed cause for the same servers.
 
-const causesIntroduction = `## Causes
-
-A finding that only follows from another one is left out of the text, and has \`"explained": true\` in \`--json\`. A cause applies only
-if the two findings match, for example in their servers. A note is never a cause.`;
+A finding that only follows from another one is left out of the text, and has \`"explained": true\` in \`--json\`. A note is never a cause.
+In a rule's source, \`causedBy\` and \`explains\` list its possible causes and symptoms.`;
 
 export function renderFindingsPage(): string {
   const sorted = rules.all.toSorted((a, b) => (a.kind < b.kind ? -1 : 1));
-  const causes = sorted.flatMap(causeRows);
-  const groups = usedTags().map((tag) => [
-    tag,
-    codeList(sorted.filter((rule) => rules.hasTag(rule, tag)).map(({ kind }) => kind)),
-  ]);
-  const sections = [
-    introduction,
-    ...topics().map((topic) => topicSection(topic, sorted)),
-    causesIntroduction,
-    table(["Finding", "Can follow from", "Because"], causes),
-    table(["Group", "Kinds"], groups),
-  ];
+  const sections = [introduction, ...topics().map((topic) => topicSection(topic, sorted))];
   return `${sections.join("\n\n")}\n`;
 }
 
@@ -64,48 +49,13 @@ function topicSection(topic: string, all: readonly AnyRule[]): string {
   const rows = all
     .filter(({ kind }) => files.has(kind))
     .map(({ kind, summary, severities, needs, basis }) => [
-      `[${codeList([kind])}](../src/diagnose/rules/${topic}/${files.get(kind)})`,
+      `[\`${kind}\`](../src/diagnose/rules/${topic}/${files.get(kind)})`,
       summary,
       severities.join(", "),
       needs.join(", "),
       typeof basis === "string" ? basis : "either",
     ]);
   return `## ${topic.charAt(0).toUpperCase()}${topic.slice(1)}\n\n${table(["Kind", "Meaning", "Severity", "Input", "Basis"], rows)}`;
-}
-
-function causeRows({ kind, causedBy = [] }: AnyRule): string[][] {
-  const reverse = rules.all.flatMap((rule) =>
-    (rule.explains ?? [])
-      .filter(({ kinds }) => kinds.includes(kind))
-      .map(({ because }) => [codeList([rule.kind]), because]),
-  );
-  return [...causedBy.map((cause) => [describeCandidates(cause), cause.because]), ...reverse].map((row) => [
-    codeList([kind]),
-    ...row,
-  ]);
-}
-
-function describeCandidates(cause: Cause<Finding>): string {
-  if (cause.kind === undefined && cause.anyOf === "all") return cause.errorsOnly ? "another error" : "another problem";
-  const names = candidatesOf(cause).map((name) => (isTag(name) ? `group ${name}` : codeList([name])));
-  return `${names.join(", ")}${cause.errorsOnly ? " (errors only)" : ""}`;
-}
-
-function candidatesOf(cause: Cause<Finding>): readonly string[] {
-  if (cause.kind !== undefined) return [cause.kind];
-  return cause.anyOf === "all" ? [] : cause.anyOf;
-}
-
-function usedTags(): Tag[] {
-  return [...new Set(rules.all.flatMap(({ causedBy = [] }) => causedBy.flatMap(candidatesOf)))].filter(isTag).sort();
-}
-
-function isTag(name: string): name is Tag {
-  return rules.all.every(({ kind }) => kind !== name);
-}
-
-function codeList(names: readonly string[]): string {
-  return names.map((name) => `\`${name}\``).join(", ");
 }
 
 function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
