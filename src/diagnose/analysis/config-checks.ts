@@ -1,8 +1,8 @@
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
 import { cached } from "../facts/shared-results.ts";
-import type { Finding } from "../model/finding.ts";
-import { isLoopbackHost } from "../parse/localhost-addresses.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import { isLoopbackHost, isRemoteHost } from "../parse/localhost-addresses.ts";
 
 /** `sids` is empty if the id of the file's server is unknown. */
 export function checkEachConfig<F>(
@@ -112,4 +112,27 @@ function findLoggedVersions({ logTails, logsWithoutElections }: Facts): string[]
   return [...logTails, ...logsWithoutElections].flatMap(
     ({ tail }) => [...tail.text.matchAll(/Server environment:zookeeper\.version=(\d+\.\d+)/g)].at(-1)?.[1] ?? [],
   );
+}
+
+export interface HostAddressBinding {
+  readonly sid: number;
+  /** With the election port, such as "192.0.2.7:3888". */
+  readonly address: string;
+  readonly evidence: Evidence;
+}
+
+/** Finds containers whose own `server.N` line has the Docker host's address, which does not exist inside them. */
+export function findHostAddressBindings({ configs, myids }: Pick<Facts, "configs" | "myids">): HostAddressBinding[] {
+  return configs.flatMap((config) => {
+    const sid = findConfigOwner(config, myids, configs);
+    const own = sid === undefined ? undefined : config.servers.get(sid);
+    const [place] = own?.endpoints ?? [];
+    const isBound = isForwarding(config) && own?.endpoints.every(({ host }) => isRemoteHost(host));
+    if (!own || !place || !isBound) return [];
+    return [{ sid: own.id, address: `${place.host}:${place.electionPort}`, evidence: own.evidence }];
+  });
+}
+
+function isForwarding({ forwarded, isOpen, settings, servers }: ConfigFile): boolean {
+  return servers.size > 1 && !isOpen && (forwarded?.size ?? 0) > 0 && !settings.has("quorumListenOnAllIPs");
 }

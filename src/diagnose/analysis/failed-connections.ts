@@ -15,7 +15,7 @@ import { type FindingOf, includesAll } from "../model/read-finding-fields.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import { hostNameOf, resolvedAddress } from "../parse/socket-address.ts";
 import { classifyTlsError, isKeyStoreError } from "../parse/tls-errors.ts";
-import { describeKeyStoreError, findCertificateRefusals } from "./rejected-tls-certificates.ts";
+import { describeKeyStoreError, findCertificateRefusals } from "./handshake-failures.ts";
 import { isServing } from "./silent-peers.ts";
 import { findStalledElections } from "./stalled-election.ts";
 

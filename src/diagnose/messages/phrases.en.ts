@@ -1,3 +1,5 @@
+import type { Scaled } from "../../formats/containers/compose-servers.ts";
+import type { Setup } from "../../formats/containers/find-image.ts";
 import { formatServerRanges } from "../../messages/format-server-lists.ts";
 import { list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
@@ -6,7 +8,7 @@ import type { FirewallTool } from "../model/finding-types/host-problems.ts";
 import type { Supervisor } from "../model/finding-types/process-problems.ts";
 import type { QuorumState } from "../model/finding-types/quorum-state.ts";
 import type { AbortProblem } from "../model/finding-types/startup-problems.ts";
-import { numberSteps } from "./data-recovery-steps.ts";
+import { formatImageServerList, numberSteps } from "./format.ts";
 import { replaceContainer, restart } from "./procedures.en.ts";
 
 export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
@@ -200,3 +202,65 @@ export const serverLogLocations: Readonly<Record<Supervisor, string>> = {
   Supervisor: "supervisorctl tail -100000 zookeeper",
   Monit: "zookeeper*.out or *.log in the log folder of ZooKeeper",
 };
+
+export function copiesOf({ as, name }: Scaled): string {
+  return `${as === "service" ? "containers" : "pods"} of ${name}`;
+}
+
+export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
+  if (id === "")
+    return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. ${uniqueReplicaIdsFix({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
+  if (as === "service") {
+    const names = [1, 2, 3].map((at) => `${name}${at}`);
+    return `Define one service per server, each with its own ${id}. Give all services the same ${variable}: ${formatImageServerList(id, names)}.`;
+  }
+  const set =
+    as === "Deployment"
+      ? "Replace the Deployment with a StatefulSet, because a StatefulSet numbers its pods. Also add a headless Service. "
+      : "";
+  return `${set}In the start command, derive the id from the pod name (export ${id}=$((\${HOSTNAME##*-}+1))). In ${variable}, list each pod by the DNS name that the headless Service gives it: ${formatImageServerList(
+    id,
+    [0, 1, 2].map((at) => `${name}-${at}.SERVICE`),
+  )}.`;
+}
+
+const verbs: readonly (readonly [now: string, then: string])[] = [
+  ["cannot", "could not"],
+  ["can", "could"],
+  ["do(?:es)? not", "did not"],
+  ["is", "was"],
+  ["are", "were"],
+  ["ha(?:s|ve)", "had"],
+  ["agrees", "agreed"],
+  ["connects", "connected"],
+  ["contains", "contained"],
+  ["differ", "differed"],
+  ["ends", "ended"],
+  ["expects", "expected"],
+  ["fails", "failed"],
+  ["go", "went"],
+  ["holds", "held"],
+  ["needs", "needed"],
+  ["reads", "read"],
+  ["report", "reported"],
+  ["requires", "required"],
+  ["resolves", "resolved"],
+  ["runs?", "ran"],
+  ["selects", "selected"],
+  ["sends", "sent"],
+  ["times out", "timed out"],
+  ["treats", "treated"],
+  ["tries", "tried"],
+  ["writes", "wrote"],
+];
+
+const patterns = verbs.map(
+  ([now, then]) => [new RegExp(`(?<!\\b(?:not|to) )(?<![\\w./:@-])(?:${now})(?![\\w/@-]|[.:]\\w)`, "g"), then] as const,
+);
+
+/** Rewrites a finding's heading for a problem that is over. `quoted`, the part that quotes a log, is left unchanged. */
+export function inPast(text: string, quoted: string): string {
+  const at = quoted === "" ? -1 : text.indexOf(quoted);
+  if (at >= 0) return `${inPast(text.slice(0, at), "")}${quoted}${inPast(text.slice(at + quoted.length), "")}`;
+  return patterns.reduce((converted, [now, then]) => converted.replace(now, then), text);
+}

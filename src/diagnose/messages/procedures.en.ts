@@ -6,7 +6,7 @@
 
 import { formatServerRanges } from "../../messages/format-server-lists.ts";
 import { list, pluralForm, servers } from "../../messages/grammar.en.ts";
-import { findNewFiles, numberSteps, type Overwritten } from "./data-recovery-steps.ts";
+import { findNewFiles, numberSteps, type Overwritten } from "./format.ts";
 
 /** Always name both folders: a server does not start if it has transaction logs but no snapshot. */
 const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";

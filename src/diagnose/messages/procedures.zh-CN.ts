@@ -1,7 +1,7 @@
 /** `./procedures.en.ts` gives the reasons for the steps. */
 
 import { list, servers } from "../../messages/grammar.zh-CN.ts";
-import { findNewFiles, numberSteps, type Overwritten } from "./data-recovery-steps.ts";
+import { findNewFiles, numberSteps, type Overwritten } from "./format.ts";
 
 const folders = "version-2 目录（dataDir 下的；如果设置了 dataLogDir，还有 dataLogDir 下的）";
 

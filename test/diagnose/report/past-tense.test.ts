@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { inPast } from "../../../src/diagnose/messages/resolved.en.ts";
+import { inPast } from "../../../src/diagnose/messages/phrases.en.ts";
 import { texts as en } from "../../../src/diagnose/report/messages.en.ts";
 import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
 import { rules } from "../../../src/diagnose/rules/index.ts";

@@ -1,6 +1,6 @@
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { numberSteps } from "../../messages/format.ts";
 import { duration, protocolNames, Servers, subject, verb } from "../../messages/phrases.en.ts";
 import { joinServers, nameServers, restart, restoreLostData } from "../../messages/procedures.en.ts";
 import type { ClientTls } from "../../model/finding-types/connection-problems.ts";

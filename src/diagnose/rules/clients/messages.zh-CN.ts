@@ -1,6 +1,6 @@
 import { list, padWithinChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { numberSteps } from "../../messages/format.ts";
 import { allServerNames, duration, protocolNames } from "../../messages/phrases.zh-CN.ts";
 import { joinServers, nameServers, restart, restoreLostData } from "../../messages/procedures.zh-CN.ts";
 import type { ClientTls } from "../../model/finding-types/connection-problems.ts";

@@ -1,10 +1,8 @@
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
-import { formatCorrectedServerList, formatImageServerList } from "../../messages/format-container-settings.ts";
-import { Servers, serversAndHosts, verb, withQuorumState } from "../../messages/phrases.en.ts";
+import { formatCorrectedServerList, formatImageServerList, numberSteps } from "../../messages/format.ts";
+import { Servers, serversAndHosts, uniqueReplicaIdsFix, verb, withQuorumState } from "../../messages/phrases.en.ts";
 import { addStepsForExistingData, oneAtATime } from "../../messages/procedures.en.ts";
-import { uniqueReplicaIdsFix } from "../../messages/replicas.en.ts";
 
 export const messages: Messages<
   | "bad-variable"

@@ -1,10 +1,8 @@
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
-import { formatCorrectedServerList, formatImageServerList } from "../../messages/format-container-settings.ts";
-import { serversAndHosts, withQuorumState } from "../../messages/phrases.zh-CN.ts";
+import { formatCorrectedServerList, formatImageServerList, numberSteps } from "../../messages/format.ts";
+import { serversAndHosts, uniqueReplicaIdsFix, withQuorumState } from "../../messages/phrases.zh-CN.ts";
 import { addStepsForExistingData, oneAtATime } from "../../messages/procedures.zh-CN.ts";
-import { uniqueReplicaIdsFix } from "../../messages/replicas.zh-CN.ts";
 
 export const messages: Messages<
   | "bad-variable"

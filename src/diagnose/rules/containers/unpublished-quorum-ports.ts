@@ -1,5 +1,5 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
-import { findHostAddressBindings } from "../../analysis/host-ip.ts";
+import { findHostAddressBindings } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";

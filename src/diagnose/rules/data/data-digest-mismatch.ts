@@ -1,5 +1,5 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
-import { isSameServer } from "../../analysis/causation.ts";
+import { isSameServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";

@@ -1,7 +1,7 @@
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { numberSteps } from "../../messages/format.ts";
 import {
   countSupport,
   duration,

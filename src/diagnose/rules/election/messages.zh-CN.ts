@@ -2,7 +2,7 @@ import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { numberSteps } from "../../messages/format.ts";
 import {
   duration,
   firstServerName,

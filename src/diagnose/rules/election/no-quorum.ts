@@ -1,6 +1,10 @@
-import { disagreeOnOwnAddress, isBlockedByRefusedReconfig, isReportedWithElection } from "../../analysis/causation.ts";
+import {
+  disagreeOnOwnAddress,
+  hasLostVoteThread,
+  isBlockedByRefusedReconfig,
+  isReportedWithElection,
+} from "../../analysis/causes.ts";
 import { firewallHints } from "../../analysis/failed-connections.ts";
-import { hasLostVoteThread } from "../../analysis/shared-causes.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/shared-results.ts";

@@ -1,6 +1,6 @@
 import type { ElectionSummary } from "../../../logs/model/election-summary.ts";
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
-import { sharesServer } from "../../analysis/shared-causes.ts";
+import { sharesServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { isLoss, isReelection } from "../../facts/failovers.ts";

@@ -1,4 +1,4 @@
-import { isLeftOut } from "../../analysis/causation.ts";
+import { isLeftOut } from "../../analysis/causes.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/shared-results.ts";

@@ -1,11 +1,11 @@
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
-import { explainsTwoLeaders } from "../../analysis/causation.ts";
+import { explainsTwoLeaders } from "../../analysis/causes.ts";
 import {
   findingFromResponses,
   respondingSids,
   responsesInMode,
   unidentifiedResponders,
-} from "../../analysis/interpret-status-responses.ts";
+} from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { LeaderTerm } from "../../evidence/server-log/role-tracker.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";

@@ -1,6 +1,6 @@
 import { capitalize, list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { numberSteps } from "../../messages/format.ts";
 import {
   first,
   hearsOnlyItself,

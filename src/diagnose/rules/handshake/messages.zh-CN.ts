@@ -1,6 +1,6 @@
 import { list, padWithinChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { numberSteps } from "../../messages/format.ts";
 import {
   allServerNames,
   firstServerName,

@@ -1,11 +1,7 @@
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
+import { sharesServer } from "../../analysis/causes.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
-import {
-  findCertificateRefusals,
-  isCertificateProblem,
-  type Refusal,
-} from "../../analysis/rejected-tls-certificates.ts";
-import { sharesServer } from "../../analysis/shared-causes.ts";
+import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";

@@ -1,4 +1,4 @@
-import { hasWrongAddressFor } from "../../analysis/causation.ts";
+import { hasWrongAddressFor } from "../../analysis/causes.ts";
 import { classifyPacketLengths } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/shared-results.ts";

@@ -1,10 +1,8 @@
 import { capitalize, list, pluralForm, servers, spellOutCount } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
-import { shortenFileLabels } from "../../messages/format-addresses.ts";
-import { first, subject, verb } from "../../messages/phrases.en.ts";
+import { numberSteps, shortenFileLabels } from "../../messages/format.ts";
+import { copiesOf, first, subject, uniqueReplicaIdsFix, verb } from "../../messages/phrases.en.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../messages/procedures.en.ts";
-import { copiesOf, uniqueReplicaIdsFix } from "../../messages/replicas.en.ts";
 
 /** Some images do not overwrite the old myid file. */
 function recreateMyid(sids: readonly number[], correction: string): string {

@@ -1,10 +1,8 @@
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
-import { shortenFileLabels } from "../../messages/format-addresses.ts";
-import { firstServerName, subject } from "../../messages/phrases.zh-CN.ts";
+import { numberSteps, shortenFileLabels } from "../../messages/format.ts";
+import { copiesOf, firstServerName, subject, uniqueReplicaIdsFix } from "../../messages/phrases.zh-CN.ts";
 import { moveDataDir, nameServers, oneAtATime, restart } from "../../messages/procedures.zh-CN.ts";
-import { copiesOf, uniqueReplicaIdsFix } from "../../messages/replicas.zh-CN.ts";
 
 /** Some images do not overwrite the old myid file. */
 function recreateMyid(sids: readonly number[], correction: string): string {

@@ -1,4 +1,4 @@
-import { isSameServer } from "../../analysis/causation.ts";
+import { isSameServer } from "../../analysis/causes.ts";
 import { checkMyids } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/shared-results.ts";

@@ -1,4 +1,4 @@
-import { sharesServer } from "../../analysis/shared-causes.ts";
+import { sharesServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";

@@ -1,5 +1,5 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
-import { disagreeOnOwnAddress, explainsTwoLeaders } from "../../analysis/causation.ts";
+import { disagreeOnOwnAddress, explainsTwoLeaders } from "../../analysis/causes.ts";
 import { ownersOf } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import {

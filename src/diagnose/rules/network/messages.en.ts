@@ -1,7 +1,6 @@
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
-import { isPodHost, loopbackOf } from "../../messages/format-addresses.ts";
+import { isPodHost, loopbackOf, numberSteps } from "../../messages/format.ts";
 import {
   cannotVoteText,
   duration,

@@ -1,7 +1,6 @@
 import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
-import { isPodHost, loopbackOf } from "../../messages/format-addresses.ts";
+import { isPodHost, loopbackOf, numberSteps } from "../../messages/format.ts";
 import {
   allServerNames,
   cannotVoteText,

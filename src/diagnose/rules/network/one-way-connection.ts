@@ -1,10 +1,11 @@
 import {
   disagreeOnOwnAddress,
+  hasLostVoteThread,
   isLeftOut,
   isReportedWithElection,
   isSilentAcrossPartition,
-} from "../../analysis/causation.ts";
-import { hasLostVoteThread, sharesServer } from "../../analysis/shared-causes.ts";
+  sharesServer,
+} from "../../analysis/causes.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { Facts } from "../../facts/facts.ts";

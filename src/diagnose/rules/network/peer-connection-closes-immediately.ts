@@ -1,5 +1,5 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
-import { hasWrongAddressFor } from "../../analysis/causation.ts";
+import { hasWrongAddressFor } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import { lookingDurationMs } from "../../evidence/server-log/looking-time.ts";

@@ -1,5 +1,5 @@
 import { sortUnique } from "../../../trace/lists.ts";
-import { disagreeOnOwnAddress, hasWrongAddressFor, isSuspectedWildcard } from "../../analysis/causation.ts";
+import { disagreeOnOwnAddress, hasWrongAddressFor, isSuspectedWildcard } from "../../analysis/causes.ts";
 import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { graceMs } from "../../facts/facts.ts";

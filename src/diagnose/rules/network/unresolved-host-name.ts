@@ -1,6 +1,5 @@
-import { isSameServer } from "../../analysis/causation.ts";
+import { isSameServer, sharesServer } from "../../analysis/causes.ts";
 import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
-import { sharesServer } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/shared-results.ts";
 import type { Finding } from "../../model/finding.ts";

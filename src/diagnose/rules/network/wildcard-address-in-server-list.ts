@@ -1,6 +1,5 @@
-import { hasWrongAddressFor, isSameServer, isSuspectedWildcard } from "../../analysis/causation.ts";
+import { hasLostVoteThread, hasWrongAddressFor, isSameServer, isSuspectedWildcard } from "../../analysis/causes.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
-import { hasLostVoteThread } from "../../analysis/shared-causes.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";

@@ -1,4 +1,4 @@
-import { findServersReportedAbsent } from "../../analysis/down-servers.ts";
+import { findServersReportedAbsent } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { findServerAbsence, type ServerAbsence } from "../../facts/find-down-servers.ts";

@@ -1,4 +1,4 @@
-import { isSameServer } from "../../analysis/causation.ts";
+import { isSameServer } from "../../analysis/causes.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";

@@ -1,5 +1,5 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
-import { isBlockedByRefusedReconfig } from "../../analysis/causation.ts";
+import { isBlockedByRefusedReconfig } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { workloadOf } from "../../evidence/pasted-text/container-names.ts";
 import type { SystemKill } from "../../evidence/processes/system-kills.ts";

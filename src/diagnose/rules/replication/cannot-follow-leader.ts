@@ -1,5 +1,5 @@
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
-import { hasWrongAddressFor, isSilentAcrossPartition, leaderLossErrors } from "../../analysis/causation.ts";
+import { hasWrongAddressFor, isSilentAcrossPartition, leaderLossErrors } from "../../analysis/causes.ts";
 import { commonLeaderOf } from "../../analysis/lost-leader.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findOwnServerLine, isOwnWildcard } from "../../evidence/config/zoo-cfg.ts";

@@ -1,5 +1,5 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
-import { leaderLossCauses } from "../../analysis/shared-causes.ts";
+import { leaderLossCauses } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";

@@ -1,5 +1,5 @@
+import { leaderLossCauses } from "../../analysis/causes.ts";
 import { findLeaderLosses } from "../../analysis/lost-leader.ts";
-import { leaderLossCauses } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/shared-results.ts";
 import { sidsAndLeader } from "../../model/read-finding-fields.ts";

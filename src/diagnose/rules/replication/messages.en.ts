@@ -1,6 +1,6 @@
 import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { wildcardAddress } from "../../messages/format-addresses.ts";
+import { wildcardAddress } from "../../messages/format.ts";
 import { first, leaderName, Servers, verb } from "../../messages/phrases.en.ts";
 import { nameServers, oneAtATime, rebuildFrom, restart, resyncFromLeader } from "../../messages/procedures.en.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";

@@ -1,6 +1,6 @@
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { wildcardAddress } from "../../messages/format-addresses.ts";
+import { wildcardAddress } from "../../messages/format.ts";
 import { allServerNames, firstServerName, leaderName, reasonSuffix } from "../../messages/phrases.zh-CN.ts";
 import { nameServers, oneAtATime, rebuildFrom, restart, resyncFromLeader } from "../../messages/procedures.zh-CN.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";

@@ -1,6 +1,5 @@
-import { isSoonAfter, occurredOnce } from "../../analysis/causation.ts";
+import { isPartOfRepeatedElections, isSoonAfter, occurredOnce } from "../../analysis/causes.ts";
 import { findLeaderLosses } from "../../analysis/lost-leader.ts";
-import { isPartOfRepeatedElections } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/shared-results.ts";
 import { includesAll } from "../../model/read-finding-fields.ts";

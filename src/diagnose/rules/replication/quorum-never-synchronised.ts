@@ -1,5 +1,5 @@
 import { sortUnique } from "../../../trace/lists.ts";
-import { leaderLossErrors } from "../../analysis/causation.ts";
+import { leaderLossErrors } from "../../analysis/causes.ts";
 import { quorumSize } from "../../analysis/lost-leader.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";

@@ -1,9 +1,8 @@
 import { areNamesZeroBased, sidFromName } from "../../../logs/identity/sid-from-name.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
-import type { Collision } from "../../analysis/causation.ts";
-import { findHostAddressBindings, type HostAddressBinding } from "../../analysis/host-ip.ts";
+import { type Collision, sharesServer } from "../../analysis/causes.ts";
+import { findHostAddressBindings, type HostAddressBinding } from "../../analysis/config-checks.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
-import { sharesServer } from "../../analysis/shared-causes.ts";
 import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/config/container-definitions.ts";

@@ -1,4 +1,4 @@
-import { findServersReportedAbsent } from "../../analysis/down-servers.ts";
+import { findServersReportedAbsent } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../../facts/facts.ts";
 import { lastLogs } from "../../facts/last-logs.ts";

@@ -1,9 +1,14 @@
 import { extractInvalidNumber } from "../../../messages/format-numbers.ts";
 import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
-import { isPodHost, portSettings, privilegedPortOf } from "../../messages/format-addresses.ts";
-import { formatImageServerList, hostsIn } from "../../messages/format-container-settings.ts";
+import {
+  formatImageServerList,
+  hostsIn,
+  isPodHost,
+  numberSteps,
+  portSettings,
+  privilegedPortOf,
+} from "../../messages/format.ts";
 import { abortFixes, first, portPurposes, Servers, subject, timeOf, verb } from "../../messages/phrases.en.ts";
 import {
   joinServers,

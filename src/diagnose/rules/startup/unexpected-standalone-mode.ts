@@ -1,11 +1,7 @@
 import { looksLikeEnsemble } from "../../../formats/containers/compose-network.ts";
 import { sidsOf } from "../../../trace/lists.ts";
-import { isSameServer } from "../../analysis/causation.ts";
-import {
-  findingFromResponses,
-  responsesInMode,
-  unidentifiedResponders,
-} from "../../analysis/interpret-status-responses.ts";
+import { isSameServer } from "../../analysis/causes.ts";
+import { findingFromResponses, responsesInMode, unidentifiedResponders } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConnectString } from "../../evidence/clients/connect-strings.ts";
 import type { LoadedConfigPath } from "../../evidence/config/logged-path.ts";

@@ -1,7 +1,7 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
+import { describeKeyStoreError } from "../../analysis/handshake-failures.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
-import { describeKeyStoreError } from "../../analysis/rejected-tls-certificates.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import { findingsOf } from "../../facts/shared-results.ts";

@@ -1,6 +1,6 @@
 import { sortUnique } from "../../../trace/lists.ts";
-import { findingFromResponses, responsesInMode } from "../../analysis/interpret-status-responses.ts";
 import { isRepeatedlyStopped } from "../../analysis/process-exits.ts";
+import { findingFromResponses, responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/config/container-definitions.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";

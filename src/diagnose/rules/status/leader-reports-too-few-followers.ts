@@ -1,4 +1,4 @@
-import { responsesInMode } from "../../analysis/interpret-status-responses.ts";
+import { responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
 import { findingFromFiles } from "../../facts/facts.ts";

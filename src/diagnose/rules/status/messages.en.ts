@@ -1,7 +1,6 @@
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
-import { formatWhitelistSetting, helmWhitelistKey } from "../../messages/format-container-settings.ts";
+import { formatWhitelistSetting, helmWhitelistKey, numberSteps } from "../../messages/format.ts";
 import { noRouteHint, Servers, timeOf, verb } from "../../messages/phrases.en.ts";
 import { nameServers, oneAtATime } from "../../messages/procedures.en.ts";
 

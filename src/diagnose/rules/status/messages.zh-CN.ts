@@ -1,7 +1,6 @@
 import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
-import { formatWhitelistSetting, helmWhitelistKey } from "../../messages/format-container-settings.ts";
+import { formatWhitelistSetting, helmWhitelistKey, numberSteps } from "../../messages/format.ts";
 import { allServerNames, noRouteHint, timeOf } from "../../messages/phrases.zh-CN.ts";
 import { nameServers, oneAtATime } from "../../messages/procedures.zh-CN.ts";
 

@@ -1,5 +1,5 @@
 import { sortUnique } from "../../../trace/lists.ts";
-import { respondingSids, responsesInMode } from "../../analysis/interpret-status-responses.ts";
+import { respondingSids, responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";

@@ -1,10 +1,6 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { maxLagMs } from "../../analysis/client-failures.ts";
-import {
-  findingFromResponses,
-  responsesInMode,
-  unidentifiedResponders,
-} from "../../analysis/interpret-status-responses.ts";
+import { findingFromResponses, responsesInMode, unidentifiedResponders } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { StatusResponse } from "../../evidence/status/status-response-type.ts";

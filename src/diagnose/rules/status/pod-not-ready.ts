@@ -1,8 +1,4 @@
-import {
-  findingFromResponses,
-  responsesInMode,
-  unidentifiedResponders,
-} from "../../analysis/interpret-status-responses.ts";
+import { findingFromResponses, responsesInMode, unidentifiedResponders } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 
 export const notReadyRule: Rule<"not-ready"> = {

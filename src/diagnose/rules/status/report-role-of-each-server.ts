@@ -1,4 +1,4 @@
-import { findingFromResponses } from "../../analysis/interpret-status-responses.ts";
+import { findingFromResponses } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { StatusMode } from "../../evidence/status/status-response-type.ts";
 import { currentResponses, responsesOfServingPeers } from "../../facts/current-responses.ts";

@@ -1,5 +1,5 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
-import { isSameServer } from "../../analysis/causation.ts";
+import { isSameServer } from "../../analysis/causes.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import { findLoadFailures } from "../../analysis/startup-failures.ts";
 import { toDiskFinding } from "../../analysis/storage-failures.ts";

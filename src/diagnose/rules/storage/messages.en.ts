@@ -1,9 +1,10 @@
 import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
+import { numberSteps } from "../../messages/format.ts";
 import {
   duration,
   first,
+  inPast,
   Servers,
   servedAfterRestart,
   serversAndHosts,
@@ -20,7 +21,6 @@ import {
   resyncFromLeader,
   sortDataFiles,
 } from "../../messages/procedures.en.ts";
-import { inPast } from "../../messages/resolved.en.ts";
 import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
 import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
 import type { FindingOf } from "../../model/read-finding-fields.ts";

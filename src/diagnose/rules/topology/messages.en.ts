@@ -1,7 +1,6 @@
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
-import { suggestPortPair } from "../../messages/format-addresses.ts";
+import { numberSteps, suggestPortPair } from "../../messages/format.ts";
 import { first, portPurposes, Servers } from "../../messages/phrases.en.ts";
 import { oneAtATime, separateDataDirs } from "../../messages/procedures.en.ts";
 import type { PortUse } from "../../model/finding-types/config-problems.ts";

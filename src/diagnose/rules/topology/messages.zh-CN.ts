@@ -1,7 +1,6 @@
 import { list, padAfterChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/data-recovery-steps.ts";
-import { suggestPortPair } from "../../messages/format-addresses.ts";
+import { numberSteps, suggestPortPair } from "../../messages/format.ts";
 import { firstServerName, portPurposes } from "../../messages/phrases.zh-CN.ts";
 import { oneAtATime, separateDataDirs } from "../../messages/procedures.zh-CN.ts";
 import type { PortUse } from "../../model/finding-types/config-problems.ts";

@@ -1,5 +1,5 @@
 import { groupBy } from "../../../trace/lists.ts";
-import type { Collision } from "../../analysis/causation.ts";
+import type { Collision } from "../../analysis/causes.ts";
 import { checkEachConfig, settingsByHost } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";

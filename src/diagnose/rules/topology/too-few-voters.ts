@@ -1,5 +1,5 @@
+import { ensembleSizeCauses } from "../../analysis/causes.ts";
 import { checkEachConfig, checkEnsembleSize } from "../../analysis/config-checks.ts";
-import { ensembleSizeCauses } from "../../analysis/shared-causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { ofKind } from "../../model/read-finding-fields.ts";
 

@@ -1,7 +1,8 @@
+import type { Cause, CauseContext, EarlierFindings } from "../engine/rule.ts";
 import { graceMs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import type { FollowCause } from "../model/finding-types/replication-problems.ts";
-import type { FindingOf } from "../model/read-finding-fields.ts";
+import { type FindingOf, includesAll, ofKind } from "../model/read-finding-fields.ts";
 
 /** The errors that followers see when their leader steps down or responds too slowly. */
 export const leaderLossErrors: ReadonlySet<FollowCause> = new Set<FollowCause>(["read-timeout", "closed"]);
@@ -79,4 +80,81 @@ export function isSameServer(one: Finding, other: Finding): boolean {
 export function explainsTwoLeaders({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
   if (other.kind !== "two-leaders") return false;
   return sids.length === 0 || sids.some((sid) => other.leaders.includes(sid));
+}
+
+export function sharesServer(effect: Finding, cause: Finding, { involves }: CauseContext): boolean {
+  return involves(cause, effect.sids);
+}
+
+/** Returns false if another finding already explains the elections. */
+export function isPartOfRepeatedElections(effect: Finding, elections: Finding, { isExplained }: CauseContext): boolean {
+  const isWithin =
+    (effect.first?.ms ?? 0) >= (elections.first?.ms ?? 0) - graceMs &&
+    (effect.last?.ms ?? 0) <= (elections.last?.ms ?? 0) + graceMs;
+  return isWithin && !isExplained(elections);
+}
+
+export function hasLostVoteThread({ thread, said }: FindingOf<"ended">): boolean {
+  return thread && voteThreads.test(`${said}`);
+}
+
+export const leaderLossCauses: readonly Cause<FindingOf<"leader-silent" | "leader-lost">>[] = [
+  {
+    kind: "repeated-elections",
+    because: "It is one of many elections that are reported together.",
+    when: (effect, cause, context) => isPartOfRepeatedElections(effect, cause, context),
+  },
+  {
+    anyOf: ["paused", "slow-disk", "out-of-memory", "disk-failed"],
+    because: "The leader stalled or failed.",
+    when: (effect, cause) => effect.leader === null || cause.sids.includes(effect.leader),
+  },
+  {
+    kind: "unreachable",
+    because: "The leader has been unreachable since then.",
+    when: (effect, cause) =>
+      effect.leader !== null && cause.peers.includes(effect.leader) && isSoonAfter(effect, cause),
+  },
+  {
+    kind: "no-quorum",
+    because: "It was the first sign of the lasting outage.",
+    when: (effect, cause) =>
+      occurredOnce(effect) &&
+      includesAll(cause.looking, effect.sids) &&
+      cause.missing.some(({ sid }) => effect.leader === null || sid === effect.leader) &&
+      isSoonAfter(effect, cause),
+  },
+  {
+    kind: "follower-silent",
+    because: "The leader reports the same event.",
+    when: (effect, cause) =>
+      cause.mutual && cause.sids.some((sid) => sid === effect.leader) && includesAll(cause.followers, effect.sids),
+  },
+];
+
+export const ensembleSizeCauses: readonly Cause<Finding>[] = [
+  {
+    anyOf: ["misread-key", "bad-server-line", "id-twice"],
+    because: "A server is not counted because its line is wrong.",
+  },
+  {
+    kind: "members-differ",
+    because: "A server votes in only some of the files.",
+    when: (_effect, cause) => cause.how !== "address",
+  },
+];
+
+/** Up to 3.5, the listener thread is named after its address (QuorumCnxManager.Listener.run). */
+const voteThreads = /Worker(?:Receiver|Sender)|Listener|Thread\[(?:[\w.-]*\w)?\/[\w.:]+:\d+,/;
+
+/** Findings from command output or a manifest do not count, because those may be older or newer than the logs. */
+export function findServersReportedAbsent({ all, absent }: EarlierFindings): Set<number> {
+  const [elections, others] = [ofKind("no-quorum", all), all.filter(({ kind }) => kind !== "no-quorum")];
+  return new Set([...elections, ...others.filter((finding) => !isFromCommandOrManifest(finding))].flatMap(absent));
+}
+
+function isFromCommandOrManifest(finding: Finding): boolean {
+  if (finding.kind === "stand-alone") return finding.first === null;
+  if (finding.kind === "not-in-list") return finding.pods !== undefined;
+  return finding.kind === "firewalled" || finding.kind === "unpublished" || finding.kind === "other-address";
 }

@@ -1,0 +1,95 @@
+import { epochOf } from "../../zxid.ts";
+import type { Finding } from "../model/finding.ts";
+import type { FindingOf } from "../model/read-finding-fields.ts";
+
+export type Overwritten = Extract<Finding, { kind: "overwritten" }>;
+
+/**
+ * Numbers the steps, one per line, and skips empty ones. Starts with a line break, so that it can follow a sentence.
+ */
+export function numberSteps(steps: readonly string[]): string {
+  return steps
+    .filter((step) => step !== "")
+    .map((step, index) => `\n${index + 1}. ${step}`)
+    .join("");
+}
+
+/**
+ * Says how to recognize the files that a server wrote after a leader overwrote its data.
+ * - `above`: their zxid is higher than this (hexadecimal). Old data of epoch 0 allows this: a leader's epoch is at
+ * least 1.
+ * - `since`: they were modified at or after this time. Null if the log has no timestamps.
+ */
+export function findNewFiles({ had, last }: Overwritten): { above: string } | { since: string | null } {
+  const zxid = BigInt(had);
+  if (epochOf(zxid) === 0) return { above: zxid.toString(16) };
+  return { since: last?.at?.replace(/(\d\d:\d\d:\d\d)[.,]\d+/, "$1") ?? null };
+}
+
+/** Returns "127.0.1.1" for "zk2/127.0.1.1:3888", and undefined for localhost. */
+export function loopbackOf(address: string): string | undefined {
+  return /^(?!localhost)[a-z][^/]*\/(127\.[\d.]+)/i.exec(address)?.[1];
+}
+
+/** A server that connects to such an address reaches its own host. */
+export const wildcardAddress = /(?:^|\/)(?:0\.0\.0\.0|\[::\]|\[0(?::0){7}\]):/;
+
+/** For a `server.N` line that has `port` twice. */
+export function suggestPortPair(port: number): string {
+  const apart = port < 64_000 ? 1000 : -1000;
+  return port === 3888 ? "2888:3888" : `${port}:${port + apart}`;
+}
+
+export function isPodHost(host: string): boolean {
+  return /\.svc\b|-headless\b/.test(host);
+}
+
+/** Shortens labels such as "paste.txt (zk1)" to "zk1" if all of them name the same file. */
+export function shortenFileLabels(files: readonly string[]): readonly string[] {
+  const parts = files.map((file) => /^(.+) \(([^()]+)\)$/.exec(file) ?? []);
+  const [first, ...others] = parts.map(([, file]) => file);
+  return first !== undefined && others.every((file) => file === first) ? parts.map(([, , place = ""]) => place) : files;
+}
+
+/** Returns the port of an address if only root may use that port. */
+export function privilegedPortOf(address: string): number | undefined {
+  const port = Number(/(?:^|:)(\d+)$/.exec(address)?.[1] ?? Number.NaN);
+  return port < 1024 ? port : undefined;
+}
+
+/** Examples that need no root privileges. */
+export const portSettings = {
+  client: "clientPort=2181",
+  admin: "admin.serverPort=8080",
+  metrics: "metricsProvider.httpPort=7000",
+  quorum: "server.N=HOST:2888:3888",
+  election: "server.N=HOST:2888:3888",
+} as const;
+
+/** `idVariable`, such as ZOO_SERVER_ID, identifies the Docker image. */
+export function formatImageServerList(idVariable: string, servers: readonly string[]): string {
+  const places = servers.map((server) => (server.includes(":") ? server : `${server}:2888:3888`));
+  if (idVariable === "ZOOKEEPER_SERVER_ID") return places.join(";");
+  if (idVariable === "ZOO_SERVER_ID") return places.map((place, at) => `${place}::${at + 1}`).join(",");
+  return places.map((place, at) => `server.${at + 1}=${place};2181`).join(" ");
+}
+
+/** Returns [] if a host occurs twice, because a suggested server list gives every server the same ports. */
+export function hostsIn(listed: readonly string[] = []): string[] {
+  const hosts = [...new Set(listed.map((one) => one.replace(/:\d+$/, "")))];
+  return hosts.length === listed.length ? hosts : [];
+}
+
+/** A setting of Bitnami's Helm chart. */
+export const helmWhitelistKey = "fourlwCommandsWhitelist";
+
+export function formatWhitelistSetting(variable: string, commands: readonly string[]): string {
+  const all = [...new Set(["srvr", ...commands])];
+  return variable === "KAFKA_OPTS"
+    ? `KAFKA_OPTS: "-Dzookeeper.4lw.commands.whitelist=${all.join(",")}"`
+    : `${variable}: "${all.join(", ")}"`;
+}
+
+export function formatCorrectedServerList({ name, id, addresses }: FindingOf<"bad-variable">): string {
+  return `${name}="${formatImageServerList(id, addresses.length > 0 ? addresses : ["HOST1", "HOST2", "HOST3"])}"`;
+}
