@@ -1,21 +1,16 @@
-/** Converts logs exported as CSV or TSV into one line of JSON per row. */
 import { parseShallowJson } from "../../text/limit-json-nesting.ts";
 
-/** Matches the name of the message column in CSV logs from Kibana, Grafana, CloudWatch, Splunk, Datadog and Azure. */
+/** The message column's name in exports from Kibana, Grafana, CloudWatch, Splunk, Datadog and Azure. */
 const messageColumnName =
   /^(?:@?message|_raw|line|log|msg|text|content|body|logmessage|logentry|textpayload|event\.original)$/i;
 const timeColumnName = /^(?:@?timestamp|_?time|date|datetime|timegenerated|timestamp ?\[?utc\]?)$/i;
 
 interface Row {
   readonly cells: readonly string[];
-  /** The 1-based number of the line on which a CSV row begins. */
   readonly line: number;
 }
 
-/**
- * Returns the column separator of a CSV or TSV log. Returns undefined unless the first line names a time column and a
- * message column.
- */
+/** Returns undefined unless the first line names a time column and a message column. */
 export function detectSeparator(head: string): string | undefined {
   const [first = ""] = head.replace(/^(?:\xef\xbb\xbf|\ufeff)/, "").split("\n", 1);
   if (first.length > 2000) return undefined;
@@ -30,7 +25,7 @@ function cellsOf(line: string, separator: string): readonly string[] {
   return row?.cells.map((cell) => cell.trim()) ?? [];
 }
 
-/** Converts each row of a CSV or TSV log to a line of JSON. `numbers` has the rows' line numbers in `text`. */
+/** `numbers` has the rows' line numbers in `text`. */
 export function csvToJsonLines(text: string, separator: string): { lines: string[]; numbers: number[] } {
   const [head, ...rows] = rowsIn(text.replace(/^\ufeff/, ""), separator);
   const names = (head?.cells ?? []).map((cell) => cell.trim());
@@ -51,7 +46,6 @@ export function csvToJsonLines(text: string, separator: string): { lines: string
   return { lines, numbers: rows.map(({ line }) => line) };
 }
 
-/** Parses a cell that holds a JSON object. Other cells are returned unchanged. */
 function parseJsonCell(cell: string): unknown {
   return (cell.startsWith("{") ? parseShallowJson(cell) : undefined) ?? cell;
 }
@@ -66,7 +60,6 @@ function rowsIn(text: string, separator: string): Row[] {
       cell = text.slice(at + 1, end).replaceAll('""', '"');
       at = end + 1;
     }
-    // Read the unquoted text up to the next separator or line break.
     let end = at;
     while (end < text.length && text[end] !== separator && text[end] !== "\n") end++;
     cell += text.slice(at, end).replace(/\r$/, "");
@@ -81,7 +74,7 @@ function rowsIn(text: string, separator: string): Row[] {
   return rows;
 }
 
-/** Returns the offset of the quote that closes a CSV cell, skipping escaped quotes (`""`). */
+/** Finds the quote that closes a cell, skipping escaped quotes (`""`). */
 function endOfQuote(text: string, from: number): number {
   for (let at = text.indexOf('"', from); at >= 0; at = text.indexOf('"', at + 2)) if (text[at + 1] !== '"') return at;
   return text.length;

@@ -1,4 +1,3 @@
-/** Converts logs exported as JSON documents into one line per record. */
 import { parseShallowJson } from "../../text/limit-json-nesting.ts";
 import { jsonMessageOf, jsonTimeOf } from "../layout/json-log-lines.ts";
 
@@ -6,26 +5,20 @@ import { jsonMessageOf, jsonTimeOf } from "../layout/json-log-lines.ts";
 export const maxLength = 64 << 20;
 const maxNesting = 12;
 
-/** Returns true if the input looks like one big JSON document, and false if it has one JSON object per line. */
+/** Tells one big JSON document from a log with one JSON object per line. */
 export function isJsonDocument(head: string): boolean {
   const [first = "", second = ""] = head.split("\n", 40).filter((line) => /\S/.test(line));
   if (!/^(?:\xef\xbb\xbf)?\s*[{[]\s*(?:["[{]|$)/.test(first)) return false;
   return second === "" || !/^\s*\{.*\}\s*$/.test(first);
 }
 
-/**
- * A log export (JSON, YAML or CSV) converted to one line per log record. `numbers` has each record's line number in the
- * original file.
- */
+/** A log export converted to one line per record. `numbers` has each record's line number in the original file. */
 export interface ExportedRecords {
   readonly lines: readonly string[];
   readonly numbers: readonly number[];
 }
 
-/**
- * Reads the input into one buffer. If the input is longer than `maxLength`, `isWhole` is false and `rest` yields the
- * unread part.
- */
+/** If the input is longer than `maxLength`, `isWhole` is false and `rest` yields the unread part. */
 export async function readWholeText(
   chunks: AsyncIterable<Uint8Array>,
 ): Promise<{ readonly held: Buffer; readonly isWhole: boolean; readonly rest: AsyncIterator<Uint8Array> }> {
@@ -58,7 +51,7 @@ export function parseJsonDocument(text: string): ExportedRecords | undefined {
   return { lines: found.map(({ record }) => recordToLine(record)), numbers };
 }
 
-/** Formats a record as a line of JSON, prefixed with its time so that the lines can be ordered. */
+/** The time comes before the JSON, so that the lines can be ordered. */
 export function recordToLine(record: Fields): string {
   const time = jsonTimeOf(record);
   return `${time === undefined ? "" : `${time} `}${JSON.stringify(record)}`;
@@ -78,11 +71,7 @@ interface Found {
   readonly text: string;
 }
 
-/**
- * Yields the log records that are nested anywhere in a JSON value.
- *
- * @param outerFields the fields of the enclosing JSON objects, which are copied into each record
- */
+/** Yields the records nested anywhere in `value`. Each inherits `outerFields`, the fields of the enclosing objects. */
 function* findRecords(value: unknown, outerFields: Fields, depth: number): Generator<Found> {
   if (typeof value !== "object" || value === null || depth > maxNesting) return;
   if (Array.isArray(value)) {
@@ -99,8 +88,7 @@ function* findRecords(value: unknown, outerFields: Fields, depth: number): Gener
   const fields = value as Fields;
   const table = parseAzureRows(fields);
   const entries = Object.entries(table ? { rows: table } : fields);
-  // A JSON export can wrap log records in an object with shared fields, such as a pod name. Collect those fields, so
-  // that each nested record inherits them.
+  // An export can wrap its records in an object with shared fields, such as a pod name.
   const labels = Object.fromEntries(entries.filter(([, each]) => !containsRecords(each)));
   const nestedRecords = entries
     .filter(([, each]) => containsRecords(each))
@@ -112,7 +100,7 @@ function* findRecords(value: unknown, outerFields: Fields, depth: number): Gener
   }
 }
 
-/** Returns true if a JSON value may hold log records: somewhere in it is a list of objects or of lists. */
+/** A value may hold records if it has a list of objects or of lists somewhere. */
 function containsRecords(value: unknown): boolean {
   if (Array.isArray(value)) return value.some((each) => typeof each === "object" && each !== null);
   return typeof value === "object" && value !== null && Object.values(value).some(containsRecords);

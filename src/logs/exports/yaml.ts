@@ -1,6 +1,4 @@
-/**
- * Converts logs exported as YAML (`gcloud logging read`, `aws logs --output yaml`) into one line of JSON per record.
- */
+/** Logs exported as YAML, by `gcloud logging read` or `aws logs --output yaml`. */
 
 import { jsonMessageOf } from "../layout/json-log-lines.ts";
 import { type ExportedRecords, recordToLine } from "./json.ts";
@@ -9,9 +7,6 @@ const key = /^( *)((?:- +)*)(?:'([^']*)'|"([^"]*)"|([A-Za-z@_][^\s:'"{}[\]]*)):(
 const textKey = /^ *(?:- +)?["']?(?:textPayload|message|@message|MESSAGE|log|line|text|msg|body)["']?: +\S/m;
 const timeKey = /^ *(?:- +)?["']?(?:@?timestamp|time|ts|eventTime|receiveTimestamp)["']?: +["']?\d/im;
 
-/**
- * Returns true if a file starts like a log in YAML: it begins with a field, and has a message field and a time field.
- */
 export function isYamlExport(head: string): boolean {
   const begin = /^(?:\xef\xbb\xbf)?\s*(?:---\s*\n\s*)?([^\n]*)/.exec(head)?.[1] ?? "";
   return key.test(begin.replace(/\r$/, "")) && textKey.test(head) && timeKey.test(head);
@@ -30,7 +25,6 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
     }
     fields = {};
   };
-  // The YAML keys that enclose the current line, with their indentation.
   const path: { readonly indent: number; readonly name: string }[] = [];
   let recordIndent = Number.POSITIVE_INFINITY;
   for (let at = 0; at < lines.length; ) {
@@ -54,7 +48,6 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
     if (value === "" && key.test(lines[at] ?? "")) continue;
     const from = at;
     const more: string[] = [];
-    // A YAML value continues on the following lines while they are empty or indented more than its key.
     while (at < lines.length && (/^\s*$/.test(lines[at] ?? "") || indentOf(lines[at] ?? "") > indent)) {
       more.push(lines[at++] ?? "");
     }
@@ -87,10 +80,7 @@ function parseScalar(begin: string, more: readonly string[]): string {
   }
 }
 
-/**
- * Joins the lines of a multi-line YAML string with spaces. An empty line becomes a line break. A line that ends in a
- * backslash is joined without a space.
- */
+/** An empty line becomes a line break. A line that ends in a backslash is joined without a space. */
 function joinFoldedLines(lines: readonly string[]): string {
   let text = lines[0] ?? "";
   for (const line of lines.slice(1)) {

@@ -1,86 +1,61 @@
-/** Determines which server wrote each line of a log. */
-
 import { parseSid } from "../layout/known-log-layouts.ts";
 import type { Line } from "../model/parsed-line.ts";
 import type { Zone } from "../time/time-zone.ts";
 import { YearAndZoneResolver } from "../time/year-and-zone.ts";
 import { serverLabelFromName, sidFromName } from "./sid-from-name.ts";
 
-/**
- * The maximum number of servers in one log file. It guards against mistaking ordinary text for thousands of server
- * names.
- */
+/** Guards against mistaking ordinary text for thousands of server names. */
 export const maxServersPerLog = 1000;
 
-/** A log line's timestamp: as written (`at`), in ms since 1970 (`ms`), and its resolution in ms (`tickMs`). */
+/** A timestamp as written (`at`), in ms since 1970 (`ms`), and its resolution in ms (`tickMs`). */
 export interface LineTime {
   readonly at: string;
   readonly ms: number;
   readonly tickMs: number;
 }
 
-/** The known facts about one server that wrote lines in a log file. */
 export interface LoggingServer {
-  /**
-   * A number that marks all log records of this server. Undefined while it is unclear whether this is a new server, or
-   * one that appeared earlier in the file.
-   */
+  /** Undefined while it is unclear whether this is a new server, or one that appeared earlier in the file. */
   stream: number | undefined;
   readonly clock: YearAndZoneResolver;
-  /** The server's id, or undefined until a line reveals it. */
+  /** Undefined until a line reveals it. */
   sid: number | undefined;
-  /** The time of this server's last log line that had a timestamp. */
   last: LineTime | undefined;
-  /** True if this server's log messages start with a header, such as a log level, thread or class. */
+  /** True if its messages start with a header, such as a level, thread or class. */
   hasHeaders: boolean;
-  /** The latest timestamp seen so far in this server's log lines, in ms since 1970. */
   latestMs: number;
-  /** The sids that this server failed to connect to, which therefore cannot be its own sid. */
+  /** The sids that it failed to connect to, which therefore cannot be its own. */
   readonly unreachableSids: Set<number>;
-  /**
-   * The first few log lines of this server. If one of these lines appears again later, the file contains the same log
-   * twice.
-   */
+  /** If one of these lines appears again, the file contains the same log twice. */
   readonly firstLines: Set<string>;
-  /**
-   * A file can contain the same log twice. While the second copy is read, lines up to this time (ms since 1970) are
-   * skipped.
-   */
+  /** While the second copy of a log is read, lines up to this time are skipped. */
   duplicateUntilMs: number;
-  /** The server whose log comes just before this server's log in the same file. */
+  /** The server whose log comes just before this one's in the same file. */
   readonly previousServer: LoggingServer | undefined;
-  /**
-   * True if this is certainly a different server from `previousServer`, and not a restart of it. The proof is that
-   * their logs overlap in time.
-   */
+  /** True if the two logs overlap in time, which proves that this is not a restart of `previousServer`. */
   readonly differsFromPrevious: boolean;
   /** If two objects turn out to describe the same server, this points to the one that is kept. */
   duplicateOf: LoggingServer | undefined;
 }
 
 /**
- * The servers that wrote the log lines with one prefix, such as "zk1 |" in Docker Compose output. Usually that is one
- * server, but concatenated logs without a prefix put several servers under the prefix "".
+ * The servers behind one line prefix, such as "zk1 |". That is usually one, but concatenated logs put several under "".
  */
 interface PrefixGroup {
   readonly prefix: string;
   readonly pod: boolean;
   readonly servers: LoggingServer[];
   current: LoggingServer;
-  /**
-   * One file can contain the logs of several servers, one after another. Wherever a new log seems to start, an entry is
-   * added here. It is removed when a line reveals the server's id.
-   */
+  /** Has an entry wherever a new log seems to start, until a line reveals the server's id. */
   serversWithoutSid: LoggingServer[];
 }
 
-/** Matches a log message in which a server states its own id, such as "My id = 1", "3 (myid)" or "EXISTING_ID=3". */
+/** A server states its own id: "My id = 1", "3 (myid)" or "EXISTING_ID=3". */
 const ownIdMessage =
   /\b(?:my ?id ?[=:] {0,2}|Detected Zookeeper ID |EXISTING_ID=)(\d{1,16})\b|\b(\d{1,16}) (?:\(myid\)|is accepting connections now)/i;
 /**
- * Keywords of the log lines that help to identify which server wrote a log.
- * Do not add one that is shorter than the keywords in `logs/patterns/`. The search moves through a file in steps, and
- * the shortest keyword limits the step size.
+ * Keywords of the lines that identify a server. Add none that is shorter than those in `patterns/`: the shortest
+ * keyword limits the step size of the search.
  */
 export const idKeywords: readonly string[] = [
   "my id = ",
@@ -94,22 +69,17 @@ export const idKeywords: readonly string[] = [
 ];
 /** The first message that a server logs, before it knows its id (QuorumPeerConfig.parse). */
 const firstMessage = "Reading configuration from: ";
-/**
- * A log's time may jump back by up to this many ms, because threads log slightly out of order. A larger jump has
- * another cause, such as a clock change or two logs joined in one file.
- */
+/** Threads log slightly out of order. A larger jump back means a clock change, or two logs joined in one file. */
 export const maxClockJitterMs = 1000;
-/** Matches the heading that `head` and `tail` print before each file: "==> zk1/zookeeper.log <==". */
 const fileHeading = /^==> (\S.*) <==$/;
-/** Keywords that find lines such as `==> zookeeper.log <==`, which `head` and `tail` print before each file. */
+/** Find the heading that `head` and `tail` print before each file: "==> zk1/zookeeper.log <==". */
 export const fileHeadingKeywords: readonly string[] = [".log <==", ".out <==", ".log.1 <=="];
 
-/** Tracks the servers that write to one log, and attributes each line to one of them. */
 export class ServerAttribution {
   private readonly groups = new Map<string, PrefixGroup>();
   private count = 0;
   private placeholder: LoggingServer | undefined;
-  /** The file name from the latest `==> name <==` line, which `head` and `tail` print before each file. */
+  /** The file name in the latest `==> name <==` line. */
   private heading = "";
   private readonly nextStream: () => number;
   private readonly zone: Zone;
@@ -121,10 +91,7 @@ export class ServerAttribution {
     this.year = year;
   }
 
-  /**
-   * Returns the server that wrote a log line. A line without a server id belongs to the same server as the previous
-   * line with that prefix (such as "zk1 |").
-   */
+  /** A line without a server id belongs to the same server as the previous line with that prefix. */
   serverOfLine(line: Line): LoggingServer {
     const group = this.groupOf(line);
     const sid = line.myid ?? idIn(line.message) ?? idOfThread(`${line.thread} ${line.message}`);
@@ -142,10 +109,8 @@ export class ServerAttribution {
   }
 
   /**
-   * Checks whether a line may be the start of another server's log, in a file of concatenated logs. The signs are a
-   * process start or a jump back in time.
-   *
-   * @returns a new server object without an id if a new log may start here, and otherwise `server`
+   * In concatenated logs, a process start or a jump back in time may begin another server's log. Returns a new server
+   * without an id in that case, and otherwise `server`.
    */
   detectNewLog(server: LoggingServer, line: Line, ms: number | undefined): LoggingServer {
     if (line.myid !== undefined) return server;
@@ -171,7 +136,6 @@ export class ServerAttribution {
     return group.current;
   }
 
-  /** Returns a placeholder server for log lines that cannot be attributed to any real one. */
   placeholderServer(): LoggingServer {
     if (!this.placeholder) {
       this.placeholder = this.add(undefined);
@@ -186,10 +150,7 @@ export class ServerAttribution {
     return this.placeholder;
   }
 
-  /**
-   * Records that the latest log lines were written by server `sid`. If that server was seen earlier in the file, merges
-   * the two entries for it.
-   */
+  /** Gives the current server its sid. If that sid was seen earlier in the file, merges the two entries. */
   private name(group: PrefixGroup, sid: number): void {
     const { current } = group;
     const known = group.servers.find((server) => server.sid === sid);
@@ -211,23 +172,20 @@ export class ServerAttribution {
   private mergeServers(group: PrefixGroup, server: LoggingServer, known: LoggingServer): void {
     server.duplicateOf = known;
     known.last = server.last;
-    // `server` and `known` are the same server, and each has a latest timestamp. Normally, keep the higher one. But if
-    // the lines of `server` directly follow those of `known`, trust `server`: the clock may have been set back.
+    // If the lines of `server` directly follow those of `known`, trust `server`: the clock may have been set back.
     known.latestMs = known === server.previousServer ? server.latestMs : Math.max(known.latestMs, server.latestMs);
     known.duplicateUntilMs = Math.max(known.duplicateUntilMs, server.duplicateUntilMs);
     if (group.current === server) group.current = known;
   }
 
   /**
-   * Decides who wrote the parts of a log file that never reveal a server id. Each part goes to the server of the
-   * preceding part, unless the log proves that wrong.
+   * Each part of a file that reveals no id goes to the server of the preceding part, unless the log proves that wrong.
    */
   assignUnidentifiedLines(): void {
     for (const group of this.groups.values()) this.assignUnidentifiedLinesIn(group);
     const all = [...this.groups.values()]
       .flatMap(({ servers }) => servers)
       .filter((server) => server !== this.placeholder);
-    // If the log has only one known server, attribute all unidentified lines to that server.
     if (this.placeholder && all.length === 1) this.placeholder.duplicateOf = all[0];
   }
 
@@ -243,14 +201,10 @@ export class ServerAttribution {
   }
 
   /**
-   * Guesses an id for each server whose log does not state one. The guess comes from the file name, or from a line
-   * prefix such as "zk2 |".
-   *
-   * @param isFromZero true if file names are numbered from 0, so that zk-0.log belongs to server 1
+   * Guesses the ids that the logs do not state, from the file name or a line prefix such as "zk2 |".
+   * @param isFromZero true if zk-0.log belongs to server 1
    * @param pods the names of Kubernetes pods, which are always numbered from 0
-   * @param fallbackSid the id to use if a name gives no usable id
-   * @param serversWithMessages the servers that logged a known ZooKeeper message. Only these get a guess.
-   * @returns the file name or prefix used for each server, and the id guessed from it (undefined if none)
+   * @returns the name used for each server, and the id guessed from it, if any
    */
   guessMissingSids(
     file: string,
@@ -260,8 +214,7 @@ export class ServerAttribution {
     serversWithMessages: ReadonlySet<LoggingServer>,
   ): { name: string; sid: number | undefined }[] {
     const resolved = [];
-    // Log lines can start with a container name. If one such name is numbered 0, as in "zk-0", assume that all the
-    // names count from 0. Then zk-0 is server 1.
+    // If one container is numbered 0, as in "zk-0", assume that all count from 0.
     const arePrefixesZeroBased = [...this.groups.values()].some(
       ({ prefix }) => prefix !== "" && sidFromName(prefix, false) === 0,
     );
@@ -271,13 +224,11 @@ export class ServerAttribution {
       const name = prefix === "" ? file : prefix;
       const isPod = pods.has(serverLabelFromName(name) ?? "");
       const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || arePrefixesZeroBased));
-      // A server does not connect to itself. So if the log named "zk-1" shows failed connections to sid 1, the names
-      // probably count from 0, and its own sid is 2.
+      // A server does not connect to itself. If "zk-1" fails to connect to sid 1, the names probably count from 0.
       const isOffByOne =
         shown !== undefined && current.unreachableSids.has(shown) && !current.unreachableSids.has(shown + 1);
       const isPeerSid = shown !== undefined && current.unreachableSids.has(shown);
       const sid = isOffByOne ? shown + 1 : isPeerSid ? undefined : shown;
-      // Discard the guessed id if another server with the same line prefix already has that id.
       const isFree = !servers.some((server) => server.sid === sid);
       current.sid = isFree ? (sid ?? fallbackSid) : fallbackSid;
       resolved.push({ name, sid: isFree ? sid : undefined });
@@ -318,7 +269,6 @@ export class ServerAttribution {
   }
 }
 
-/** The maximum number of unreachable peers that are remembered for one server. */
 const maxFailedTargets = 100;
 
 function recordFailedConnection({ unreachableSids }: LoggingServer, message: string): void {

@@ -1,6 +1,4 @@
-/** The functions in this file guess server ids from the names of files, hosts, containers and pods. */
-
-/** Returns true if the files are numbered from 0, as Kubernetes pods are (`zk-0.log`). */
+/** Kubernetes pods are numbered from 0 (`zk-0.log`). */
 export function areNamesZeroBased(files: readonly string[]): boolean {
   return files.some((file) => sidFromName(file, false) === 0);
 }

@@ -2,11 +2,9 @@ import { memoize } from "../model/memoize.ts";
 import type { Line } from "../model/parsed-line.ts";
 import { daysFromCivil } from "../time/time-zone.ts";
 
-/** Matches the container name that docker compose puts before "|" on each line. */
 const composeName = /^([\w.@-]+) +$/;
-/** The text between the timestamp and the server id in ZooKeeper's default log layout. */
 const myidPrefix = " [myid:";
-/** The two most common log levels, as they appear in a line. Comparing strings is faster than a regular expression. */
+/** Comparing strings is faster than a regular expression. */
 const commonLevels = [" - INFO  [", " - WARN  ["];
 const level = / - (?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL) +\[/y;
 const classAtEnd = /:[\w.$]+@[\d?]+$/y;
@@ -14,18 +12,13 @@ const threadId = /\[myid=(\d{1,15})\]/;
 /** The length of a timestamp such as `2026-11-22 09:54:13,058`. */
 const timeLength = 23;
 
-/** Log lines longer than this skip the fast parser for ZooKeeper's default layout. */
+/** Longer lines skip the fast path. */
 const maxLineLength = 2000;
 const cachedComposeName = memoize((text) => composeName.exec(text)?.[1]);
 
-/** The date of the last log line parsed. It is cached because consecutive lines usually have the same date. */
 let day = { date: "", ms: 0 };
 
-/**
- * Parses a line in ZooKeeper's default layout. This is a fast path that avoids trying every layout.
- *
- * @returns undefined for any other line
- */
+/** A fast path for ZooKeeper's default layout. Returns undefined for any other line. */
 export function parseDefaultLayout(text: string): Line | undefined {
   if (text.length > maxLineLength) return undefined;
   let begin = 0;
@@ -46,7 +39,7 @@ export function parseDefaultLayout(text: string): Line | undefined {
   const to = text.indexOf("] - ", from);
   if (to < 0) return undefined;
   const threadAndClass = text.slice(from, to);
-  // This fast parser cannot handle a log line with two bracketed fields, such as `[thread][other]`.
+  // The fast path cannot handle two bracketed fields, such as `[thread][other]`.
   if (threadAndClass.includes("][")) return undefined;
   const colon = threadAndClass.lastIndexOf(":");
   classAtEnd.lastIndex = colon;
@@ -64,10 +57,7 @@ export function parseDefaultLayout(text: string): Line | undefined {
   };
 }
 
-/**
- * Parses the text between `from` and `to` as a server id of up to 15 digits. Returns 0 for empty text, and undefined
- * for any other text.
- */
+/** Returns 0 for empty text, and undefined unless the text is up to 15 digits. */
 function idAt(text: string, from: number, to: number): number | undefined {
   if (to - from > 15) return undefined;
   let id = 0;
@@ -78,7 +68,7 @@ function idAt(text: string, from: number, to: number): number | undefined {
   return id;
 }
 
-/** Skips the log level (" - INFO  [") at offset `at`, and returns the offset after it, or -1 if there is no level. */
+/** Returns the offset after the level (" - INFO ["), or -1 if there is no level. */
 function threadOffset(text: string, at: number): number {
   for (const each of commonLevels) if (text.startsWith(each, at)) return at + each.length;
   level.lastIndex = at;
@@ -95,7 +85,6 @@ function isDigit(text: string, at: number): boolean {
   return code >= 48 && code <= 57;
 }
 
-/** Checks for a timestamp such as `2026-11-22 09:54:13,058` at this offset. */
 function isTime(text: string, from: number): boolean {
   for (let at = 0; at < timeLength; at++) {
     const expectedCode = timestampTemplate[at] as number;
@@ -116,8 +105,7 @@ function stampAt(text: string, from: number): Line["stamp"] {
   const twoDigitsAt = (at: number) => text.charCodeAt(from + at) * 10 + text.charCodeAt(from + at + 1) - 528;
   const seconds = (twoDigitsAt(11) * 60 + twoDigitsAt(14)) * 60 + twoDigitsAt(17);
   const ms = day.ms + seconds * 1000 + (text.charCodeAt(from + 20) - 48) * 100 + twoDigitsAt(21);
-  // Join two short slices instead of taking one long slice. In V8, a slice of over 12 characters would keep the whole
-  // log line in memory.
+  // Join two short slices. In V8, a slice of over 12 characters would keep the whole line in memory.
   const at = day.date + text.slice(from + 11, from + timeLength);
   return { at, local: ms, offset: undefined, yearless: undefined, tickMs: 1 };
 }

@@ -2,33 +2,27 @@
 import { completeTimestamp, findTimestamps, type Timestamp, timestampFromEpochMs } from "../time/parse-timestamp.ts";
 
 export interface JsonLine {
-  /**
-   * The first line of the message field in a JSON log entry. It is usually a complete ZooKeeper log line, with its own
-   * time and level.
-   */
+  /** The message's first line. It is usually a complete ZooKeeper log line, with its own time and level. */
   readonly text: string;
   readonly continuationLines: readonly string[];
   readonly stamp: Timestamp | undefined;
   readonly thread: string;
   readonly myid: string | undefined;
-  /** The name of the pod, container or host that a JSON log record came from. */
+  /** The pod, container or host. */
   readonly name: string;
   readonly pod: boolean;
 }
 
 type Leaf = readonly [path: string, value: string | number];
 
-/**
- * Patterns for the field names in a JSON log record. They also match the end of a nested name, such as
- * `kubernetes.pod_name`.
- */
+/** These also match the end of a nested name, such as `kubernetes.pod_name`. */
 const fields = {
   text: /(?:^|\.)(?:log|MESSAGE|message|@message|msg|line|textPayload|event\.original|full_message|short_message|_raw|LogMessage|LogEntry|body|content|text)$/,
   time: /(?:^|\.)(?:@timestamp|timestamp|time|ts|asctime|datetime|date|timeMillis|__REALTIME_TIMESTAMP|_SOURCE_REALTIME_TIMESTAMP|eventTime|receiveTimestamp|timeUnixNano|t)$/i,
   thread: /(?:^|\.)(?:thread|thread[._]?name)$/i,
   logger: /(?:^|\.)(?:logger|logger_?name|log\.logger|class|category)$/i,
   myid: /(?:^|\.)myid$/i,
-  /** Matches the name of the field that holds an exception's class, such as `error.type` in Elastic Common Schema. */
+  /** An exception's class, such as `error.type` in Elastic Common Schema. */
   errorType: /(?:^|\.)(?:error|err|exception)\.(?:type|class|class_?name)$/i,
   errorText: /(?:^|\.)(?:error|err|exception|thrown|cause)\.(?:localized)?(?:message|msg)$/i,
   stack: /(?:stack_?trace|extendedStackTrace|\bexception|thrown\.\w+|throwable)$/i,
@@ -36,23 +30,19 @@ const fields = {
   name: /(?:^|[._])(?:container[._]?name|hostname|host|host\.name|_HOSTNAME|instance|node|source_host|tag|@?log_?stream(?:_?name)?)$/i,
 };
 
-/** Matches `stringValue` and `intValue`. OpenTelemetry wraps each value in an object with such a key. */
+/** OpenTelemetry wraps each value in an object with such a key. */
 const typedValue = /^(?:string|int)Value$/;
 
 const maxNesting = 6;
 
-/**
- * Parses the JSON object in a line, which may have other text before it.
- *
- * @returns undefined if there is no object, or it has no message
- */
+/** Other text may come before the object. Returns undefined if there is no object, or it has no message. */
 export function parseJsonLine(text: string): JsonLine | undefined {
   const from = text.search(/\{\s*"/);
   if (from < 0) return undefined;
   const leaves = leavesOf(tryParseJson(text.slice(from, text.lastIndexOf("}") + 1)), "", 0);
   const message = textOf(leaves);
   if (message === undefined) return undefined;
-  // If the message is itself JSON, parse it too: a log shipper may have wrapped a line that was already JSON.
+  // A log shipper may have wrapped a line that was already JSON.
   const innerLine = message.startsWith("{") ? parseJsonLine(message) : undefined;
   const outer = findTimestamps(text.slice(0, from)).at(-1)?.stamp;
   const stamp = completedBy(innerLine?.stamp, completedBy(timeOf(leaves), outer));
@@ -96,7 +86,7 @@ function tryParseJson(text: string): unknown {
 function leavesOf(value: unknown, path: string, depth: number): Leaf[] {
   if (typeof value === "string" || typeof value === "number") return [[path, value]];
   if (typeof value !== "object" || value === null || depth > maxNesting) return [];
-  // Decode an array of bytes as text. journald writes a message that way if it contains control characters.
+  // journald writes a message as an array of bytes if it contains control characters.
   if (
     Array.isArray(value) &&
     value.length > 0 &&
@@ -104,7 +94,7 @@ function leavesOf(value: unknown, path: string, depth: number): Leaf[] {
   ) {
     return [[path, new TextDecoder().decode(Uint8Array.from(value as number[]))]];
   }
-  // OpenTelemetry writes a field as `{ key: "host", value: { stringValue: "zk1" } }`. Treat that like `host: "zk1"`.
+  // OpenTelemetry writes `host: "zk1"` as `{ key: "host", value: { stringValue: "zk1" } }`.
   const { key, value: own } = value as { key?: unknown; value?: unknown };
   if (typeof key === "string" && typeof own === "object" && own !== null) {
     return Object.values(own).flatMap((each) => leavesOf(each, `${path}.${key}`, depth + 1));
@@ -121,7 +111,7 @@ function textOf(leaves: readonly Leaf[]): string | undefined {
     ([path, value]) =>
       fields.text.test(path) && !fields.errorText.test(path) && typeof value === "string" && value.trim() !== "",
   );
-  // If several fields look like the log message, return the longest, which is most likely to be complete.
+  // The longest candidate is the most likely to be complete.
   return named.map(([, value]) => String(value)).sort((one, other) => other.length - one.length)[0];
 }
 

@@ -1,5 +1,3 @@
-/** Splits a log line into prefix, timestamp, thread and message, for every known layout. */
-
 import type { Line } from "../model/parsed-line.ts";
 import { translateOsMessages } from "../os-messages/chinese.ts";
 import { completeTimestamp, msOfDay, parseZoneOffset, type Timestamp } from "../time/parse-timestamp.ts";
@@ -10,10 +8,7 @@ const escapes =
   // biome-ignore lint/suspicious/noControlCharactersInRegex: what must not reach a terminal is just what is sought
   /\x1b\[[0-?]*[ -/]*[@-~]|\x9b[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)?|\x1b[ -/]*[0-~]/g;
 
-/**
- * Removes escape sequences, control characters and invisible or direction-changing characters from a line. Also
- * translates operating system messages into English.
- */
+/** Removes escape sequences and invisible characters, and translates operating system messages into English. */
 export function sanitizeLine(text: string): string {
   if (isPrintableAscii(text)) return text;
   const shown = text
@@ -29,7 +24,7 @@ export function composePrefixOf(text: string): string | undefined {
   return name === undefined || text.includes('{"') ? undefined : name;
 }
 
-/** Checks for printable ASCII. This runs for every line, and a loop is faster than a regular expression. */
+/** This runs for every line, and a loop is faster than a regular expression. */
 function isPrintableAscii(text: string): boolean {
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
@@ -38,7 +33,7 @@ function isPrintableAscii(text: string): boolean {
   return true;
 }
 
-/** Matches the prefix that docker compose or Swarm puts before each log line, such as "zk1 | ". */
+/** The prefix of docker compose or Swarm, such as "zk1 | ". */
 const compose = /([\w.@-]+) +\| ?/y;
 const pod = /\[pod\/([\w.-]+)\/[\w.-]+\] ?/y;
 const syslog =
@@ -46,9 +41,8 @@ const syslog =
 const syslogTag = / (\S+) [\w./-]+\[\d+\]: ?/y;
 const date =
   /\[?((\d{4})[-/](\d\d)[-/](\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(?: ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)(?![\w-]))?)\]? ?/y;
-/** Matches text such as "stdout F ", which containerd and CRI-O add to each line (F: full line, P: partial line). */
+/** containerd and CRI-O add "stdout F " to each line (F: full line, P: partial line). */
 const cri = /(?:stdout|stderr) [FP](?::\S*)? /y;
-/** Matches a timestamp without a year. */
 const monthDay = /\[?((\d\d)[-/](\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?)\]? /y;
 
 /** Matches the start of logback's default layout: the time of day, followed by the thread. */
@@ -60,28 +54,20 @@ const apacheLayout = new RegExp(
   ` *(?:\\[myid[:=](\\d*)\\] )?- ${levels} +\\[(.*?)(?::[\\w.$]+@[\\d?]+)?\\](?:\\[[^\\]]*\\])? - `,
   "y",
 );
-/**
- * Matches the start of a log header, up to the end of the level.
- * Examples: "INFO " (Confluent, Strimzi) and "[thread] INFO " (logback).
- */
+/** A header up to the end of the level: "INFO " (Confluent, Strimzi) or "[thread] INFO " (logback). */
 const levelFirstLayout = new RegExp(` *(?:\\[myid[:=](\\d*)\\])?[ -]*(?:\\[(.*?)\\] +)?\\[?${levels}\\]?:? +`, "y");
 const threadFirst = /\[(.*?)\] +/y;
-/**
- * Matches a Java class name before a log message, such as "o.a.z.QuorumPeer - " or "Leader: ". It does not match an
- * ordinary word such as "Notification: ".
- */
+/** A class before the message, such as "o.a.z.QuorumPeer - " or "Leader: ", but not a word such as "Notification: ". */
 const classFirst =
   /(?![A-Z]+ )((?:[\w$]+\.)+[A-Z][\w$]*|[A-Z][a-z\d_$]*[A-Z][\w$]*|Leader|Learner|Follower|Observer)(?<!Exception|Error)(?::\d+)?(?: -|:) /y;
 const classLast = / \(((?:[\w$]+\.)*[A-Z][\w$]*)(?::\d+)?\)(?: \[(.*)\])?$/;
-/** Some logs put the class and thread at the end of a line. For speed, only this many final characters are searched. */
+/** For speed, only this many final characters are searched for a trailing class and thread. */
 const maxTrailingClassLength = 1000;
 const threadId = /\[myid=(\d+)\]/;
 
 /**
- * Parses a log line. If its layout is unknown, as in a stack trace, everything after any timestamp and container name
- * becomes the message.
- *
- * @param text a line that has been passed through {@link sanitizeLine}
+ * Parses a sanitized line. If its layout is unknown, as in a stack trace, everything after any timestamp and container
+ * name becomes the message.
  */
 export function parseLine(text: string): Line {
   return parseDefaultLayout(text) ?? parseAnyLayout(text);
@@ -104,22 +90,17 @@ function parseAnyLayout(text: string): Line {
   };
 }
 
-/** Returns the sid in a thread name such as "QuorumPeer[myid=1]". */
 export function sidOfThread(thread: string): number | undefined {
   const id = threadId.exec(thread)?.[1];
   return id === undefined ? undefined : parseSid(id);
 }
 
-/** Parses a logged sid. Returns undefined unless it is a safe integer. */
 export function parseSid(digits: string): number | undefined {
   const sid = Number(digits);
   return Number.isSafeInteger(sid) ? sid : undefined;
 }
 
-/**
- * Parses the container, pod or host name and the timestamps at the start of a log line. If both ZooKeeper and a log
- * forwarder such as syslog wrote a timestamp, ZooKeeper's is used.
- */
+/** If both ZooKeeper and a forwarder such as syslog wrote a timestamp, ZooKeeper's is used. */
 function parsePrefixes(text: string): { at: number; prefix: string; isPod: boolean; stamp: Timestamp | undefined } {
   let [at, prefix, isPod] = [0, "", false];
   let stamp: Timestamp | undefined;
@@ -161,9 +142,6 @@ function parsePrefixes(text: string): { at: number; prefix: string; isPod: boole
   }
 }
 
-/**
- * Parses the thread, server id and message that follow a log line's timestamp. Returns undefined for an unknown layout.
- */
 function parseHeader(
   text: string,
   from: number,
@@ -222,11 +200,7 @@ function monthDayStamp([, at, month, day, ...time]: RegExpExecArray): Timestamp 
   return withoutYear(at as string, Number(month), Number(day), time);
 }
 
-/**
- * Builds a timestamp from a date that has no year, such as syslog's "Nov 22 09:54:13".
- *
- * @param time the hour, minute, second and fraction of a second
- */
+/** `time` has the hour, minute, second and fraction of a second. */
 function withoutYear(at: string, month: number, day: number, time: readonly (string | undefined)[]): Timestamp {
   const local = daysFromCivil(0, month, day) * 86_400_000 + msOfDay(...time);
   return { at, local, offset: undefined, yearless: month, tickMs: time[3] === undefined ? 1000 : 1 };

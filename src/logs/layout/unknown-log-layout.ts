@@ -9,24 +9,20 @@ import { translateGlibcMessages } from "../os-messages/glibc.ts";
 import { completeTimestamp, findTimestamps } from "../time/parse-timestamp.ts";
 import { parseSid } from "./known-log-layouts.ts";
 
-/** How many characters before and after a log message are searched for its time, thread and server. */
+/** How many characters around a message are searched for its time, thread and server. */
 const maxContextLength = 2000;
-/**
- * The log parser checks whether the text before a message ends with a header field, such as a class or thread name. It
- * looks back at most this many characters.
- */
+/** How far to look back for a header field, such as a class or thread name. */
 const maxNameLength = 200;
-/** If a line's layout is unknown, the parser guesses where the message starts. It tries at most this many positions. */
+/** How many positions are tried as the start of a message. */
 const maxStarts = 16;
 const maxEnds = 48;
 
 /** Matches a search command such as grep that was copied along with its output. */
 const searchCommand = /(?:^|[\s|$#>])(?:[ez]?grep|rg|findstr|Select-String) +\S/;
 
-/** Matches text such as `echo "`. A ZooKeeper message after such text is part of a shell script, not of a log. */
+/** A ZooKeeper message after `echo "` is part of a shell script, not of a log. */
 const printCommand = /(?:^|[\s;&({"'])(?:echo|printf) +(?:(?:-[neE]+|>&2) +)*(?:"[^"]*|'[^']*|[^"'|;&>]*)$/;
 
-/** A known ZooKeeper message that was found in a log line with an unknown layout. */
 export interface FoundMessage {
   readonly line: Line;
   readonly entry: Entry | undefined;
@@ -39,22 +35,18 @@ interface Hit {
   readonly pattern: Pattern | undefined;
 }
 
-/** Finds known ZooKeeper messages anywhere in a log line by their keywords, without knowing the line's layout. */
 export class MessageFinder {
   readonly #patterns: readonly Pattern[];
   readonly #idKeywords: readonly string[];
 
-  /** @param idKeywords strings that mark log lines to read only for the server id in them, such as "my id = " */
   constructor(patterns: readonly Pattern[], idKeywords: readonly string[]) {
     this.#patterns = patterns;
     this.#idKeywords = idKeywords;
   }
 
   /**
-   * Returns the known ZooKeeper message in a log line, or undefined if there is none.
-   *
-   * @param text a sanitized line, or only its message if the caller has already parsed the header
-   * @param thread the thread name from that header; omit it if `text` is a whole line
+   * `text` is a whole sanitized line. If the caller has parsed the header, it is only the message, and `thread` is
+   * given.
    */
   find(text: string, patterns: readonly Pattern[], thread?: string): FoundMessage | undefined {
     // Skip a pasted command such as `grep LOOKING`, which looks like a message but is not one.
@@ -68,8 +60,7 @@ export class MessageFinder {
         const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};
         // One message can be a prefix of another, so the longest match wins.
         if (!("entry" in found) || end <= longestEnd) continue;
-        // "LOOKING" and `server.N=` also occur in the middle of other messages. Treat them as a message of their own
-        // only if they directly follow the line's header (time, level, class).
+        // "LOOKING" and `server.N=` also occur inside other messages. They count only directly after the header.
         const { kind } = found.entry;
         if ((kind === "state" || kind === "member") && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
         [longest, longestEnd] = [found, end];
@@ -81,15 +72,11 @@ export class MessageFinder {
     return longest;
   }
 
-  /**
-   * Checks whether the text contains a fixed phrase from one of the ZooKeeper log messages that zk-elect recognizes.
-   */
   hasKeyword(text: string): boolean {
     for (const { pattern } of this.#hits(text, this.#patterns)) return pattern !== undefined;
     return false;
   }
 
-  /** Yields the position of each keyword of a known log message in `text`, in the order of `patterns`. */
   *#hits(text: string, patterns: readonly Pattern[]): Generator<Hit> {
     let isKnown = false;
     for (const pattern of patterns) {
@@ -97,8 +84,7 @@ export class MessageFinder {
         const at = findKeyword(word, text);
         if (at < 0 || at >= maxContextLength) continue;
         isKnown = true;
-        // `word` may begin with spaces or punctuation that come before the log message itself. Report the position of
-        // its first letter or digit.
+        // `word` may begin with spaces or punctuation that precede the message.
         yield { at: at + Math.max(0, word.search(/\w/)), pattern };
       }
     }
@@ -121,17 +107,13 @@ function parseIdOnlyLine(text: string, at: number): FoundMessage {
   return { line: lineAround(text, at, text.length), entry: undefined, cause: undefined };
 }
 
-/**
- * Yields the possible start offsets of a log message, given that a known phrase of it is at offset `at`. Yields `at`
- * first, and then the start of each earlier word, from right to left.
- */
+/** Yields the possible starts of a message that has a keyword at `at`: first `at`, then each earlier word. */
 function* startsBefore(text: string, at: number): Generator<number> {
   yield at;
   let count = 1;
   for (let from = at - 1; from >= 0 && count < maxStarts && at - from < maxContextLength; from--) {
     const next = text[from + 1] as string;
-    // Check whether a word ends at this character. The hyphen in a name such as docker-entrypoint.sh does not end a
-    // word.
+    // The hyphen in a name such as docker-entrypoint.sh does not end a word.
     const isWordEnd =
       /[\s"'`|>:\])]/.test(text[from] as string) ||
       (text[from] === "-" && !/[a-z]/.test(text[from - 1] ?? "")) ||
@@ -167,10 +149,7 @@ function messageFrom(
   return undefined;
 }
 
-/**
- * Yields the possible end offsets of a log message, longest message first. `text` starts with the message, but other
- * fields may follow it on the line.
- */
+/** Yields the possible ends of the message that `text` starts with, longest first. */
 function* endsOf(text: string): Generator<number> {
   yield text.length - (trailingClass.exec(text.slice(-maxContextLength))?.[0].length ?? 0);
   const ends = [...text.slice(0, maxContextLength).matchAll(afterMessage)]
@@ -187,9 +166,6 @@ const classes =
   /(?:\b(?:[a-z][\w-]*\.)+[A-Z][\w$]*|\b(?=\w*[a-z])[A-Z]\w*[A-Z][\w$]*|\b(?:Leader|Learner|Listener|Follower|Observer|Login)\b)(?:\.java)?(?:[@:]\d+)?/;
 const onlyClass = new RegExp(`^${classes.source}:?$`);
 
-/**
- * Returns true if `before` ends with something that usually precedes a log message, such as a level, class or bracket.
- */
 function endsLikeHeader(before: string): boolean {
   const [secondLast = "", last = ""] = before.slice(-maxNameLength).trimEnd().split(/\s+/).slice(-2);
   if (
@@ -198,17 +174,13 @@ function endsLikeHeader(before: string): boolean {
     /^\d*:?$/.test(last)
   )
     return true;
-  // Drop a leading name such as "zk1:" from the header's last word, so that `zk1:INFO` is recognized as the level
-  // `INFO`.
+  // Drop a leading name, so that `zk1:INFO` is recognized as a level.
   const own = last.slice(last.lastIndexOf(":", last.length - 2) + 1).replace(/:$/, "");
   if (onlyLevel.test(own) || onlyClass.test(own) || /^[\w.-]+=\S+$/.test(last)) return true;
-  // A log header can also end in a Java class and method, such as `QuorumPeer run`.
+  // A header can also end in a class and method, such as `QuorumPeer run`.
   return onlyClass.test(secondLast) && /^[a-z]\w*$/.test(last);
 }
 
-/**
- * Parses a log line whose message is between `from` and `to`. The time, thread and server come from the text around it.
- */
 function lineAround(text: string, from: number, to: number): Line {
   const before = text.slice(Math.max(0, from - maxContextLength), from);
   const after = text.slice(to, to + maxContextLength);
@@ -237,7 +209,7 @@ function blankOutTimestamps(text: string, stamps: readonly { readonly from: numb
   return rest;
 }
 
-/** Returns the thread name in `text`, which is usually in square brackets. Falls back to a class name. */
+/** The thread name is usually in square brackets. Falls back to a class name. */
 function threadIn(text: string): string | undefined {
   const bracketed = [...bracketContentsIn(text)].filter(
     (group) => !/^\W*$|^\s*[\d:.,\s/-]+$/.test(group) && !isLabel(group),
@@ -248,12 +220,10 @@ function threadIn(text: string): string | undefined {
   return found?.trim().replace(/:[\w.$]+[@:][\d?]+$/, "");
 }
 
-/** Checks whether text in square brackets is a log level, a server id or a pod name, and so is not a thread name. */
 function isLabel(group: string): boolean {
   return /^\s*(?:myid[:=]\d*|pod\/.*)\s*$/i.test(group) || onlyLevel.test(group);
 }
 
-/** Yields the contents of each top-level pair of square brackets. */
 function* bracketContentsIn(text: string): Generator<string> {
   let [depth, start] = [0, 0];
   for (let at = 0; at < text.length; at++) {
@@ -262,25 +232,15 @@ function* bracketContentsIn(text: string): Generator<string> {
   }
 }
 
-/** A server name taken from the start of a log line has at most this many words. */
 const maxNameWords = 4;
 
-/**
- * Words at the start of a log line that must not be treated as a server name, such as log levels, time zones and
- * weekdays.
- */
+/** Words that are not a server's name, such as levels, time zones and weekdays. */
 const commonWords =
   /^(?:stdout|stderr|main|java|caused|by|suppressed|exception|error|in|log|msg|message|level|trace|debug|info|warn|warning|error|fatal|time|timestamp|ts|logger|thread|app|utc|gmt|[a-z]?[ecmpj][sde]?t|mon|tue|wed|thu|fri|sat|sun|[周星期]*[一二三四五六日]|f|p|n|v\d+)$/i;
 
-/**
- * Extracts the server, container or file name from the start of a log line.
- *
- * @param text the text before the message, with its timestamps replaced by spaces
- * @param timestampOffset where the first timestamp was. A word in brackets after it is a thread, not a server.
- */
+/** Finds the server, container or file name in the text before a message, whose timestamps are blanked out. */
 function nameIn(text: string, timestampOffset: number): string {
-  // A word in brackets at the start of a line can be a server name or a thread name. Before a timestamp, it is a server
-  // name. Otherwise it must end in a digit, like `[zk1]`, to count as one.
+  // A leading word in brackets is a server if a timestamp follows or it ends in a digit. Otherwise it is a thread.
   const inBrackets = timestampOffset > 0 ? /^\s*\[([a-z][\w.@-]*)\]/i : /^\s*\[([a-z][\w.@-]*\d)\]/i;
   const named =
     /\bpod\/([\w.-]+)/.exec(text) ?? inBrackets.exec(timestampOffset > 0 ? text.slice(0, timestampOffset) : text);
@@ -296,10 +256,7 @@ function nameIn(text: string, timestampOffset: number): string {
   return names.slice(0, maxNameWords).join(" ");
 }
 
-/**
- * Returns the offset of the first log level, bracket or Java class name in a log line. A server or container name can
- * only appear before that offset.
- */
+/** A server's name can only come before the first level, bracket or class name. */
 function endOfName(text: string): number {
   const at = text.search(/\[(?!\d+\])|\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b/);
   const named = text.search(classes);
@@ -309,7 +266,6 @@ function endOfName(text: string): number {
 const exceptions =
   /(?:^|[\s|:,=+>"\])])(?:Caused by: )?((?:[a-z_][\w$]*\.)+(?:[A-Z][\w$]*?)?(?:Exception|Error)\b(?:: [^"\\]*)?)/;
 
-/** Returns the class name and message of a Java exception in `text`, or undefined if there is none. */
 export function findException(text: string): string | undefined {
   const exception = exceptions
     .exec(text.slice(0, maxContextLength))?.[1]

@@ -1,17 +1,13 @@
 import type { Entry } from "../model/log-record-types.ts";
 
-/** The time that a LOOKING server needs to try connecting to all its peers, in ms. One attempt can take 5 s. */
+/** The time that a LOOKING server needs to try all its peers. One attempt can take 5 s. */
 const connectAllMs = 10_000;
 
-/** The maximum number of peers to remember, so that a corrupt log cannot use up the memory. */
 const maxSids = 1000;
 
 /** Tracks which peers a server has contacted since a reconfiguration closed all its election connections. */
 export class ContactedPeerTracker {
-  /**
-   * The sids of the peers that the server has contacted since its last reconfiguration. Undefined if it has not been
-   * reconfigured since it started.
-   */
+  /** Undefined if the server has not been reconfigured since it started. */
   #contacted: Set<number> | undefined;
 
   add(entry: Entry): void {
@@ -24,10 +20,7 @@ export class ContactedPeerTracker {
   }
 
   /**
-   * Returns the peers that a reconfiguration probably removed. A LOOKING server contacts every voter, so these are the
-   * peers that it has not contacted since the reconfiguration.
-   *
-   * @param lookingMs how long the server has been LOOKING
+   * A LOOKING server contacts every voter. So the reconfiguration probably removed the peers that it has not contacted.
    */
   findUncontacted(known: Iterable<number>, lookingMs: number): number[] {
     const contacted = this.#contacted;
@@ -35,11 +28,8 @@ export class ContactedPeerTracker {
   }
 
   /**
-   * Returns whether this server is assumed to have an election connection to the peer `sid`. Without that connection,
-   * the server cannot notice when the peer stops.
-   *
-   * A reconfiguration closes all election connections. After that, a peer counts as connected only once the log shows
-   * contact with it, even a failed attempt.
+   * Without a connection, the server cannot notice when the peer stops. After a reconfiguration, a peer counts as
+   * connected only once the log shows contact with it, even a failed attempt.
    */
   isConnectedTo(sid: number): boolean {
     return this.#contacted?.has(sid) ?? true;

@@ -1,4 +1,3 @@
-/** The membership of an ensemble, according to its configuration files and logs. */
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { LogRecord } from "../model/log-record-types.ts";
 import { sortByTime } from "../timeline/sort-by-time.ts";
@@ -8,25 +7,18 @@ import { findDepartures } from "./removed-servers.ts";
 import { findZeroWeightServers } from "./zero-weights.ts";
 
 export interface Ensemble {
-  /** Every server that was a member of the ensemble at any time. */
   readonly members: readonly Member[];
-  /** The ensemble's membership over time, if reconfigurations change it. */
+  /** Set if reconfigurations change the membership. */
   readonly history?: MemberHistory | undefined;
-  /**
-   * The servers that stopped, in an ensemble that was reconfigured. Each key is a log record in which the leader closes
-   * a server's connection, and the value is that server's sid.
-   */
+  /** In a reconfigured ensemble: the sid of each server that stopped, by the leader's record of the disconnection. */
   readonly departures?: ReadonlyMap<LogRecord, number>;
 }
 
 export type ConfiguredMember = Omit<Member, "inferred">;
 
 /**
- * Determines the membership of an ensemble from its logs and configuration.
- *
- * @param seen the members found in the records
  * @param skew how far each server's clock is ahead in ms, by sid
- * @param configured the members in the configuration, or an empty list
+ * @param configured empty if there is no configuration
  * @param latest the members in the newest configuration, if there are several versions
  */
 export function inferEnsemble(
@@ -37,8 +29,7 @@ export function inferEnsemble(
   latest: readonly ConfiguredMember[] = configured,
 ): Ensemble {
   const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
-  // Without a reconfiguration, the members never change and need no history. Ensembles with `group.N` lines get no
-  // history either, because logs do not show the groups.
+  // Ensembles with `group.N` lines get no history, because logs do not show the groups.
   if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
   const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
   const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);

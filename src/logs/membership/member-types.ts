@@ -1,16 +1,12 @@
 import type { TraceServer } from "../../trace/format/events.ts";
 import type { LogRecord } from "../model/log-record-types.ts";
 
-/** A member of the ensemble, with the properties that affect elections. */
 export type Member = Pick<TraceServer, "sid" | "role" | "weight" | "group" | "member"> & {
-  /** True if the server's membership was inferred from logs that may not mention every member. */
+  /** True if the membership was inferred from logs that may not mention every member. */
   readonly inferred: boolean;
 };
 
-/**
- * The kinds of log message that prove that their writer is a member of the ensemble. A non-member exits before it logs
- * any of them.
- */
+/** A non-member exits before it logs any of these. */
 const memberOnlyKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "look",
   "notification",
@@ -34,10 +30,7 @@ const stateRevealingKinds: ReadonlySet<LogRecord["entry"]["kind"]> = new Set([
   "exit",
 ] as const);
 
-/**
- * The time that a starting server is given to try connecting to its peers, in ms. This is ZooKeeper's 5 s connection
- * timeout plus a margin.
- */
+/** The time that a starting server needs to try its peers: ZooKeeper's 5 s connection timeout plus a margin. */
 const connectMs = 6000;
 
 /** Collects the members of an ensemble from a configuration, or else from the logs. */
@@ -46,23 +39,13 @@ export class Members {
   readonly #fromLoggedConfig = new Map<number, Member>();
   readonly #provenMembers = new Set<number>();
   readonly #observers = new Set<number>();
-  /**
-   * The servers whose host refused a connection. This usually means that the machine is up but ZooKeeper is not
-   * running.
-   */
+  /** The servers whose host refused a connection, which usually means that ZooKeeper is not running there. */
   readonly refused = new Set<number>();
-  /** The servers from which a vote was received, according to the logs. */
   readonly heard = new Set<number>();
-  /** The servers whose own logs are available. */
   readonly logged = new Set<number>();
-  /** The servers whose own logs reveal their state. */
   readonly #withLoggedState = new Set<number>();
-  /** The time of each server's last start, in ms since 1970. */
   readonly #started = new Map<number, number>();
-  /**
-   * True if the logs are assumed to mention every member of the ensemble. A starting server tries to connect to all
-   * members, so this is set once a log continues for `connectMs` after a start.
-   */
+  /** A starting server tries all members, so this is set once a log continues for `connectMs` after a start. */
   #mentionsAllMembers = false;
 
   constructor(configured: readonly Omit<Member, "inferred">[]) {
@@ -90,8 +73,7 @@ export class Members {
         this.#provenMembers.add(entry.to);
         break;
       case "failure":
-        // The log message "Have smaller server identifier" names a peer that this server connected to, which must be a
-        // member.
+        // "Have smaller server identifier" names a peer that this server connected to.
         if (entry.signature === "smaller-id") this.#provenMembers.add(Number(entry.args["sid"] ?? entry.args["to"]));
         break;
       case "unreachable":
@@ -116,10 +98,7 @@ export class Members {
     }
   }
 
-  /**
-   * Checks whether the logs reveal anything about the state of server `sid`. The evidence can be its own log, a vote
-   * that it sent, or a peer getting "Connection refused" from it.
-   */
+  /** Whether the logs reveal anything about the server's state. */
   isKnown(sid: number): boolean {
     return this.#withLoggedState.has(sid) || this.heard.has(sid) || this.refused.has(sid);
   }
@@ -128,16 +107,9 @@ export class Members {
     return this.#provenMembers.size > 0;
   }
 
-  /**
-   * Returns the members in sid order. Without a configuration, they are inferred from the logs.
-   *
-   * @param weightless the sids of the servers to mark as having weight 0
-   */
   list(weightless: ReadonlySet<number>): Member[] {
     if (this.#configured.size > 0) return sorted([...this.#configured.values()]);
     const members = new Map(this.#fromLoggedConfig);
-    // Add the servers that the logs prove to be ensemble members. Without any such proof, add every server that has a
-    // log.
     for (const sid of this.#provenMembers.size > 0 ? this.#provenMembers : this.logged) {
       const role = this.#observers.has(sid) ? "observer" : "participant";
       if (!members.has(sid)) members.set(sid, { sid, role, inferred: !this.#mentionsAllMembers });

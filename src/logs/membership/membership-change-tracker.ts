@@ -1,21 +1,18 @@
-/** Works out from the logs which servers are members of the ensemble. A reconfiguration can add or remove members. */
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
 import type { LogRecord } from "../model/log-record-types.ts";
 
 type Role = TraceServer["role"];
 
-/** A server that is not in the ensemble's configuration, and the log record that shows it. */
 export interface UnlistedServer {
   readonly sid: number;
   /**
-   * The version of the ensemble configuration in which this server is missing, or 0 for a static zoo.cfg. Null if the
-   * only evidence is that the server gave up leadership during a reconfiguration.
+   * The configuration version that lacks this server, or 0 for a static zoo.cfg. Null if the only evidence is that the
+   * server gave up leadership during a reconfiguration.
    */
   readonly version: bigint | null;
   readonly record: LogRecord;
 }
 
-/** A voting member of the ensemble, according to a record in its leader's log. */
 interface Voter {
   readonly sid: number;
   readonly leader: number;
@@ -27,16 +24,13 @@ interface Listed {
   readonly ms: number;
 }
 
-/** The maximum delay before a follower applies its leader's new configuration, in ms. */
+/** How much later than its leader a follower may apply a new configuration. */
 const lagMs = 2000;
 
-/** The maximum number of servers to track, so that a corrupt log cannot use up the memory. */
+/** So that a corrupt log cannot use up the memory. */
 const maxSids = 1000;
 
-/**
- * Tracks which servers are members of the ensemble. If one log record shows a server as a member and another does not,
- * the record with the later timestamp wins.
- */
+/** If one record shows a server as a member and another does not, the later one wins. */
 export class MemberTracker {
   readonly #listed = new Map<number, Listed>();
   readonly #unlisted = new Map<number, UnlistedServer>();
@@ -44,21 +38,15 @@ export class MemberTracker {
   /** The time of the last membership change, in ms since 1970. */
   changedMs = Number.NEGATIVE_INFINITY;
 
-  /**
-   * Updates what is known about membership from one log record.
-   *
-   * @param state the state of the server that wrote the record
-   */
+  /** `state` is that of the server that wrote the record. */
   add(record: LogRecord, state: PeerState | undefined): void {
     const { entry, sid, ms, tickMs } = record;
     if (entry.kind === "notification") {
-      // Record the vote's sender as a member, because ZooKeeper logs votes only from members
-      // (FastLeaderElection.validVoter).
+      // ZooKeeper logs votes only from members (FastLeaderElection.validVoter).
       const role = entry.state === "OBSERVING" ? "observer" : "participant";
       if (entry.from !== sid) this.#markMember(entry.from, role, ms);
     } else if (tickMs === Number.POSITIVE_INFINITY) {
-      // This log record has no timestamp, so we cannot tell whether it is from before or after a membership change.
-      // Ignore it.
+      // Without a timestamp, the record may be from before or after a membership change.
       return;
     } else if (entry.kind === "learner") {
       if (entry.role !== null) this.#markMember(entry.sid, entry.role, ms);
@@ -69,22 +57,19 @@ export class MemberTracker {
     } else if (entry.kind === "failure" && entry.signature === "handed-over") {
       this.#markNonMember(sid, null, record);
     } else if (entry.kind === "reconfigured" && state !== undefined && state !== "LOOKING") {
-      // Estimate when the membership changed. A follower logs a reconfiguration up to `lagMs` later than the leader.
       this.changedMs = Math.max(this.changedMs, state === "LEADING" ? ms : ms - lagMs);
     }
   }
 
-  /** Returns the last known role of server `sid`: participant or observer. */
   roleOf(sid: number): Role | undefined {
     return this.#listed.get(sid)?.role;
   }
 
-  /** Returns the last time that the server was seen as a member, in ms since 1970. */
   lastSeenAsMemberMs(sid: number): number {
     return this.#listed.get(sid)?.ms ?? Number.NEGATIVE_INFINITY;
   }
 
-  /** The servers that are currently not members of the ensemble, according to a leader's log. */
+  /** The servers that are not members now, according to a leader's log. */
   get outsiders(): UnlistedServer[] {
     return [...this.#unlisted.values()].filter(({ sid, record: { ms } }) => {
       return ms >= this.changedMs && ms >= (this.#listed.get(sid)?.ms ?? ms);

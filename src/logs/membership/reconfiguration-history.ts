@@ -1,5 +1,3 @@
-/** Reconstructs how reconfigurations changed the membership of a running ensemble. */
-
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import type { LogRecord } from "../model/log-record-types.ts";
@@ -14,7 +12,6 @@ export interface Membership {
   readonly observers: readonly number[];
 }
 
-/** A new membership and the log record at which it takes effect. */
 export interface MemberChange extends Membership {
   readonly record: LogRecord;
 }
@@ -24,45 +21,35 @@ export interface MemberHistory {
   readonly changes: readonly MemberChange[];
 }
 
-/** Reconfiguration messages within this many ms of each other are treated as one reconfiguration. */
+/** Reconfiguration messages this close together are one reconfiguration. */
 const sameChangeMs = 2000;
 
-/** The known membership during the period between two reconfigurations. */
 interface MembershipPeriod {
-  /** The log record of the reconfiguration that created this membership. Undefined for the initial membership. */
+  /** The reconfiguration that began this period. Undefined for the first period. */
   readonly record: LogRecord | undefined;
   readonly roles: ReadonlyMap<number, TraceServer["role"]>;
   readonly outsiders: ReadonlySet<number>;
-  /** True if the list of members may be incomplete, because the logs may not mention every server. */
+  /** True if the logs may not mention every server. */
   readonly isPartial: boolean;
 }
 
-/**
- * Returns whether the logs show a reconfiguration. Returns false if any timestamp is missing, because the order of
- * events is then unknown.
- */
+/** False if any timestamp is missing, because the order of events is then unknown. */
 export function isReconfigured(records: readonly LogRecord[]): boolean {
   const isTimed = records.every(({ tickMs }) => tickMs !== Number.POSITIVE_INFINITY);
   return isTimed && records.some(({ entry }) => entry.kind === "reconfigured");
 }
 
-/**
- * Returns how the ensemble's members changed over time, or undefined if every server was always a member.
- *
- * @param last the final membership, if a configuration provides it
- */
+/** Returns undefined if every server was always a member. `last` is the final membership from a configuration. */
 export function buildMemberHistory(records: readonly OrderedRecord[], last?: Membership): MemberHistory | undefined {
   const builder = new MembershipHistoryBuilder();
   for (const { record, ms } of records) builder.add({ ...record, ms }, record);
   return builder.finish(last);
 }
 
-/** A server's state, as of the log record that was read last. */
 interface ServerActivity {
   state: PeerState | undefined;
   /** True if the server has found a leader but is not serving yet. Only "Peer state changed" log lines show this. */
   isJoining: boolean;
-  /** When the server entered its current state, in ms since 1970. */
   sinceMs: number;
   untilMs: number;
   readonly contacts: ContactedPeerTracker;
@@ -73,7 +60,7 @@ class MembershipHistoryBuilder {
   readonly #tracker = new MemberTracker();
   readonly #activities = new Map<number, ServerActivity>();
   readonly #periods: MembershipPeriod[] = [];
-  /** The servers that have left the ensemble. Maps each sid to the time at which its removal was detected. */
+  /** When each server's removal was detected. */
   readonly #removedAtMs = new Map<number, number>();
   #ms = Number.NEGATIVE_INFINITY;
   #periodStart: { readonly record: LogRecord | undefined; ms: number } = {
@@ -81,7 +68,7 @@ class MembershipHistoryBuilder {
     ms: Number.NEGATIVE_INFINITY,
   };
 
-  /** Processes the next log record. `timed` is the same record with its time corrected for clock skew. */
+  /** `timed` is `record` with its time corrected for clock skew. */
   add(timed: LogRecord, record: LogRecord): void {
     const { sid, entry, ms } = timed;
     const activity = this.#activities.get(sid) ?? {
@@ -92,8 +79,7 @@ class MembershipHistoryBuilder {
       contacts: new ContactedPeerTracker(),
     };
     this.#activities.set(sid, activity);
-    // The log message "Restarting Leader Election" marks a reconfiguration. Count it only if the server has already
-    // joined the ensemble. A joining server also logs it for reconfigurations that happened earlier.
+    // A joining server also logs "Restarting Leader Election" for reconfigurations that happened earlier.
     const isServing = activity.state !== undefined && activity.state !== "LOOKING" && !activity.isJoining;
     if (entry.kind === "reconfigured" && isServing) {
       if (ms - this.#periodStart.ms > sameChangeMs) {
@@ -125,10 +111,6 @@ class MembershipHistoryBuilder {
     return isUnchanged ? undefined : { first, changes };
   }
 
-  /**
-   * Records who the ensemble's members were since the previous reconfiguration. Called at each reconfiguration and at
-   * the end of the logs.
-   */
   #closePeriod(): void {
     const known = this.#members.list(new Set());
     const sids = known.map(({ sid }) => sid);
@@ -136,8 +118,7 @@ class MembershipHistoryBuilder {
       const others = sids.filter((sid) => sid !== own);
       return state === "LOOKING" ? contacts.findUncontacted(others, untilMs - sinceMs) : [];
     });
-    // A LOOKING server contacts every voter. If it did not contact a former voter, that voter has been removed from the
-    // ensemble.
+    // A LOOKING server contacts every voter, so a former voter that it did not contact has been removed.
     const removed = uncontacted.filter((sid) => this.#tracker.roleOf(sid) !== "observer");
     const former = [...this.#removedAtMs].flatMap(([sid, ms]) =>
       this.#tracker.lastSeenAsMemberMs(sid) <= ms ? [sid] : [],
@@ -167,10 +148,7 @@ function updateActivity(activity: ServerActivity, { entry, ms }: LogRecord): voi
   activity.contacts.add(entry);
 }
 
-/**
- * Returns the ensemble's members during the time between two reconfigurations. The logs of that time may not mention
- * every member. In that case, adds the members from after the next reconfiguration (`next`).
- */
+/** If the logs of a period may not mention every member, adds the members of the `next` period. */
 function membershipIn({ roles, outsiders, isPartial }: MembershipPeriod, next: Membership | undefined): Membership {
   const all = new Map(roles);
   if (isPartial && next) {

@@ -1,23 +1,19 @@
-/** Infers from the logged votes which servers have weight 0, for use when there is no configuration. */
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { LoggedVote, LogRecord } from "../model/log-record-types.ts";
 
-/** If a vote arrives less than this many ms before a server decides, the server may not have counted it. */
+/** A vote that arrives this shortly before a decision may not have been counted. */
 const lateMs = 100;
 
-/** The votes that a LOOKING server has cast and received in one election. */
 interface Ballots {
   readonly electionEpoch: number;
   own: LoggedVote | undefined;
-  /** For each candidate's sid, the first vote for it that this server received, and when it arrived. */
+  /** The first vote received for each candidate. */
   readonly heard: Map<number, { readonly vote: LoggedVote; readonly ms: number }>;
 }
 
 /**
- * Infers from the logs which servers have weight 0. Such a server can be the best candidate and still get no votes from
- * others. ZooKeeper never switches its vote to a server with weight 0 (FastLeaderElection.totalOrderPredicate).
- *
- * @param records the records of all servers, each server's in log order
+ * A server with weight 0 can be the best candidate and still get no votes, because ZooKeeper never switches its vote to
+ * it (FastLeaderElection.totalOrderPredicate). Each server's records must be in log order.
  */
 export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number> {
   const ballots = new Map<number, Ballots>();
@@ -25,8 +21,7 @@ export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number>
   const ruledOut = new Set<number>();
   for (const { sid, ms, tickMs = 1, entry } of records) {
     if (entry.kind === "failure" && entry.signature.endsWith("-stranger")) {
-      // An ignored vote normally hints that its candidate has weight 0. But this log message gives another reason: the
-      // server is not a member.
+      // The vote was ignored for another reason: the server is not a member.
       ruledOut.add(Number(entry.args["leader"] ?? entry.args["from"]));
     } else if (entry.kind === "notification" && entry.state === "LOOKING" && entry.myState === "LOOKING") {
       const { from, vote } = entry;

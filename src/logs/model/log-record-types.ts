@@ -1,7 +1,3 @@
-/**
- * The types for parsed server logs: a recognized line (`LogRecord`), its meaning (`Entry`), message patterns and
- * warnings.
- */
 import type { PeerState } from "../../trace/format/events.ts";
 
 /** A recognized log line, with its position, time and server. */

@@ -1,15 +1,7 @@
-/** Shortens extremely long words and runs of spaces in the input, because they make regular expressions very slow. */
-
-/**
- * Maximum length of a word, or of a run of spaces, in a log line. Longer ones are cut. The limit is high enough to keep
- * any Linux file path intact.
- */
+/** Longer words and runs of spaces make regular expressions very slow. The limit keeps any Linux path intact. */
 export const maxRun = 4096;
 
-/**
- * Regex character classes for three kinds of text: a word, spaces, and the separators `"`, `,` and `;`. Without the
- * separators, a line of JSON with no spaces would be cut as one very long word.
- */
+/** A word, spaces, and separators. Without the separators, JSON with no spaces would be cut as one long word. */
 const characterClasses = ['[^\\s",;]', "[^\\S\\r\\n]", '[",;]'];
 const longRun = new RegExp(characterClasses.map((one) => `(?<!${one})${one}{${maxRun + 1},}`).join("|"), "g");
 

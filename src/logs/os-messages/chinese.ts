@@ -1,4 +1,3 @@
-/** Translates Chinese messages from the operating system (strerror), the shell and Java into English. */
 import { translateGlibcMessages } from "./glibc.ts";
 
 /** Chinese messages of glibc, bash, coreutils and the JDK, each with its English original. */
@@ -68,22 +67,18 @@ function translateMonth(text: string): string {
   });
 }
 
-/** Returns the value of a Chinese digit, such as 1 for 一, or 0 for anything else. */
 function chineseDigitValue(digit: string): number {
   return digit === "" ? 0 : "一二三四五六七八九".indexOf(digit) + 1;
 }
 
-/**
- * The usual English message of each Java network exception. Used when a log has the exception's message in a language
- * that we cannot translate.
- */
+/** Used when an exception's message is in a language that we cannot translate. */
 const defaultMessageByException: Readonly<Record<string, string>> = {
   "java.net.ConnectException": "Connection refused",
   "java.net.NoRouteToHostException": "No route to host",
   "java.net.BindException": "Address already in use",
 };
 
-/** Translates the operating system messages in a line into English. Needed only for lines that are not all ASCII. */
+/** Needed only for lines that are not all ASCII. */
 export function translateOsMessages(text: string): string {
   const translated = [...chineseMessages, ...dayPeriodMarkers].reduce(
     (all, [pattern, english]) => all.replace(pattern, english),
@@ -91,8 +86,7 @@ export function translateOsMessages(text: string): string {
   );
   const [, name = "", rest = ""] = /(java\.net\.\w+Exception): (.*)$/.exec(translated) ?? [];
   const defaultMessage = defaultMessageByException[name];
-  // The exception's message may be in a language that we cannot translate. Replace it with the usual English text, such
-  // as "Connection refused". Keep a message that already contains a known English phrase.
+  // Keep a message that already contains a known English phrase.
   if (
     defaultMessage === undefined ||
     /refused|timed out|route|in use|assign|reset|unreachable|denied|forbidden/i.test(rest)

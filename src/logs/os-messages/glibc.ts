@@ -1,10 +1,6 @@
-/** Translates glibc's localized strerror and gai_strerror messages into English. */
-
 /**
- * Maps an English glibc error, such as "Connection refused", to its text in other system languages.
- *
- * The languages are French, German, Spanish, Portuguese (two variants), Italian, Russian, Polish, Japanese, Korean,
- * Dutch, Turkish, Ukrainian, Czech, Swedish and Vietnamese.
+ * glibc's strerror and gai_strerror messages in French, German, Spanish, Portuguese (two variants), Italian, Russian,
+ * Polish, Japanese, Korean, Dutch, Turkish, Ukrainian, Czech, Swedish and Vietnamese.
  */
 const translations: Readonly<Record<string, readonly string[]>> = {
   "Connection refused": [
@@ -332,7 +328,7 @@ const translations: Readonly<Record<string, readonly string[]>> = {
 const english = new Map(
   Object.entries(translations).flatMap(([text, others]) => others.map((other) => [other, text] as const)),
 );
-// Matches any translated message. Longer messages come first, because one message can start with another.
+// Longer messages come first, because one message can start with another.
 const translatedMessagePattern = new RegExp(
   [...english.keys()]
     .sort((a, b) => b.length - a.length)
@@ -341,7 +337,6 @@ const translatedMessagePattern = new RegExp(
   "g",
 );
 
-/** Replaces localized glibc error messages with their English originals. */
 export function translateGlibcMessages(text: string): string {
   return text.replace(translatedMessagePattern, (translated) => english.get(translated) ?? translated);
 }

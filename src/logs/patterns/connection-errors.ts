@@ -1,10 +1,7 @@
 import type { Pattern } from "../model/log-record-types.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
-/**
- * Patterns for the log messages about ignored votes. A vote is ignored if its sender or its candidate is not a voting
- * member of the ensemble (FastLeaderElection.validVoter).
- */
+/** A vote is ignored if its sender or its candidate is not a voter (FastLeaderElection.validVoter). */
 export const nonMemberVotePatterns: readonly Pattern[] = [
   defineFailure(
     "vote-for-stranger",

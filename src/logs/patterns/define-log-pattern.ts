@@ -1,16 +1,10 @@
 import { maskSecrets } from "../../text/mask-secrets.ts";
 import type { Entry, Pattern } from "../model/log-record-types.ts";
 
-/** Failure messages are cut to this many characters, which is enough for the user to recognize the log line. */
+/** Enough for the user to recognize the line. */
 const maxTextLength = 300;
 
-/**
- * Creates the pattern for one failure message in a log. The parsed entry's `args` hold the named groups of
- * `expression`, and the message itself as `text`.
- *
- * @param signature the name by which other code refers to this message, such as "own-id"
- * @param words the search keywords; see {@link Pattern}
- */
+/** The entry's `args` hold the named groups of `expression`, and the message itself as `text`. */
 export function defineFailure(signature: string, words: readonly string[], expression: RegExp): Pattern {
   const parse: Pattern["parse"] = (message) => {
     const found = expression.exec(message);
@@ -28,28 +22,15 @@ function shorten(text: string): string {
   return text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text;
 }
 
-/**
- * A parsed log message, with two details taken from the name of the thread that logged it:
- * - `isClosed`: the server has no client port
- * - `handler`: the address of the follower or observer that the message is about
- */
+/** `isClosed`: the server has no client port. `handler`: the address of the learner that the message is about. */
 export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly handler?: string };
 
-/**
- * Captures the learner's address from a thread name such as "LearnerHandler-/10.0.0.2:5140". A leader has one such
- * thread per learner (LearnerHandler.run).
- */
+/** A leader has one thread per learner, such as "LearnerHandler-/10.0.0.2:5140" (LearnerHandler.run). */
 const learnerHandlerThread = /^LearnerHandler-\/?(\S+:\d+)/;
 
-/**
- * Wraps a log pattern so that it also reads the name of the thread that logged the message.
- *
- * A thread name can show the address of a follower or observer. Since ZooKeeper 3.5.5, it can also show that the server
- * has no client port.
- */
+/** Also reads the thread name, which can show a learner's address or, since 3.5.5, that there is no client port. */
 export function withThreadDetails({ words, parse }: Pattern): Pattern {
-  // Checks whether the thread name shows that the server has no client port. The log message "clientPort is not set"
-  // does not prove that, because a `server.N` line can also set the port.
+  // "clientPort is not set" does not prove this, because a `server.N` line can also set the port.
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");
   return {
     words,

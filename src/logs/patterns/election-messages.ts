@@ -1,4 +1,3 @@
-/** Parses the election messages of ZooKeeper 3.4 to 3.9. */
 import type { PeerState } from "../../trace/format/events.ts";
 import { parseSid } from "../layout/known-log-layouts.ts";
 import type { Entry, Pattern } from "../model/log-record-types.ts";
@@ -11,17 +10,13 @@ import {
 } from "./vote-notifications.ts";
 
 /**
- * Keywords for finding log lines whose whole message is a server state, such as "LOOKING".
- *
- * The search is faster with longer keywords, so each one includes a character that can come before the state. That
- * character can be "m", the end of a terminal colour code.
+ * Longer keywords are faster to find, so each includes a character that can precede the state. "m" ends a colour code.
  */
 const stateWords = ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"].flatMap((state) => [
   ...[" ", "m", "\t", "\n", '"', "=", "|", "]"].map((before) => `${before}${state}`),
   ...["\n", "\r"].map((end) => `:${state}${end}`),
 ]);
 
-/** The patterns for the log messages of a normal election and synchronization. */
 export const electionPatterns: readonly Pattern[] = [
   { words: ["Notification: "], parse: (message) => parseNotification(message) ?? parseSending(message) },
   { words: ["Updating proposal: "], parse: parseProposal },
@@ -57,7 +52,7 @@ export const electionPatterns: readonly Pattern[] = [
 
 const long = "(0x[0-9a-f]{1,16}|-?\\d{1,19})";
 
-/** Matches the log message "New election. My id = …" in its variants since 3.4.0 (FastLeaderElection.lookForLeader). */
+/** FastLeaderElection.lookForLeader, in its variants since 3.4.0. */
 const newElectionMessage = new RegExp(`^New election\\. My id = {1,2}\\d{1,19}, [pP]roposed zxid ?= ?${long}$`);
 
 function parseNewElection(message: string): Entry | undefined {
@@ -66,8 +61,8 @@ function parseNewElection(message: string): Entry | undefined {
 }
 
 /**
- * Parses the "Restarting Leader Election" messages that a server logs at a reconfiguration, since 3.5. They come from
- * QuorumPeer.restartLeaderElection, QuorumPeer.createElectionAlgorithm and WorkerReceiver.run.
+ * Logged at a reconfiguration since 3.5, by QuorumPeer.restartLeaderElection, QuorumPeer.createElectionAlgorithm and
+ * WorkerReceiver.run.
  */
 function parseReconfigured(message: string): Entry | undefined {
   const matches = /^(?:Clobbering already-set QuorumCnxManager \()?restarting leader election(?:\?\))?$/i.test(message);
@@ -122,10 +117,7 @@ function parseSync(message: string): Entry | undefined {
   return undefined;
 }
 
-/**
- * Matches "Have quorum of supporters", which a new leader logs (Leader.startZkServer). Since 3.4.6, it lists their
- * sids.
- */
+/** Leader.startZkServer. Since 3.4.6, the message lists the sids. */
 const quorumMessage = new RegExp(
   `^Have quorum of supporters(?:, sids: \\[([\\d\\s,[\\]]*)\\])?; starting up and setting last processed zxid: ${long}$`,
 );
@@ -137,7 +129,6 @@ function parseQuorum(message: string): Entry | undefined {
   return { kind: "quorum", sids: [...sids].sort((a, b) => a - b), zxid: parseJavaLong(match[2]) };
 }
 
-/** Loading a snapshot counts as slow if it takes at least this many ms. */
 const slowLoadMs = 10_000;
 
 /** Parses "Snapshot loaded in … ms, highest zxid is …" (ZKDatabase.loadDataBase, since 3.6). */
@@ -148,7 +139,6 @@ function parseLoaded(message: string): Entry | undefined {
   return { kind: "loaded", zxid: parseJavaLong(match[2]), ...(tookMs >= slowLoadMs && { tookMs }) };
 }
 
-/** The messages that a server logs when it stops leading, following or observing. */
 const roleEndMessages: readonly { role: "FOLLOWING" | "OBSERVING" | "LEADING"; text: RegExp }[] = [
   { role: "FOLLOWING", text: /^(?:java\.lang\.Exception: )?shutdown Follower()$/ },
   { role: "OBSERVING", text: /^(?:java\.lang\.Exception: )?shutdown Observer()$/ },
@@ -175,7 +165,7 @@ function parseExit(message: string): Entry | undefined {
 /** Parses "Connection broken for id …" (QuorumCnxManager.RecvWorker.run). */
 function parseBroken(message: string): Entry | undefined {
   const match = /^Connection broken for id (\d{1,16}), my id = (\d+)(?:, error = ?)?$/.exec(message);
-  // Skip a connection between two servers with the same sid, which is reported separately as an error.
+  // A connection between two servers with the same sid is reported separately, as an error.
   const to = match && match[1] !== match[2] ? parseSid(match[1] as string) : undefined;
   return to === undefined ? undefined : { kind: "broken", to };
 }
@@ -207,7 +197,6 @@ function parseMember(message: string): Entry | undefined {
   return match && sid !== undefined ? { kind: "member", sid, value: match[2] as string } : undefined;
 }
 
-/** Parses the minimum or maximum notification interval, which FastLeaderElection logs since 3.6. */
 function parseInterval(message: string): Entry | undefined {
   const match = /^zookeeper\.fastleader\.(min|max)NotificationInterval ?= ?(\d{1,10})(?: ms)?$/.exec(message);
   return match ? { kind: "interval", which: match[1] as "min" | "max", ms: Number(match[2]) } : undefined;

@@ -7,10 +7,7 @@ import { replicationErrorPatterns } from "./replication-errors.ts";
 import { startupErrorPatterns } from "./startup-errors.ts";
 import { truncatedPatterns } from "./truncated-messages.ts";
 
-/**
- * The patterns for the failure messages of ZooKeeper 3.4 to 3.9 that zk-elect recognizes, and for messages that help to
- * explain a failure. Normal election messages are in `election-messages.ts`.
- */
+/** The failure messages of ZooKeeper 3.4 to 3.9, and those that help to explain a failure. */
 export const failurePatterns: readonly Pattern[] = [
   ...startupErrorPatterns,
   ...connectionErrorPatterns,

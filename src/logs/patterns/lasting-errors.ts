@@ -1,16 +1,9 @@
-/**
- * Matches ZooKeeper errors that leave a server damaged until it is restarted. `diagnose` knows no specific fix for
- * them, but reports them even if they were logged long ago.
- */
-
 import type { Pattern } from "../model/log-record-types.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
-// How ZooKeeper's log messages begin for errors that last until the server is restarted.
-//
-// The messages come from these Java classes: SecretUtils, X509Util, ZKConfig, MetricsProviderBootstrap,
-// NIOServerCnxnFactory, NettyServerCnxnFactory, ZooKeeperServer, FileTxnSnapLog, CommitProcessor,
-// SaslServerCallbackHandler, SecurityUtils and ServiceUtils.
+// Errors that leave a server damaged until it is restarted, so `diagnose` reports them even if they are old. They come
+// from SecretUtils, X509Util, ZKConfig, MetricsProviderBootstrap, NIOServerCnxnFactory, NettyServerCnxnFactory,
+// ZooKeeperServer, FileTxnSnapLog, CommitProcessor, SaslServerCallbackHandler, SecurityUtils and ServiceUtils.
 const messagePrefixes = [
   ...[
     "Exception occurred when reading secret from file",

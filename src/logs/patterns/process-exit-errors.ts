@@ -27,9 +27,8 @@ export const exitErrorPatterns: readonly Pattern[] = [
     ],
     /^(?:(?:Error: )?Could not find or load main class|错误[:：] ?找不到或无法加载主类|Error occurred during initialization of VM|(?!Caused by).*UnsupportedClassVersionError|There is insufficient memory for the Java Runtime|JAVA_HOME is (?:not|incorrectly) set|(?:Error: )?Exception thrown by the agent|(?:Error: )?JMX connector server communication error|Exception in thread "main" (?=javax?\.|com\.sun\.|sun\.|jdk\.|org\.(?:slf4j|eclipse\.jetty|apache\.(?:log4j|logging|jute|zookeeper\.(?!KeeperException)))|ch\.qos\.|io\.(?:netty|prometheus)\.)|Unrecognized (?:VM )?option|Invalid (?:maximum|initial) heap size|Could not create the Java Virtual Machine|Could not reserve enough space|Error opening zip file or JAR manifest missing|Failed to start thread .*pthread_create failed|java\.lang\.NullPointerException: Cannot invoke "jdk\.internal)/,
   ),
-  // A script that starts ZooKeeper failed (shell, Docker, Bitnami, Strimzi, Confluent or HBase).
-  // The pattern accepts a `grep` error only if the file's path contains `/bin/../`, as the paths in zkServer.sh do.
-  // Other `grep` errors may come from a command that the user typed.
+  // A start script failed (shell, Docker, Bitnami, Strimzi, Confluent or HBase). A `grep` error counts only if the path
+  // contains `/bin/../`, as in zkServer.sh. Others may come from a command that the user typed.
   defineFailure(
     "script-failed",
     [
@@ -65,8 +64,7 @@ export const exitErrorPatterns: readonly Pattern[] = [
   // A `server.N` line is malformed (QuorumPeerConfig.parseProperties, up to 3.4). The server usually then fails to
   // start, with a different error message.
   defineFailure("config-hint", [" does not have the form host:port"], /^\S.* does not have the form host:port/),
-  // Matches a start script's error about a missing configuration file. It adds detail to the server's own "invalid
-  // configuration" error.
+  // A start script cannot find the configuration file. This adds detail to the server's own error.
   defineFailure(
     "config-hint",
     [": No such file or directory"],

@@ -26,11 +26,8 @@ const hostPattern = defineFailure(
 );
 
 /**
- * Matches the last error of a server that fails to start, such as "Unexpected exception, exiting abnormally". The cause
- * can be its member list, data folder or AdminServer, for example.
- *
- * ZooKeeper logs such errors in QuorumPeerMain.main, ZooKeeperServerMain.main and DataTree.createWatchManager. Programs
- * that embed ZooKeeper (Solr, Curator's TestingServer) have their own wording, which also matches.
+ * The last error of a server that fails to start (QuorumPeerMain.main, ZooKeeperServerMain.main,
+ * DataTree.createWatchManager). Solr and Curator's TestingServer have their own wording.
  */
 export const abortedPattern: Pattern = defineFailure(
   "aborted",
@@ -55,8 +52,7 @@ export function isBeforeStart(entry: Entry): boolean {
  * from taking part in elections.
  */
 export const startupErrorPatterns: readonly Pattern[] = [
-  // The server uses hierarchical quorums (QuorumHierarchical.parse). The log message is only three numbers, such as
-  // "9, 9, 3", so it has no word to search for. Search for the Java class name in the line's header instead.
+  // Hierarchical quorums (QuorumHierarchical.parse). The message is only "9, 9, 3", so search for the class name.
   defineFailure("hierarchical", ["QuorumHierarchical"], /^\d+, \d+, \d+$/),
   ...ensembleIdentityPatterns,
   hostPattern,

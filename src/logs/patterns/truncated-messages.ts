@@ -1,9 +1,7 @@
-/** Patterns for messages that a log viewer or a table has truncated. */
-
 import type { Entry, Pattern } from "../model/log-record-types.ts";
 import { defineFailure } from "./define-log-pattern.ts";
 
-/** Matches a truncated notification, and captures the sender's sid if it was not cut off. */
+/** A notification that a log viewer or a table has cut off. */
 const notification = defineFailure(
   "half-notification",
   ["Notification: "],
@@ -31,17 +29,13 @@ const elected = defineFailure(
   /^(?<state>FOLLOWING|LEADING|OBSERVING) - LEADER ELECTION TOOK - \d+/,
 );
 
-/**
- * The patterns for truncated log messages, and for "LEADER ELECTION TOOK". They must be tried after the patterns for
- * the complete messages.
- */
+/** These must be tried after the patterns for the complete messages. */
 export const truncatedPatterns: readonly Pattern[] = [notification, quorum, elected];
 
 export function isTruncatedEntry(entry: Entry | undefined): boolean {
   return entry?.kind === "failure" && entry.signature.startsWith("half-");
 }
 
-/** Checks whether an unrecognized log message is the truncated beginning of a known one. */
 export function isMessagePrefix(message: string): boolean {
   return truncatedPatterns.some(({ parse }) => parse(message, "") !== undefined);
 }

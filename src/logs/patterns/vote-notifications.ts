@@ -1,4 +1,3 @@
-/** Parses the notification messages of FastLeaderElection.java, up to 3.9. */
 import type { PeerState } from "../../trace/format/events.ts";
 import { epochOf as epochOfZxid } from "../../zxid.ts";
 import { parseSid } from "../layout/known-log-layouts.ts";
@@ -6,7 +5,7 @@ import type { Entry, LoggedVote } from "../model/log-record-types.ts";
 
 type Notification = Extract<Entry, { kind: "notification" }>;
 
-/** The value of `n.leader` in an observer's vote. It is Java's Long.MIN_VALUE (QuorumPeer.getInitId). */
+/** `n.leader` in an observer's vote: Long.MIN_VALUE (QuorumPeer.getInitId). */
 const observerLeader = "-9223372036854775808";
 
 const state = "(LOOKING|FOLLOWING|LEADING|OBSERVING)";
@@ -19,7 +18,7 @@ const leader = "(-?\\d{1,19})";
 const formatSince36 = new RegExp(
   `^Notification: my state:${state}; n\\.sid:${sid}, n\\.state:${state}, n\\.leader:${leader}, n\\.round:${long}, ` +
     `n\\.peerEpoch:${long}, n\\.zxid:${long}, ` +
-    // The version fields at the end of the notification are optional, because a copied log line may be cut off there.
+    // A copied line may be cut off in the version fields.
     "(?:message format version:0x([0-9a-f]+), n\\.config version:0x[0-9a-f]+|(?!.*n\\.config version:0x)[a-z\\d :,.…]*)$",
 );
 
@@ -108,10 +107,7 @@ const updatingProposalMessage = new RegExp(
   `^Updating proposal: ${sid} \\(newleader\\), ${long} \\(newzxid\\), ${leader} \\(oldleader\\), ${long} \\(oldzxid\\)$`,
 );
 
-/**
- * Parses "Updating proposal: …", which a server logs when it changes its vote (FastLeaderElection.updateProposal, at
- * DEBUG level).
- */
+/** FastLeaderElection.updateProposal, at DEBUG level. */
 export function parseProposal(message: string): Entry | undefined {
   const match = updatingProposalMessage.exec(message);
   const elected = match ? parseSid(match[1] as string) : undefined;
@@ -126,7 +122,7 @@ const addingVoteMessage = new RegExp(
     `[pP]roposed election epoch ?= ?${long}$`,
 );
 
-/** Parses "Adding vote: …", which a server logs when it counts a vote (lookForLeader, at DEBUG level). */
+/** lookForLeader, at DEBUG level. */
 export function parseCountedVote(message: string): Entry | undefined {
   const match = addingVoteMessage.exec(message);
   if (!match) return undefined;
@@ -144,7 +140,7 @@ export function parseJavaLong(text: string | undefined): bigint {
 
 /** Parses a logged epoch, or returns undefined if it is out of range. A server without an epoch sends -1. */
 function epochOf(text: string | undefined): number | undefined {
-  // Parse short input with Number, which is faster than BigInt. Nearly every epoch is short.
+  // Nearly every epoch is short, and Number is faster than BigInt.
   const short = (text as string).length < 15;
   const epoch = short ? Number(text) : Number(BigInt.asIntN(64, BigInt(text as string)));
   return Number.isSafeInteger(epoch) && epoch >= -1 ? epoch : undefined;

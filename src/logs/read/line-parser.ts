@@ -9,21 +9,16 @@ import { completeTimestamp } from "../time/parse-timestamp.ts";
 
 export interface ParsedLine {
   readonly line: Line;
-  /** The meaning of the log line, or undefined if its message is not a known one. */
   readonly entry: Entry | undefined;
-  /** The exception that is printed on the same log line as the message, if any. */
+  /** An exception on the same line as the message. */
   readonly cause: string | undefined;
-  /** True if the line's format is unknown, so its message was found by searching for known text. */
+  /** True if the layout is unknown, so the message was found by its text. */
   readonly isGuessed: boolean;
-  /**
-   * Returns the lines of a stack trace that is embedded in this log line, as in JSON logs. Undefined if there is none.
-   */
+  /** The lines of a stack trace that is embedded in this line, as in JSON logs. */
   readonly below: LineLookahead | undefined;
 }
 
-/**
- * The shortest plausible log line, in characters. A second message on the same line cannot start before this offset.
- */
+/** A second message on the same line cannot start before this offset. */
 const minLineLength = 40;
 
 /** Matches a stack trace whose line breaks are escaped, for example as `#012`. */
@@ -39,7 +34,6 @@ export type LineLookahead = (count: number) => string | undefined;
 const exception = /^(?:Caused by: )?((?:[a-z_][\w$]*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)(: .*)?)$/;
 const frame = /^\s*(?:at |\.\.\. )|[\s|>](?:at [\w$./@-]+\(|\.\.\. \d+ )/;
 
-/** Matches a stack trace line that does not start with a container or host name. */
 const bareStackTraceLine =
   /^\s*(?:at [\w$./@-]+\(|\.{3} \d+ |(?:Caused by: |Suppressed: )?(?:[a-z_]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
@@ -51,31 +45,21 @@ const level = /\b(?:INFO|WARN|ERROR|DEBUG|TRACE|FATAL)\b/;
 const maxCachedExceptions = 1000;
 const maxCachedLineLength = 1000;
 
-/** Checks whether a line belongs to a stack trace, even if it starts with a container or host name. */
 export function isStackTraceLine(text: string): boolean {
   return bareStackTraceLine.test(text) || bareStackTraceLine.test(parseLine(text).message);
 }
 
-/** Parses log lines. If a line's format is unknown, it searches the line for a known message. */
 export class LineReader {
   readonly #patterns: readonly Pattern[];
   readonly #messages: MessageFinder;
-  /** A cache of parsed exception lines, keyed by their text. `prefix` is the line's container or host name. */
   readonly #exceptionCache = new Map<string, { readonly prefix: string; readonly cause: string }>();
 
-  /**
-   * Creates a parser for ZooKeeper log lines.
-   *
-   * @param idWords text that marks a line as showing the server's id, such as "my id = "
-   */
   constructor(patterns: readonly Pattern[], idWords: readonly string[]) {
     this.#patterns = patterns;
     this.#messages = new MessageFinder(patterns, idWords);
   }
 
-  /**
-   * Parses a log line and returns the result as JSON, for comparing lines. Returns undefined for an unknown message.
-   */
+  /** Returns the entry as JSON, for comparing lines, or undefined for an unknown message. */
   meaningOf(text: string): string | undefined {
     const { entry } = this.read(text);
     return entry && serializeEntry(entry);
@@ -83,31 +67,24 @@ export class LineReader {
 
   /** Splits a line that holds several log messages. Web forms and issue trackers often lose line breaks. */
   splitJoinedLines(text: string): readonly string[] {
-    // Shortcut: if the line's first characters (usually the date) do not appear again, it holds only one message.
+    // If the first characters (usually the date) do not appear again, the line holds only one message.
     if (text.indexOf(text.slice(0, 8), minLineLength) < 0) return [text];
     const starts = [0];
     for (const { index } of text.matchAll(joinedEntryStart)) {
-      // A second timestamp does not always start a new message: log collectors put their own timestamp in front of
-      // ZooKeeper's. So split only if the text before it has both a log level and a known keyword.
+      // Log collectors put their own timestamp before ZooKeeper's, so split only after a level and a known keyword.
       const before = text.slice(starts.at(-1), index);
       if (level.test(before) && this.#messages.hasKeyword(before)) starts.push(index);
     }
     return starts.map((start, at) => text.slice(start, starts[at + 1]));
   }
 
-  /**
-   * Parses one line.
-   *
-   * @param text the line, cleaned by `sanitizeLine`
-   * @param patterns the patterns to try; all by default
-   */
+  /** `text` must be sanitized. */
   read(text: string, patterns = this.#patterns): ParsedLine {
     const json = text.includes('{"') ? parseJsonLine(text) : undefined;
     if (!json) return this.#readWithEscapedTrace(text, patterns);
     const { line, ...read } = this.#read(sanitizeLine(json.text), this.#patterns);
     const { continuationLines } = json;
-    // `isGuessed` makes the user see a warning about an unknown log format. Stack trace lines should not cause that
-    // warning, so require a timestamp.
+    // Stack trace lines must not cause the warning about an unknown layout, so require a timestamp.
     const isGuessed = read.isGuessed && line.stamp !== undefined;
     return {
       ...read,
@@ -133,8 +110,7 @@ export class LineReader {
         ? findException(line.message)
         : undefined;
     const known = { line, entry, cause, isGuessed: false, below: undefined };
-    // If a pattern matched, the line is normally done. The exception is an error message in a line of unknown format.
-    // The code below then separates that message from the text around it, to find the time and server.
+    // A failure in an unknown layout must still be separated from the text around it, to find the time and server.
     if (entry && (line.certain || entry.kind !== "failure")) return known;
     if (line.certain) {
       const found = this.#messages.find(line.message, patterns, line.thread);
@@ -149,27 +125,16 @@ export class LineReader {
     return { ...known, ...found, line: { ...found.line, prefix, pod }, isGuessed: true };
   }
 
-  /**
-   * Checks whether the last line of a log may have been cut off. For example, "time out: 40" may be the start of
-   * "time out: 400".
-   *
-   * @param entry the parsed message, or undefined if no pattern matched; such a line always counts as possibly cut off
-   */
+  /** Whether a log's last line may be cut off: "time out: 40" may be the start of "time out: 400". */
   mayBeTruncated(line: Line, entry: Entry | undefined): boolean {
     if (!entry) return true;
-    // A process's exit message is often the last line, and copied logs often lack the final line break. Keep that
-    // message, at the risk of an incomplete exit code.
+    // Copied logs often end in the exit message without a line break. Keep it, at the risk of an incomplete code.
     if (entry.kind === "exit") return false;
     const longer = matchPatterns({ ...line, message: `${line.message}1` }, this.#patterns);
     return longer !== undefined && serializeEntry(longer) !== serializeEntry(entry);
   }
 
-  /**
-   * Returns the exception printed below a log line. If that exception has no message, returns its "Caused by" instead.
-   *
-   * @param prefix the log line's container or host name; lines with a different name are skipped
-   * @param isGuessed true if the log line's format is unknown
-   */
+  /** Returns the exception below a line, or its "Caused by" if it has no message. Skips lines with another `prefix`. */
   causeBelow(prefix: string, isGuessed: boolean, below: LineLookahead): string | undefined {
     let first: string | undefined;
     for (let count = 1; count <= maxLookaheadLines; count++) {
@@ -180,8 +145,7 @@ export class LineReader {
       if (known?.prefix === prefix) return known.cause;
       // Skip empty lines, and lines that have only a symbol or a log viewer's line number.
       if (/^\W*(?:\w|\d+)?\W*$/.test(text)) continue;
-      // Docker Compose mixes the lines of all containers. Skip lines whose container name is not `prefix`. Reading only
-      // the name is much faster than parsing the line.
+      // Docker Compose mixes the lines of all containers. Reading only the name is much faster than parsing the line.
       const name = isGuessed ? undefined : composePrefixOf(text);
       if (name !== undefined && name !== prefix) continue;
       const mayBeException = first !== undefined || /Exception|Error/.test(text);
@@ -202,15 +166,11 @@ export class LineReader {
     return first;
   }
 
-  /**
-   * Removes the container or host name from the start of a stack trace line. Returns undefined if that name is not
-   * `prefix`, because a different server then wrote the line.
-   */
+  /** Returns undefined if another server wrote the line. */
   #messageOf(text: string, prefix: string, isGuessed: boolean): string | undefined {
     const json = text.includes('{"') ? parseJsonLine(text) : undefined;
     if (json) return json.name === prefix ? parseLine(sanitizeLine(json.text)).message : undefined;
-    // Some log formats print the container or host name only on the first line of a message. So accept a stack trace
-    // line that has no name at all.
+    // Some layouts print the container or host name only on a message's first line.
     if (bareStackTraceLine.test(text)) return text.trim();
     if (isGuessed) return containsName(prefix, text) ? (findException(text) ?? text) : undefined;
     const line = parseLine(text);
@@ -230,17 +190,13 @@ function hasEscapedStackTrace(text: string): boolean {
   return (text.includes("\\n") || text.includes("#012")) && escapedStackTrace.test(text);
 }
 
-/** Checks whether `text` contains a server's name. If `name` has several words, only the first is needed. */
+/** If `name` has several words, only the first is needed. */
 function containsName(name: string, text: string): boolean {
   const [first = ""] = name.split(" ");
   const at = text.indexOf(first);
   return (at >= 0 && !/[\w]/.test(text[at + first.length] ?? "")) || first === "";
 }
 
-/**
- * Fills in a log line's missing fields, such as its time or thread, from a JSON object. Log collectors often store each
- * line inside such an object.
- */
 function mergeJsonFields(json: JsonLine, line: Line): Line {
   const stamp = line.stamp ? completeTimestamp(line.stamp, json.stamp) : json.stamp;
   const myid = line.myid ?? (json.myid ? parseSid(json.myid) : sidOfThread(json.thread));

@@ -7,20 +7,18 @@ import type { FoundLine } from "../scan/find-lines.ts";
 import { ByteTimestampParser, timestampLength } from "../scan/timestamp-bytes.ts";
 import type { ParsedLine } from "./line-parser.ts";
 
-/** Lines longer than this many bytes are not cached. */
 const maxLineLength = 1000;
 const cacheBytes = 256 << 10;
 /** The cache has 2^slotBits slots. A line's hash selects its slot, and each slot holds one line. */
 const slotBits = 12;
 
 interface CachedLine {
-  /** The offset of the line's bytes in the cache buffer. */
   readonly start: number;
   readonly length: number;
   /** The offset of the timestamp in the line, or the line's length if it has none. */
   readonly timeAt: number;
   readonly read: ParsedLine;
-  /** The text that follows the milliseconds in the log line's timestamp, such as "+08:00". Empty if there is none. */
+  /** What follows the milliseconds, such as "+08:00". */
   readonly zoneSuffix: string;
 }
 
@@ -28,19 +26,14 @@ export class LineCache {
   readonly #read: (line: FoundLine) => ParsedLine | undefined;
   readonly #time = new ByteTimestampParser();
   readonly #slots = new Array<CachedLine | undefined>(1 << slotBits).fill(undefined);
-  /**
-   * A log line is cached only when it is seen for the second time. To detect that, this array remembers the last hash
-   * that was looked up in each cache slot.
-   */
+  /** The last hash looked up in each slot. A line is cached only when it is seen for the second time. */
   readonly #hashes = new Int32Array(1 << slotBits);
   readonly #lineBytes = new DataView(new ArrayBuffer(cacheBytes));
   #filled = 0;
 
   /**
-   * Creates a cache of parsed log lines.
-   *
-   * @param read parses a line on a cache miss. It must return undefined for lines that cannot be cached: lines with
-   *   several log messages, and lines with characters outside printable ASCII.
+   * `read` parses a line on a miss. It must return undefined for a line with several messages or not in printable
+   * ASCII.
    */
   constructor(read: (line: FoundLine) => ParsedLine | undefined) {
     this.#read = read;
@@ -67,12 +60,7 @@ export class LineCache {
     return read;
   }
 
-  /**
-   * Checks that the timestamp found in a log line is its only one. Lines with several timestamps are not cached.
-   *
-   * If a line has two timestamps, the parser may derive the time zone from their difference. A cached result could then
-   * have the wrong time zone.
-   */
+  /** A line with two timestamps is not cached, because its time zone may be derived from their difference. */
   #isOnlyStamp(line: FoundLine, { line: { stamp, prefix, thread, message }, cause }: ParsedLine): boolean {
     const { at, local } = this.#time;
     if (!stamp?.at.startsWith(at) || stamp.local !== local) return false;
@@ -82,10 +70,7 @@ export class LineCache {
     return line.text().match(/\d:\d\d:\d\d/g)?.length === 1;
   }
 
-  /**
-   * Copies a line's bytes into the cache buffer and returns their offset there. If the buffer is full, the whole cache
-   * is cleared first.
-   */
+  /** Returns the offset of the copy. If the buffer is full, the whole cache is cleared first. */
   #storeBytes({ view, start, end }: FoundLine): number {
     if (this.#filled + end - start > cacheBytes) {
       this.#slots.fill(undefined);
@@ -104,7 +89,7 @@ export class LineCache {
     );
   }
 
-  /** Copies a cached log line with the latest parsed timestamp. Object spread would be several times slower. */
+  /** Object spread would be several times slower. */
   #withCurrentTime({ read: { line, entry, cause, isGuessed, below }, zoneSuffix }: CachedLine): ParsedLine {
     const { prefix, pod, myid, thread, message, headed, certain } = line;
     const { at, local } = this.#time;
@@ -114,8 +99,7 @@ export class LineCache {
 }
 
 /**
- * Checks whether two byte ranges are equal. For speed, it reads eight bytes at a time as one float. Floats compare
- * wrongly only for NaN and ±0, which printable ASCII bytes never form.
+ * Compares eight bytes at a time. Floats compare wrongly only for NaN and ±0, which printable ASCII bytes never form.
  */
 function isEqual(ascii: DataView, from: number, other: DataView, otherFrom: number, length: number): boolean {
   let at = 0;

@@ -5,17 +5,14 @@ import { KeywordIndex } from "../scan/keywords.ts";
 import { LineReader } from "./line-parser.ts";
 import { LineCache } from "./parsed-line-cache.ts";
 
-/** The lookup tables and caches for parsing log lines. All logs can share them. */
 export interface LineParser {
   readonly lines: LineReader;
   readonly patterns: KeywordIndex;
-  /** A cache of parsed log lines. It covers only printable ASCII lines that contain a single log message. */
   readonly cache: LineCache;
 }
 
 const parsers = new WeakMap<readonly Pattern[], LineParser>();
 
-/** Returns the parser for a list of patterns, and builds it on first use. */
 export function lineParserFor(all: readonly Pattern[]): LineParser {
   const parser = parsers.get(all) ?? buildParser(all);
   parsers.set(all, parser);

@@ -58,12 +58,9 @@ export interface ReadOptions {
   readonly warn: (warning: LogWarning) => void;
 }
 
-/**
- * The maximum number of log records that are buffered while their server is unknown. After that, the server is guessed
- * from the file name or container name.
- */
+/** After this many records of an unknown server, it is guessed from the file or container name. */
 const maxPendingRecords = 20_000;
-/** How many of a server's first log lines are remembered, to detect a file that contains the same log twice. */
+/** How many of a server's first lines are kept, to detect a file that contains the same log twice. */
 const maxRememberedLines = 50;
 
 /**
@@ -100,7 +97,7 @@ export async function* readLog(source: LogSource, options: ReadOptions): AsyncGe
   if (records.length > 0) yield records;
 }
 
-/** A parsed log line that is buffered because its server or time may not be known yet. */
+/** A parsed line whose server or time may not be known yet. */
 interface PendingRecord {
   readonly server: LoggingServer;
   readonly line: number;
@@ -109,19 +106,14 @@ interface PendingRecord {
   readonly cause: string | undefined;
 }
 
-/** The kinds of log message that can have an exception below them. */
 const kindsWithException: ReadonlySet<Entry["kind"]> = new Set(["left", "exit", "broken", "unreachable", "failure"]);
 
-/** The failure messages that normally have no timestamp, because they come from a script, the JVM or a stack trace. */
+/** These come from a script, the JVM or a stack trace, so they normally have no timestamp. */
 const untimedSignatures: ReadonlySet<string> = new Set(["caused-by", "script-failed", "no-jvm"]);
 
-/** The unparsed text of a log line, with functions that read the lines before and after it. */
 type RawLine = Pick<FoundLine, "text" | "ended" | "before" | "after" | "mayHaveException">;
 
-/**
- * Makes a log message appear to have no lines above or below it. One line can hold several messages. All but the last
- * get this object, so that only the last one gets the stack trace below the line.
- */
+/** If a line holds several messages, only the last one gets the stack trace below it. The others get this. */
 const noNeighbouringLines = {
   ended: true,
   before: () => undefined,
@@ -137,18 +129,13 @@ class LogReader {
   private readonly patterns: KeywordIndex;
   private readonly lines: LineReader;
   private readonly known: LineCache;
-  /** The parsed log records that `take` has not returned yet, in line order. */
   private held: PendingRecord[] = [];
   private found = 0;
   private dropped = 0;
-  /** The first line whose format is unknown: its number and timestamp, for a warning. */
   private firstUnknownLayout: { readonly number: number; readonly at: readonly string[] } | undefined;
   private readonly noTime: LineTime;
   private readonly warnings = new WarningCollector();
-  /**
-   * The places where the time in this log file jumps backwards. One file can hold the logs of several servers, so each
-   * entry names the server before the jump (`known`) and after it (`server`).
-   */
+  /** A file can hold several logs, so each jump names the server before it (`known`) and after it (`server`). */
   private readonly backwardJumps: { known: LoggingServer; server: LoggingServer; line: number; backMs: number }[] = [];
 
   /** @param numberOf maps a line number after `repairLog` to the line number in the original file */
@@ -173,7 +160,7 @@ class LogReader {
     if (this.held.length > maxPendingRecords) this.resolve();
   }
 
-  /** Parses the complete lines received so far. Called when a live log has no new data. */
+  /** Called when a live log has no new data. */
   pause(): void {
     this.scanner.pause();
   }
@@ -194,12 +181,7 @@ class LogReader {
     for (const warning of this.warnings.inOrder()) this.options.warn({ file: this.file, ...warning });
   }
 
-  /**
-   * Returns the log records parsed so far, and removes them from the buffer.
-   *
-   * It may take later lines to reveal which server wrote a record, or when. Such a record stays in the buffer, and so
-   * do all records after it.
-   */
+  /** A record whose server or time is still unknown stays in the buffer, and so do all records after it. */
   take(): LogRecord[] {
     const records: LogRecord[] = [];
     for (const { server, line, time, entry, cause } of this.held) {
@@ -230,8 +212,7 @@ class LogReader {
     }
     const text = found.text();
     if (text.includes("\ufffd")) this.warnings.count("not-utf8", number);
-    // For speed, try only the patterns whose keywords were found in the line. A non-ASCII line may be translated into
-    // English before matching, which changes its words. So try all patterns on such a line.
+    // A non-ASCII line may be translated before matching, which changes its keywords. So try all patterns on it.
     const patterns = found.isPlain() ? this.patterns.of(found.words) : undefined;
     const texts = this.lines.splitJoinedLines(sanitizeLine(text));
     for (const [at, one] of texts.entries()) {
@@ -244,7 +225,6 @@ class LogReader {
     const { text, ended } = found;
     const isScriptError = entry?.kind === "failure" && entry.signature === "script-failed";
     if (isScriptError && isShellErrorReply(found.before(), text())) return;
-    // Remember the first line with an unknown format, for a warning. Stack traces and script output do not count.
     if (isGuessed && !this.firstUnknownLayout && !isStackTraceLine(text()) && (entry || line.stamp))
       this.firstUnknownLayout = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
     const isDetachedException = !line.stamp && isInSortedExceptions(text(), found.after(1));
@@ -272,14 +252,12 @@ class LogReader {
       this.warnings.count(isMessagePrefix(line.message) ? "half-line" : "unknown-notification", number);
     }
     for (let count = 1; below && count <= maxLookaheadLines; count++) {
-      // Parse each line of a stack trace that is embedded in this log line. It may have known messages, such as "Caused
-      // by".
+      // An embedded stack trace may have known messages, such as "Caused by".
       const { entry: nestedEntry } = this.lines.read(sanitizeLine(below(count) ?? ""));
       if (nestedEntry) this.held.push({ server, line: number, time, entry: nestedEntry, cause: undefined });
     }
   }
 
-  /** Determines which server wrote a log line and when, and detects duplicated logs and backward clock jumps. */
   private findServerAndTime(line: Line, number: number, text: () => string): Pick<PendingRecord, "server" | "time"> {
     const known = this.attribution.serverOfLine(line);
     const isContinuation = known.hasHeaders && !line.headed;
@@ -304,15 +282,11 @@ class LogReader {
     return { server, time };
   }
 
-  /**
-   * Assigns a dummy server and the last known time to an exception line of unknown origin. This is needed if the user
-   * ran the log through the Unix `sort` command, which separates exceptions from their log messages.
-   */
+  /** For an exception that `sort` has separated from its message. */
   private placeholderServerAndTime(line: Line): Pick<PendingRecord, "server" | "time"> {
     return { server: this.attribution.placeholderServer(), time: this.attribution.serverOfLine(line).last };
   }
 
-  /** Warns once for each server whose own timestamps jump backwards. */
   private warnAboutClockJumps(): void {
     const warned = new Set<LoggingServer>();
     for (const { known, server, line, backMs } of this.backwardJumps) {
@@ -323,10 +297,7 @@ class LogReader {
     }
   }
 
-  /**
-   * Guesses which server wrote a log from the first vote in it, which is normally the server's own
-   * (FastLeaderElection.WorkerSender).
-   */
+  /** The first vote in a log is normally the server's own (FastLeaderElection.WorkerSender). */
   private ownVoteOf(server: LoggingServer): number | undefined {
     for (const { entry, server: other } of this.held) {
       if (resolveMergedServer(other) !== server || entry.kind !== "notification") continue;
@@ -336,10 +307,7 @@ class LogReader {
     return undefined;
   }
 
-  /**
-   * Guesses from file and container names which server wrote each buffered log record. Drops records whose server or
-   * time stays unknown.
-   */
+  /** Guesses the servers from file and container names. Drops records whose server or time stays unknown. */
   private resolve(): void {
     this.attribution.assignUnidentifiedLines();
     const pendingServers = new Set(this.held.map(({ server }) => resolveMergedServer(server)));
@@ -363,8 +331,7 @@ class LogReader {
         isGeneratedHeadingName(name) && !this.file.endsWith(name) ? [] : [name.replace(/^pod\/(.*)\.log$/, "$1")];
       if (sid !== undefined) this.warnings.add("assumed-server", undefined, sid, ...shown);
     }
-    // A record may still have no time, such as script output before the first timestamp. Give it the time of its
-    // server's next record.
+    // A record without a time, such as early script output, gets the time of its server's next record.
     const next = new Map<LoggingServer, LineTime>();
     for (const held of this.held.toReversed()) {
       const server = resolveMergedServer(held.server);
@@ -397,20 +364,12 @@ function resolveMergedServer(server: LoggingServer): LoggingServer {
 
 const exceptionName = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
 
-/**
- * Checks whether two consecutive lines both name a Java exception.
- *
- * In a normal log, an exception is followed by its stack frames. The Unix `sort` command instead puts all exception
- * lines next to each other.
- */
+/** An exception is normally followed by its frames, but `sort` puts all exception lines next to each other. */
 function isInSortedExceptions(text: string, next: string | undefined): boolean {
   return next !== undefined && exceptionName.test(next) && exceptionName.test(text.replace("Caused by: ", ""));
 }
 
-/**
- * Checks whether a log record is a "Caused by" line that a client could also have logged. That is any such line without
- * a ConfigException.
- */
+/** A client could also have logged any "Caused by" without a ConfigException. */
 function isGenericCausedBy({ entry }: PendingRecord): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;
   return !/ConfigException: /.test(entry.args["cause"] ?? "");

@@ -7,8 +7,7 @@ const firstBytes = [0xc2, 0xe2, 0xe3];
 const partialSpace = /\xc2$|\xe2\x80?$|\xe3\x80?$/;
 
 /**
- * Converts UTF-16 to UTF-8, and Unicode spaces to ASCII spaces, so that a log can be searched for ASCII keywords. The
- * Chinese encodings GBK and Big5 are compatible with ASCII, so they need no conversion.
+ * Converts UTF-16 to UTF-8, and Unicode spaces to ASCII. GBK and Big5 are compatible with ASCII, and stay as they are.
  */
 export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
@@ -33,10 +32,7 @@ export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): Asyn
   if (incompleteSpace !== "") yield Buffer.from(incompleteSpace, "latin1");
 }
 
-/**
- * Larger chunks are split to this size, in bytes. An archive may deliver a whole file as one chunk, which would make
- * detecting the log's format slow.
- */
+/** An archive may deliver a whole file as one chunk, which would make detecting the format slow. */
 const maxChunkBytes = 1 << 20;
 
 async function* splitLarge(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
@@ -46,9 +42,7 @@ async function* splitLarge(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Ui
   }
 }
 
-/**
- * Quickly checks whether a chunk contains a common Unicode space, so that most chunks can skip the slow replacement.
- */
+/** A quick check, so that most chunks skip the slow replacement. */
 function hasUnicodeSpace(chunk: Buffer): boolean {
   if (!firstBytes.some((byte) => chunk.includes(byte))) return false;
   return chunk.includes("\u00a0") || chunk.includes("\u3000") || chunk.includes("\u202f") || chunk.includes("\u2009");

@@ -1,18 +1,11 @@
-/** Repairs logs in which everything appears twice, for example because two log collectors wrote to the same file. */
 import { mapLines } from "./line-by-line.ts";
 
-/**
- * A log counts as duplicated only if at least this many lines appear twice. A few repeated lines are normal, because a
- * server can log the same text twice in one ms.
- */
+/** A few repeated lines are normal, because a server can log the same text twice in one ms. */
 const minPairs = 8;
 
 type StartsEntry = (line: string) => boolean;
 
-/**
- * Detects a log in which everything appears twice in a row. Returns "lines" if each line is doubled, and "entries" if
- * each message is doubled together with its stack trace. Returns undefined for a normal log.
- */
+/** Two collectors that write to one file double everything: each line, or each entry with its stack trace. */
 export function detectDuplication(lines: readonly string[], startsEntry: StartsEntry): "lines" | "entries" | undefined {
   if (arePairs(lines)) return "lines";
   const entries: string[] = [];
@@ -20,16 +13,14 @@ export function detectDuplication(lines: readonly string[], startsEntry: StartsE
     if (startsEntry(line) || entries.length === 0) entries.push(line);
     else entries.push(`${entries.pop()}\n${line}`);
   }
-  // Check whether each message appears twice in a row. Leave out the last message, because `lines` may end in the
-  // middle of its stack trace.
+  // Leave out the last entry, because `lines` may end in the middle of its stack trace.
   return arePairs(entries.slice(0, -1)) ? "entries" : undefined;
 }
 
 function arePairs(texts: readonly string[]): boolean {
   let [pairs, others] = [0, 0];
   for (let at = 0; at < texts.length; at++) {
-    // Count a text that appears exactly twice in a row. Three or more copies probably come from the server itself, not
-    // from a duplicated log.
+    // Three or more copies probably come from the server itself.
     if (texts[at] === texts[at + 1] && texts[at] !== texts[at + 2]) {
       pairs++;
       at++;
@@ -44,8 +35,7 @@ export function removeDuplicatedLines(
   which: "lines" | "entries",
   startsEntry: StartsEntry,
 ): AsyncGenerator<Uint8Array> {
-  // This log contains every message twice in a row. `entry` holds the lines of the first copy, so that the second copy
-  // can be recognized and removed.
+  // The lines of the first copy.
   let entry: string[] = [];
   let repeatedCount = 0;
   const take = (line: string): string => {

@@ -1,7 +1,6 @@
-/** Handles the output of `grep -A`, `-B` or `-C`: matching lines with context, and "--" where lines are omitted. */
 import { mapLines } from "./line-by-line.ts";
 
-/** Checks whether the lines are the output of `grep -A`, `-B` or `-C`, in which "--" marks omitted lines. */
+/** In the output of `grep -A`, `-B` or `-C`, "--" marks omitted lines. */
 export function isGrepExcerpt(lines: readonly string[]): boolean {
   return lines.includes("--");
 }
@@ -9,10 +8,7 @@ export function isGrepExcerpt(lines: readonly string[]): boolean {
 /** Matches grep's prefix on a context line: "zk1.log-12-", "zk1.log-" or "12-". */
 const contextPrefix = /^(?:(\S*?\.(?:log|out|txt)(?:\.\d+)?)-(?:(\d+)-)?|(\d+)-(?=\d{4}-\d\d-|\D))/;
 
-/**
- * Gives all lines of grep's output the same kind of prefix: "zk1.log-12-" (a context line) becomes "zk1.log:12:" (as on
- * a matching line). The "--" separators become empty lines.
- */
+/** Turns "zk1.log-12-" (a context line) into "zk1.log:12:" (as on a matching line), and "--" into an empty line. */
 export function normalizeGrepPrefixes(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const take = (line: string): string => {
     if (line === "--" || line === "--\r") return "\n";

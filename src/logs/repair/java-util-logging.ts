@@ -1,36 +1,23 @@
-/**
- * Joins the two lines that java.util.logging writes for each message. The first line has the time, class and method.
- * The second has the level and the message.
- */
-
 import { detectChineseEncoding } from "../../text/detect-encoding.ts";
 import { mapLines } from "./line-by-line.ts";
 
-/** Matches the first line of a java.util.logging entry, which ends with a class and a method and has no level. */
+/** java.util.logging writes two lines per entry. The first has the time, class and method. */
 const heading = /\d:\d\d:\d\d\b.* (?:[\w$]+\.)+[A-Z][\w$]* [\w$<>]+$/;
-/** Matches the start of the second line of a java.util.logging entry: a level such as "INFO: ", in any language. */
+/** The second starts with a level such as "INFO: ", in any language. */
 const levelPrefix = /^([^\s:[\]()]{2,40}) ?: (?=\S)/;
 
-/**
- * Patterns for the log levels INFO, WARNING and SEVERE, as JDKs print them in English, German, French, Spanish,
- * Italian, Chinese, Japanese and Korean.
- */
+/** As JDKs print them in English, German, French, Spanish, Italian, Chinese, Japanese and Korean. */
 const levels: readonly (readonly [string, RegExp])[] = [
   ["INFO", /^(?:INFO|信息|資訊|情報|정보)/],
   ["WARNING", /^(?:WARN|AVERT|ADVERT|AVVERT|警告|경고)/],
   ["SEVERE", /^(?:SEVERE|SCHWER|GRAVE|严重|嚴重|重大|심각)/],
 ];
 
-/** Checks whether the lines contain a two-line java.util.logging entry. */
 export function isJavaUtilLogging(lines: readonly string[]): boolean {
   return lines.some((line, at) => joinedLine(line, lines[at + 1] ?? "") !== undefined);
 }
 
-/**
- * Joins the two lines of each java.util.logging entry. The first line becomes empty, to keep the line numbers.
- *
- * @param chunks the input; each is consumed before the next is requested
- */
+/** The first line of each entry becomes empty, to keep the line numbers. */
 export function joinTwoLineEntries(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let above: string | undefined;
   const take = (line: string): string => {
@@ -47,10 +34,7 @@ function stripCarriageReturn(line: string): string {
   return line.replace(/\r$/, "");
 }
 
-/**
- * Joins two lines if they form a java.util.logging entry, and otherwise returns undefined. A shared prefix, such as a
- * container name, is kept only once.
- */
+/** Returns undefined unless the two lines form an entry. A shared prefix, such as a container name, is kept once. */
 function joinedLine(first: string, second: string): string | undefined {
   let common = 0;
   while (common < second.length && first[common] === second[common]) common++;
@@ -60,11 +44,7 @@ function joinedLine(first: string, second: string): string | undefined {
   return `${stripCarriageReturn(first)} ${levelOf(rawLevel)}: ${own.slice(front.length)}`;
 }
 
-/**
- * Translates a log level, such as 警告, into English.
- *
- * @param rawLevel the level's raw bytes, as a Latin-1 string
- */
+/** Translates a level such as 警告, given as raw bytes in a Latin-1 string. */
 function levelOf(rawLevel: string): string {
   const bytes = Buffer.from(rawLevel, "latin1");
   const name = new TextDecoder(detectLevelEncoding(bytes)).decode(bytes);

@@ -1,9 +1,6 @@
 /**
- * Transforms a log line by line. The bytes are decoded as Latin-1, so any encoding passes through unchanged.
- *
- * @param chunks the input. An empty chunk means that a live log has no new data yet.
- * @param transform called for each input line; returns the text to output, including its line breaks
- * @param flush called at the end of the log; returns any text that `transform` has buffered but not yet output
+ * Lines are decoded as Latin-1, so any encoding passes through. An empty chunk means that a live log has no new data.
+ * `transform` returns the output with its line breaks, and `flush` returns what it still holds at the end.
  */
 export async function* mapLines(
   chunks: AsyncIterable<Uint8Array>,

@@ -1,17 +1,9 @@
-/**
- * Repairs log messages that were wrapped onto several lines, without knowing the wrap width. A short excerpt has too
- * few lines to show that width. So this module tries joining lines, and keeps the result if it is a known message.
- */
 import { mapLines } from "./line-by-line.ts";
 
-/** A log line with fewer characters than this is assumed not to be wrapped. */
+/** A shorter line is assumed not to be wrapped. */
 const minLength = 40;
-/**
- * If two log lines share this many leading characters, they are separate messages and are not joined. The shared text
- * is usually a container name or a date.
- */
+/** Lines that share this many leading characters, usually a container name or a date, are separate messages. */
 const nameLength = 8;
-/** The maximum number of line breaks that are removed to restore one wrapped log line. */
 const maxBreaks = 4;
 
 const exception = /^(?:Caused by: )?(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error): /;
@@ -20,22 +12,16 @@ const headerOnly = /\d:\d\d:\d\d.*(?:-|@\d+\]|\b(?:TRACE|DEBUG|INFO|WARN|ERROR))
 const level = /\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
-/**
- * Parses a log line and returns its meaning as a string. Two lines that mean the same give equal strings. Returns
- * undefined if the message is not recognized.
- */
+/** Lines that mean the same give equal strings. An unknown message gives undefined. */
 export type LineInterpreter = (line: string) => string | undefined;
 
-/** Functions that classify log lines, used to detect a line that continues a wrapped log message. */
 export interface LineClassifier {
   /** True if the line starts a log message or is part of a stack trace, so it does not continue a wrapped line. */
   readonly startsOwnLine: (line: string) => boolean;
   readonly meaningOf: LineInterpreter;
 }
 
-/** Checks whether any log line needs to be joined with the lines below it. */
 export function hasBrokenLines(lines: readonly string[], classifier: LineClassifier): boolean {
-  // Run the cheap check first, because most lines are not wrapped.
   return lines.some(
     (_, at) =>
       !classifier.startsOwnLine(lines[at + 1] ?? "") &&
@@ -43,7 +29,10 @@ export function hasBrokenLines(lines: readonly string[], classifier: LineClassif
   );
 }
 
-/** Rejoins wrapped log lines, and adds empty lines so that the line numbers do not change. */
+/**
+ * A short excerpt does not show its wrap width. So this tries joining lines, and keeps the result if it is a known
+ * message.
+ */
 export function rejoinBrokenLines(
   chunks: AsyncIterable<Uint8Array>,
   classifier: LineClassifier,
@@ -76,20 +65,16 @@ function countContinuations(
   [line = "", ...below]: readonly string[],
   { startsOwnLine, meaningOf }: LineClassifier,
 ): number {
-  // Take the first characters of the line, usually a container name or a date. A later line that starts the same way is
-  // a new log message.
   const name = line.slice(0, nameLength);
   const end = below.findIndex((next) => !/^\S/.test(next) || next.startsWith(name) || startsOwnLine(next));
   if (line.length < minLength || end === 0 || below.length === 0) return 0;
   const maxJoined = Math.min(end < 0 ? below.length : end, maxBreaks);
   const next = below[0] ?? "";
-  // The text of an exception can span several lines. If a stack frame follows, join all lines before that frame.
-  // Otherwise it is unclear where the text ends, so join at most one line.
+  // An exception's text can span several lines. Unless a frame shows where it ends, join at most one.
   if (exception.test(line))
     return frame.test(below[maxJoined] ?? "") ? maxJoined : Number(/^[a-z\d]/.test(next) && !level.test(next));
   const meaning = meaningOf(line);
-  // A line that already parses as a known message is probably complete. Do not append the next line unless it looks
-  // like the rest of this message.
+  // A known message is probably complete, unless the next line looks like its rest.
   if (meaning !== undefined && (!startsOwnLine(line) || /^(?:[A-Z]|\d+$)/.test(next))) return 0;
   for (let breaks = 1; breaks <= maxJoined; breaks++) {
     if (meaningOf(below[breaks - 1] ?? "") !== undefined && !headerOnly.test(line)) return 0;

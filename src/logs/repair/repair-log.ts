@@ -1,8 +1,3 @@
-/**
- * Detects and repairs logs that were changed after the server wrote them: exported, wrapped, duplicated, sorted newest
- * first, or written with two lines per message.
- */
-
 import { InputError } from "../../errors/input-error.ts";
 import { parsePromptCommand } from "../../text/detect-shell-prompt.ts";
 import { csvToJsonLines, detectSeparator } from "../exports/csv.ts";
@@ -20,14 +15,13 @@ import { findTruncatedDates, restoreTruncatedDates } from "./truncated-dates.ts"
 import { hasSplitHeaders, joinSplitHeaders } from "./two-line-entries.ts";
 import { detectWrapWidth, unwrapLines } from "./word-wrapped-lines.ts";
 
-/** How many lines at the start of a log are examined to decide which repairs it needs. */
+/** How many lines at the start of a log decide which repairs it needs. */
 const maxLines = 400;
-/** Terminals are assumed to be at least this many columns wide. */
+/** The narrowest terminal, in columns. */
 const minWidth = 40;
-/** The size limit for a log that has its newest line first, in bytes. Such a log must be reversed in memory. */
+/** A log that has its newest line first must be reversed in memory. */
 export const maxReversedBytes = 256 << 20;
 
-/** A log with its lines restored to the form in which the server wrote them. */
 export interface RepairedLog {
   readonly chunks: AsyncIterable<Uint8Array>;
   /** Maps a line number in the repaired log to its number in the original file. */
@@ -37,11 +31,8 @@ export interface RepairedLog {
 }
 
 /**
- * Undoes the changes made to a log after it was written, such as exporting, wrapping or reversing it. The changes are
- * detected in the first chunk.
- *
- * @param chunks the input; each is consumed before the next is requested
- * @param file the file name for error messages
+ * Undoes what happened to a log after it was written: exporting, wrapping, duplicating or reversing. The changes are
+ * detected in the first chunk. Each chunk is consumed before the next is requested.
  * @throws InputError if the log has the newest line first and is too large to reverse
  */
 export async function repairLog(
@@ -62,7 +53,6 @@ export async function repairLog(
     : repairLines(all, meaningOf, file);
 }
 
-/** Repairs a plain text log, as opposed to a CSV, YAML or JSON export. */
 async function repairLines(
   chunks: AsyncIterable<Uint8Array>,
   meaningOf: LineInterpreter,
@@ -84,10 +74,7 @@ async function repairLines(
   return { chunks: hasServerHeadings(head) ? normalizeServerHeadings(whole) : whole, numberOf: (line) => line };
 }
 
-/**
- * Joins the pieces of log lines that were wrapped or split. An empty line replaces each piece that is moved, so later
- * lines keep their line numbers.
- */
+/** An empty line replaces each piece that is moved, so later lines keep their numbers. */
 function rejoinLines(
   all: AsyncGenerator<Uint8Array>,
   head: readonly string[],
@@ -105,7 +92,6 @@ function rejoinLines(
     : all;
 }
 
-/** Converts a log that was exported as CSV, YAML or JSON into plain lines, then repairs those lines. */
 async function repairExport(
   chunks: AsyncIterable<Uint8Array>,
   meaningOf: LineInterpreter,
@@ -131,7 +117,7 @@ async function* prependChunk(first: Uint8Array, rest: AsyncIterator<Uint8Array>)
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }
 
-/** Decodes bytes as Latin-1, one character per byte. This loses no bytes, whatever the log's real encoding is. */
+/** One character per byte, which loses nothing, whatever the real encoding is. */
 function latin1(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
 }
@@ -143,7 +129,6 @@ function linesOf(text: string): string[] {
   return lines.map((line) => line.replace(/\r$/, ""));
 }
 
-/** Only this many characters at the start of a log line are searched for its timestamp. */
 const timestampSearchLength = 120;
 const stackTraceLine =
   /^\s*(?:at [\w$./@-]+\(|\.\.\. \d|Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
@@ -168,10 +153,7 @@ function startsOwnLine(line: string): boolean {
   );
 }
 
-/**
- * Returns the width at which a terminal wrapped the log, or undefined if it is not wrapped. In a wrapped log, many
- * lines have exactly the same maximum length and continue on the next line.
- */
+/** If a terminal wrapped the log, many lines have the same maximum length and continue on the next line. */
 function detectTerminalWidth(lines: readonly string[], isWhole: (line: string) => boolean): number | undefined {
   const width = Math.max(0, ...lines.slice(Math.max(0, lines.findIndex(startsEntry))).map((line) => line.length));
   const full = [...lines.keys()].filter((at) => lines[at]?.length === width && at + 1 < lines.length);
@@ -181,10 +163,6 @@ function detectTerminalWidth(lines: readonly string[], isWhole: (line: string) =
   return continued.length * 5 >= full.length * 4 && unrecognized.length * 2 > continued.length ? width : undefined;
 }
 
-/**
- * Rejoins lines that a terminal wrapped at `width` columns. Adds an empty line for each removed line break, so that
- * line numbers do not change.
- */
 async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number): AsyncGenerator<Uint8Array> {
   let rest = "";
   let [line, breaks, fillsWidth] = ["", 0, false];
@@ -206,18 +184,13 @@ async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number):
   yield Buffer.from(`${last}${line}${"\n".repeat(rest === "" ? breaks : breaks - 1)}`, "latin1");
 }
 
-/**
- * Some log viewers list the newest line first. To count as such a log, the timestamps must decrease at least this many
- * times. Fewer decreases may just be clock changes.
- */
+/** Some log viewers list the newest line first. Fewer backward steps than this may just be clock changes. */
 const minBackwardSteps = 4;
 
-/** Checks whether the timestamps mostly decrease from line to line. */
 function isNewestFirst(lines: readonly string[]): boolean {
   let [backwardSteps, forwardSteps, last] = [0, 0, Number.NaN];
   for (const [at, line] of lines.entries()) {
-    // A newest-first log needs at least ten backward steps in time for each forward step. Stop early if too few lines
-    // are left to reach that ratio.
+    // Stop early if too few lines are left to reach ten backward steps for each forward step.
     if (forwardSteps * 10 > backwardSteps + lines.length - at) return false;
     const stamp = findTimestamps(line.slice(0, timestampSearchLength))[0]?.stamp;
     if (!stamp) continue;
@@ -252,10 +225,7 @@ async function* linesToChunks(lines: readonly string[]): AsyncGenerator<Uint8Arr
 const exceptionLine = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
 const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
-/**
- * Takes a log that has its newest message first, and returns its line indexes in chronological order. Each stack trace
- * stays below its message.
- */
+/** Each stack trace stays below its message. */
 function chronologicalLineOrder(lines: readonly string[]): number[] {
   const begins = lines.map(startsEntry);
   const all = [...lines.keys()].reverse();
@@ -272,8 +242,7 @@ function chronologicalLineOrder(lines: readonly string[]): number[] {
 function isReversedByLine(lines: readonly string[], begins: readonly boolean[]): boolean {
   if (!begins[0]) return true;
   if (!begins.at(-1)) return false;
-  // Normally, the "at ..." lines of a stack trace come below the exception's name. If they are missing there, the stack
-  // trace is upside down.
+  // The "at ..." lines normally come below the exception's name.
   const exceptionIndex = lines.findIndex((line, at) => begins[at] === false && exceptionLine.test(line));
   return exceptionIndex >= 0 && !frame.test(lines[exceptionIndex + 1] ?? "");
 }

@@ -1,11 +1,8 @@
-/**
- * Finds headings such as "zk1:" in a file that contains the logs of several servers. People write such headings in bug
- * reports, to show which server wrote the log below.
- */
+/** In bug reports, people write a heading such as "zk1:" above each server's log. */
 
 import { mapLines } from "./line-by-line.ts";
 
-/** Matches a server name, such as "zk1" or "Server 2", in a heading line above a pasted log. */
+/** A server name such as "zk1" or "Server 2". */
 const name =
   /(?<![a-z\d])(?:[\w.-]*-)?(?:zookeeper|zoo|zk|server|node|host|myid)[-_. #]{0,2}(\d{1,3})(?![\d]|\.\d)[\w.-]*|(?:节点|服务器|機器|机器) ?(\d{1,3})/gi;
 /** Matches the words allowed around the server name in a heading such as "Here are the logs of zk1:". */
@@ -18,39 +15,30 @@ const logCommand = /\b(?:kubectl|oc|docker|podman)\b.*? logs\b.*|^\[?[\w.-]+@[\w
 /** Matches the options of kubectl and docker that take a value. */
 const optionWithValue =
   /^(?:-[ncl]|--(?:namespace|container|selector|context|kubeconfig|tail|since|since-time|until))$/;
-/** The maximum length of a heading line, such as "zk1 log:", above a pasted log. */
 const maxHeadingLength = 120;
-/** The maximum number of empty lines and Markdown fences between a heading such as "zk1:" and the log below it. */
+/** The most empty lines and Markdown fences between a heading and its log. */
 const maxLinesAfterHeading = 20;
 
 /** Matches a log line, or the output of zkServer.sh that precedes a log. */
 const logLine = /\d:\d\d:\d\d|\b(?:INFO|WARN|ERROR|DEBUG)\b|^(?:ZooKeeper JMX enabled|JMX enabled|Using config: )/;
 const blankOrFence = /^\s*(?:```.*|~~~.*|\{(?:code|noformat).*\}|<\/?(?:pre|code|details|summary).*>)?\s*$/;
 
-/** Checks whether the text around a server name has only filler words and punctuation, as in "Logs of zk1:". */
 export function isHeadingDecoration(text: string): boolean {
   return fillerWords.test(text);
 }
 
-/**
- * Returns the server name if the line is a heading such as "zk1:" above a pasted log.
- *
- * @param bytes the line's raw UTF-8 bytes, as a Latin-1 string
- */
+/** `bytes` is UTF-8 in a Latin-1 string. */
 function parseUndecodedHeading(bytes: string): string | undefined {
   return bytes.length > maxHeadingLength
     ? undefined
     : parseServerHeading(Buffer.from(bytes, "latin1").toString("utf8"));
 }
 
-/**
- * Returns the server name from a heading above a pasted log, or undefined if the line is not a heading. For example,
- * "zk1:" gives "zk1", and `kubectl logs zk-0` gives "pod/zk-0".
- */
+/** "zk1:" gives "zk1", and `kubectl logs zk-0` gives "pod/zk-0". Undefined if the line is not a heading. */
 export function parseServerHeading(line: string): string | undefined {
   if (line.length > maxHeadingLength || logLine.test(line) || line.startsWith("[pod/")) return undefined;
   const command = logCommand.exec(line)?.[0];
-  // Remove shell variables such as `$NAMESPACE` from the command, because they are not part of the server's name.
+  // Shell variables such as `$NAMESPACE` are not part of the name.
   const text = command?.replace(/\$(?:\w+|\{\w+\})-?/g, "") ?? line;
   const found = [...text.matchAll(name)];
   const [first] = found;
@@ -58,7 +46,7 @@ export function parseServerHeading(line: string): string | undefined {
   if (!first || found.length > 1) return undefined;
   if (command === undefined && !isHeadingDecoration(text.replace(first[0], ""))) return undefined;
   const safeName = fileSafeName.exec(first[0])?.[0];
-  // If the heading above a pasted log has only a server number, as in "Server 2", name the log "myid-2".
+  // "Server 2" gives "myid-2".
   return safeName === undefined
     ? `myid-${first[1] ?? first[2]}`
     : `${/^(?:kubectl|oc)\b/.test(text) ? "pod/" : ""}${safeName}`;
@@ -75,10 +63,7 @@ function containerOf(command: string): string | undefined {
     : `${/^(?:kubectl|oc)$/.test(tool) ? "pod/" : ""}${pod}`;
 }
 
-/**
- * Checks whether the text has a heading that names a server, such as "zk1:", followed by a log line. `lines` holds raw
- * bytes as Latin-1 strings.
- */
+/** `lines` holds raw bytes as Latin-1 strings. */
 export function hasServerHeadings(lines: readonly string[]): boolean {
   return lines.some((line, at) => {
     if (parseUndecodedHeading(line) === undefined) return false;
@@ -87,17 +72,12 @@ export function hasServerHeadings(lines: readonly string[]): boolean {
   });
 }
 
-/** Checks for a file name such as "myid-2.log". This tool invents that name for a log pasted below "Server 2". */
+/** "myid-2.log" is the name invented for a log below "Server 2". */
 export function isGeneratedHeadingName(name: string): boolean {
   return /^myid-\d{1,3}\.log$/.test(name);
 }
 
-/**
- * Rewrites each heading above a pasted log: "zk1:" becomes `==> zk1.log <==`. This is the heading format of `tail`,
- * which the log reader understands.
- *
- * @param chunks the input; each is consumed before the next is requested
- */
+/** Rewrites "zk1:" as `==> zk1.log <==`, the heading of `tail`, which the log reader understands. */
 export function normalizeServerHeadings(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let title: string | undefined;
   let held: string[] = [];

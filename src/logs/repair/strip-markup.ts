@@ -1,7 +1,3 @@
-/**
- * Removes colour codes, HTML, email quote markers and other markup from a copied log. Such markup would keep log
- * messages from being recognized.
- */
 import { withMinFirstChunk } from "../../text/detect-encoding.ts";
 import { mapLines } from "./line-by-line.ts";
 
@@ -11,10 +7,7 @@ const code = "(?:0?[01247]|[349]\\d|10[0-7])(?:;\\d{1,3})*";
 const colour = `${escapeForms}\\[(?:${code})?[mK]|\\[${code}m`;
 const tag = "</?(?:br|p|div|span|code|pre|li|td|tr|b|i|font|mark|em|strong)\\b[^<>]*>";
 
-/**
- * Maps HTML entities and typographic characters to plain ASCII. The log is searched as raw bytes, so a character such
- * as a curly quote is listed as its three UTF-8 bytes.
- */
+/** The log is searched as raw bytes, so a typographic character is listed as its three UTF-8 bytes. */
 const replacements: Readonly<Record<string, string>> = {
   "&lt;": "<",
   "&gt;": ">",
@@ -38,33 +31,25 @@ const replaceableCharacters = Object.keys(replacements).join("|");
 /** For each kind of markup: a pattern that detects it, and a pattern for the text to remove or replace. */
 const markupKinds: readonly (readonly [sign: RegExp, marks: string])[] = [
   [new RegExp(`(?!\\x1b)${escapeForms}\\[0?m|(?<!\\x1b)\\[0(?:;39)?m`), colour],
-  // Remove the timestamp columns that `aws logs get-log-events --output text` adds around each log line.
+  // The timestamp columns of `aws logs get-log-events --output text`.
   [/^EVENTS\t\d+\t/m, "^EVENTS\\t(?:\\d+\\t)+|\\t\\d{13}(?=\\r?$)"],
-  // Remove the ">" markers from a log that is quoted in an email.
+  // The ">" markers of a quotation in an email.
   [/^(?:> ?)+(?=[^>]).*\d:\d\d:\d\d/m, "^(?:> ?)+"],
   [/<br ?\/?>\r?$|<\/(?:p|div|span|li|td)>\r?$/m, tag],
   [new RegExp(replaceableCharacters), replaceableCharacters],
-  // A text editor can leave double spaces where it joined lines. Reduce them to one space.
-  // The detection skips double spaces before "id" and "for", because ZooKeeper itself writes those.
+  // Double spaces where an editor joined lines. ZooKeeper itself writes them before "id" and "for".
   [/[a-z,] {2}(?!id\b|for\b)[a-z(]|\] - {2}[A-Z]/, "(?<=\\S) +(?= \\S)"],
 ];
 
-/** How many bytes at the start of a log are examined for markup. */
 const headLength = 32 << 10;
 
-/**
- * The terminal escape sequence that `grep --color` prints around each match. It can land in the middle of a log
- * message, which is then not recognized. So colours are removed from logs that contain this sequence.
- */
+/** `grep --color` prints this around each match, which can be in the middle of a message. */
 const grepHighlightEnd = "\x1b[K";
 
-/** Matches a line number added by an editor or `cat -n`. */
+/** A line number added by an editor or `cat -n`. */
 const numbered = /^ *(\d{1,6})(?:\t|[:.|] ?| {2,})/;
 
-/**
- * Detects whether every line starts with a line number or with indentation. Returns a list with one regular expression
- * that matches this prefix, or an empty list if there is no such prefix.
- */
+/** Returns a pattern for the line number or indentation that every line starts with, or an empty list. */
 function detectLinePrefix(head: string): string[] {
   // Leave out the last line, which may be incomplete.
   const lines = head
@@ -78,10 +63,6 @@ function detectLinePrefix(head: string): string[] {
   return lines.length > 1 && indent > 0 ? [`^ {${indent}}`] : [];
 }
 
-/**
- * Detects markup, such as colour codes or HTML, in the first bytes of a log. Returns a pattern that matches this
- * markup, or undefined if there is none.
- */
 function detectMarkup(begin: Uint8Array): RegExp | undefined {
   const bytes = Buffer.from(begin.buffer, begin.byteOffset, begin.length);
   const head = bytes.toString("latin1", 0, headLength);
@@ -106,7 +87,9 @@ function removeMarkup(line: string, marks: RegExp): string {
   return line.replace(marks, (mark) => replacements[mark] ?? "");
 }
 
-/** Removes markup, such as colour codes or HTML, from a log. Each chunk is consumed before the next is requested. */
+/**
+ * Removes colour codes, HTML and other markup from a copied log. Each chunk is consumed before the next is requested.
+ */
 export async function* stripMarkup(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const rest = withMinFirstChunk(chunks, headLength)[Symbol.asyncIterator]();
   const first = await rest.next();

@@ -1,16 +1,12 @@
-/** Repairs log lines that lost the start of their date when they were copied: "26-11-22" becomes "2026-11-22". */
 import { mapLines } from "./line-by-line.ts";
 
 /** Matches a line that starts with a complete date, year first or year last, followed by a time. */
 const completeDate = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
 const truncatedDate = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
-/**
- * If a log line has lost the start of its date, the missing digits are copied from the next line with a full date. This
- * limits how many lines are searched for one.
- */
+/** How many lines are searched for a complete date to copy the missing digits from. */
 const maxLinesToDate = 50;
 
-/** Finds lines that have lost the start of their date. Maps each such line's index to the missing characters. */
+/** Finds lines that lost the start of their date in copying, as in "26-11-22". Maps each index to the missing text. */
 export function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number, string> {
   const missing = new Map<number, string>();
   for (const [at, line] of lines.entries()) {

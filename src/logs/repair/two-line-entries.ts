@@ -1,14 +1,8 @@
-/** Repairs logs that use two lines per message: a header with the timestamp, and the message below it. */
 import { mapLines } from "./line-by-line.ts";
 
 const minSplitEntries = 3;
 
-/**
- * Checks whether a log writes each header (time, level, thread) on its own line, with the message on the next line.
- *
- * @param startsEntry checks whether a line has a timestamp
- * @param isKnownMessage checks whether a line is a recognized message on its own
- */
+/** Whether each header (time, level, thread) has its own line, with the message on the next line. */
 export function hasSplitHeaders(
   lines: readonly string[],
   startsEntry: (line: string) => boolean,
@@ -22,10 +16,7 @@ export function hasSplitHeaders(
   return recognized.length >= minSplitEntries && !recognized.some((at) => isKnownMessage(lines[at] ?? ""));
 }
 
-/**
- * Joins each line that has only a log header (time, level, thread) with the message on the next line. The header's line
- * becomes empty, to keep the line numbers.
- */
+/** The header's line becomes empty, to keep the line numbers. */
 export function joinSplitHeaders(
   chunks: AsyncIterable<Uint8Array>,
   startsEntry: (line: string) => boolean,
@@ -40,7 +31,6 @@ export function joinSplitHeaders(
   return mapLines(chunks, take, () => above ?? "");
 }
 
-/** Removes a prefix, such as a container name, from a log line if the preceding `header` line has the same prefix. */
 function stripSharedPrefix(header: string, line: string): string {
   let common = 0;
   while (common < line.length && header[common] === line[common]) common++;

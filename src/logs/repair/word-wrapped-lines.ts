@@ -1,18 +1,14 @@
-/** Rejoins lines that an email program or a web page has word-wrapped to a fixed width. */
 import { mapLines } from "./line-by-line.ts";
 
-/** The smallest wrap width that is detected, in columns. */
 const minWidth = 50;
 const minWrappedLines = 3;
 
-/** True if the line starts a log message or is part of a stack trace, so it does not continue a wrapped line. */
 export type StartsOwnLine = (line: string) => boolean;
 
 function stripCarriageReturn(line: string): string {
   return line.replace(/\r$/, "");
 }
 
-/** Returns how long `line` would be if the first word of `next` were added to it. */
 function lengthWithNextWord(line: string, next: string): number {
   return line.length + 1 + next.search(/\s|$/);
 }
@@ -21,21 +17,16 @@ function firstWord(line: string): string {
   return line.slice(0, Math.max(0, line.search(/\s|$/)));
 }
 
-/**
- * Returns the width at which a log was word-wrapped, or undefined if it was not. In such a log, lines break exactly
- * where the next word would not fit.
- */
+/** In a word-wrapped log, lines break exactly where the next word would not fit. Undefined for any other log. */
 export function detectWrapWidth(lines: readonly string[], startsOwnLine: StartsOwnLine): number | undefined {
   const broken = lines.flatMap((line, at) => {
     const next = lines[at + 1] ?? "";
     return line.length >= minWidth / 2 && /^\S/.test(next) && !startsOwnLine(next) ? [[line, next] as const] : [];
   });
-  // The longest line gives the wrap width. Leave out lines that are a single word, because a word is never split and so
-  // can be longer than the width.
+  // A single word is never split, so it can be longer than the width.
   const multiWordLines = broken.filter(([line]) => line.includes(" "));
   const width = Math.max(0, ...multiWordLines.map(([line]) => line.length));
-  // Separate log messages often begin alike, for example with the date, but the pieces of a wrapped line rarely do. So
-  // the log is not wrapped if most of these line pairs share their first word.
+  // Separate messages often begin alike, for example with the date, but the pieces of a wrapped line rarely do.
   if (broken.filter(([line, next]) => firstWord(line) === firstWord(next)).length * 2 > broken.length) return undefined;
   const isText =
     multiWordLines.length * 3 >= broken.length && !broken.some((both) => /[^\P{Cc}\t\x80-\x9f]/u.test(both.join("")));
@@ -44,7 +35,6 @@ export function detectWrapWidth(lines: readonly string[], startsOwnLine: StartsO
   return broken.filter(isFull).length * 20 >= broken.length * 19 ? width : undefined;
 }
 
-/** Rejoins word-wrapped lines. Adds an empty line for each removed line break, so that line numbers do not change. */
 export function unwrapLines(
   chunks: AsyncIterable<Uint8Array>,
   width: number,

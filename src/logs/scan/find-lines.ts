@@ -3,58 +3,42 @@ import { shortenLongRuns } from "../model/long-words.ts";
 import { createKeywordSearch, type KeywordSearch, sharedKeywordSearch } from "./keyword-search.ts";
 
 const maxBufferBytes = 2 << 20;
-/** How many bytes of a log are buffered before the scanner starts searching them for known messages. */
 const firstScanBytes = 1 << 20;
-/**
- * How many new bytes of a log are searched for known messages at a time. A small size is faster: the bytes fit in the
- * CPU cache, and the parsed lines are freed sooner.
- */
+/** How many new bytes are searched at a time. A small size fits in the CPU cache, and frees parsed lines sooner. */
 export const chunkBytes = 256 << 10;
-/**
- * How many bytes at the start of a log are used to tune the text search. The search looks for the part of each keyword
- * that is rarest in this sample, which gives fewer false matches.
- */
+/** The search looks for the part of each keyword that is rarest in this much of the log's start. */
 const sampleBytes = 64 << 10;
 /** Lines are truncated after this many bytes. */
 export const maxLineBytes = 64 << 10;
-/** The maximum number of lines that are read below a recognized log line, to find its stack trace. */
+/** How many lines below a recognized line are read to find its stack trace. */
 export const maxLookaheadLines = 16;
 
 const newline = 10;
 const carriageReturn = 13;
-/**
- * Number of bytes at the start of a log line that normally hold the date, after any container name. The search for a
- * stack trace below a log line stops at the next line that starts with the same bytes.
- */
+/** The start of a line's date. The search for a stack trace stops at the next line that starts with the same bytes. */
 const sharedPrefixBytes = 12;
 
-/**
- * A log line in which the scanner found a search keyword. The object is reused, so it is valid only during the
- * scanner's callback.
- */
+/** A line that contains a keyword. The object is reused, so it is valid only during the scanner's callback. */
 export interface FoundLine {
-  /** The buffer that holds the log line, without its line break, between the offsets `start` and `end`. */
+  /** Holds the line, without its line break, from `start` to `end`. */
   readonly view: DataView;
   readonly start: number;
   readonly end: number;
   /** The 1-based line number. */
   readonly number: number;
-  /** Checks whether the line is all printable ASCII. */
+  /** Whether the line is all printable ASCII. */
   isPlain(): boolean;
   text(): string;
-  /** The search keywords that the line contains, as indexes into the scanner's keyword list. */
+  /** Indexes into the scanner's keywords. */
   readonly words: readonly number[];
-  /** True if the line ends with a line break. Otherwise, it may be incomplete. */
+  /** False if the line has no line break, so it may be incomplete. */
   readonly ended: boolean;
   /** Returns the previous line, if it is still in the buffer. */
   before(): string | undefined;
   /** Returns the line that is `count` lines below, if any. `count` must be from 1 to `maxLookaheadLines`. */
   after(count: number): string | undefined;
   /**
-   * Quickly checks whether a stack trace may follow this log line. It looks for "Exception" or "Error" in the lines
-   * below, and stops at the server's next log message.
-   *
-   * @param name the container or host name at the start of this line, or "" if there is none
+   * Looks for "Exception" or "Error" before the server's next message. `name` is the line's container or host, or "".
    */
   mayHaveException(name: string): boolean;
 }
@@ -68,21 +52,16 @@ export class LineScanner {
   private find: KeywordSearch | undefined;
   private readonly onLine: (line: FoundLine) => void;
   private readonly onLong: (number: number) => void;
-  /** The log bytes to scan. The buffer grows only on demand, because thousands of short logs may be open at once. */
+  /** Grows only on demand, because thousands of short logs may be open at once. */
   private bytes = Buffer.from(new ArrayBuffer(0));
   private view = new DataView(this.bytes.buffer);
   private filled = 0;
-  /** The 1-based number of the line that the scanner is currently at. */
   private number = 1;
   private start = 0;
-  /** The Chinese encoding that was detected in this log, if any. It is used for lines that are not valid UTF-8. */
+  /** The Chinese encoding of lines that are not valid UTF-8. */
   private encoding: ReturnType<typeof detectChineseEncoding>;
-  /**
-   * The buffer offsets at which log lines end. Index 0 is the current line, index 1 is the line below it, and so on.
-   * The list grows as the lines below are read.
-   */
+  /** Where the current line ends, and then each line below it that has been read. */
   private readonly ends: number[] = [];
-  /** The log line that is passed to the `onLine` callback. The same object is reused for every call. */
   private readonly line = {
     view: this.view,
     start: 0,
@@ -98,22 +77,15 @@ export class LineScanner {
   };
   /** True while skipping the rest of a line that does not fit in the buffer. */
   private skipping = false;
-  /** The next scan starts when the buffer holds this many bytes. */
   private nextScanBytes = firstScanBytes;
 
-  /**
-   * Creates a scanner that searches for `words`.
-   *
-   * @param onLine called for each line that contains a keyword, in order
-   * @param onLong called with the number of each line that was truncated
-   */
+  /** `onLine` gets each line that contains a keyword, in order. `onLong` gets the number of each truncated line. */
   constructor(words: readonly string[], onLine: (line: FoundLine) => void, onLong: (number: number) => void) {
     this.words = words;
     this.onLine = onLine;
     this.onLong = onLong;
   }
 
-  /** Adds a chunk of the log to the buffer, and searches for keywords whenever enough bytes have arrived. */
   push(chunk: Uint8Array): void {
     for (let at = 0; at < chunk.length; ) {
       const taken = Math.min(chunk.length - at, this.nextScanBytes - this.filled);
@@ -138,10 +110,7 @@ export class LineScanner {
     this.line.view = this.view;
   }
 
-  /**
-   * Searches the buffered log lines for keywords right away. Call it when a live log has no new data. Normally, the
-   * last few lines are searched later, because their stack traces may still arrive.
-   */
+  /** For a live log without new data: also searches the last lines, which normally wait for their stack traces. */
   pause(): void {
     const ends = this.filled === 0 ? 0 : this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
     if (this.skipping || ends === 0) return;
@@ -161,10 +130,7 @@ export class LineScanner {
     this.drop(this.skipping ? this.filled : ends);
   }
 
-  /**
-   * Returns how many bytes of the buffer can be scanned now. The last few lines must wait, because their stack traces
-   * may not have arrived yet.
-   */
+  /** The last few lines must wait, because their stack traces may not have arrived yet. */
   private scannableEnd(): number {
     let from = this.bytes.lastIndexOf(newline, this.filled - 1) + 1;
     for (let lines = 0; lines < maxLookaheadLines && from > 1; lines++) {
@@ -175,14 +141,12 @@ export class LineScanner {
     return from;
   }
 
-  /** Searches the lines before offset `ends` for keywords, and reports each matching line. */
   private searchLines(ends: number): void {
     this.start = 0;
     const found = this.wordsBefore(ends);
     for (let next = 0; next < found.length; ) {
       const place = found[next] as number;
-      // A keyword such as "\nLOOKING" starts with the line break of the previous line. In that case, the line to report
-      // starts one byte later.
+      // A keyword such as "\nLOOKING" starts with the previous line's break.
       const begin = this.bytes[place] === newline ? place + 1 : place;
       const end = this.advanceTo(begin);
       const words = clearInPlace(this.line.words);
@@ -279,15 +243,11 @@ export class LineScanner {
     return end > start && this.bytes[end - 1] === carriageReturn ? end - 1 : end;
   }
 
-  /**
-   * Checks whether a range of the buffer contains only printable ASCII. It is called very often, so it tests four bytes
-   * at once.
-   */
+  /** Checks for printable ASCII. It is called very often, so it tests four bytes at once. */
   private isPlain(start: number, end: number): boolean {
     let at = start;
     for (; at + 4 <= end; at += 4) {
       const four = this.view.getInt32(at, true);
-      // Tests four bytes at once for any byte outside printable ASCII (0x20 to 0x7e).
       if (((four | (four + 0x01010101) | (four - 0x20202020)) & 0x80808080) !== 0) return false;
     }
     for (; at < end; at++) if (!isPrintable(this.bytes[at] as number)) return false;
@@ -296,8 +256,7 @@ export class LineScanner {
 
   private decoded(start: number, to: number, end: number): string {
     const text = this.bytes.toString("utf8", start, to);
-    // Decoding errors can mean that the log uses a Chinese encoding, which is tried below. Do not try that for an
-    // overlong line: cutting it to `maxLineBytes` may itself have split a UTF-8 character.
+    // Do not try a Chinese encoding for an overlong line: cutting it may itself have split a UTF-8 character.
     if (!text.includes("\ufffd") || end - start > maxLineBytes) return text;
     this.encoding ??= detectChineseEncoding(this.bytes.subarray(start, to));
     return this.encoding ? new TextDecoder(this.encoding).decode(this.bytes.subarray(start, to)) : text;
@@ -337,7 +296,7 @@ function clearInPlace(list: number[]): number[] {
   return list;
 }
 
-/** Checks whether any byte of a 32-bit value is 0. */
+/** Whether any of the four bytes is 0. */
 function hasZero(four: number): boolean {
   return ((four - 0x01010101) & ~four & 0x80808080) !== 0;
 }

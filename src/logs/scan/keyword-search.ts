@@ -1,5 +1,3 @@
-/** Fast search for many keywords at once in the bytes of a log. */
-
 /**
  * Finds all occurrences of a set of keywords before offset `end`.
  *
@@ -12,24 +10,18 @@ export type KeywordSearch = (bytes: Uint8Array, end: number) => number[];
 interface KeywordFragment {
   readonly four: number;
   readonly offset: number;
-  /**
-   * Four more bytes of the keyword, normally its last four. The search compares them before the whole keyword, to
-   * reject most false matches quickly.
-   */
+  /** Four more bytes of the keyword, normally its last. Comparing them first rejects most false matches. */
   readonly checkBytes: number;
   readonly checkOffset: number;
   readonly word: string;
   readonly keywordIndex: number;
-  /** The next entry in the same hash table bucket, or undefined at the end of this linked list. */
+  /** The next entry in the same bucket. */
   readonly next: KeywordFragment | undefined;
 }
 
 type FragmentChains = readonly (KeywordFragment | undefined)[];
 
-/**
- * The number of slots in the hash table for searching logs. It is large enough that most slots stay empty, and small
- * enough to fit in the CPU cache.
- */
+/** Large enough that most slots stay empty, and small enough to fit in the CPU cache. */
 const hashTableSize = 0x10000;
 
 /**
@@ -52,10 +44,7 @@ export function createKeywordSearch(words: readonly string[], sample: Uint8Array
 
 const sharedFinders = new WeakMap<readonly string[], KeywordSearch>();
 
-/**
- * Returns a function that searches for `words`, built once and shared by all short logs. A long log gets its own tuned
- * function, but for a short log the tuning takes more time than it saves.
- */
+/** Shared by all short logs, for which tuning the search takes more time than it saves. */
 export function sharedKeywordSearch(words: readonly string[]): KeywordSearch {
   const find = sharedFinders.get(words) ?? createKeywordSearch(words, new Uint8Array(0));
   sharedFinders.set(words, find);
@@ -86,10 +75,7 @@ function hashAt(bytes: DataView, at: number): number {
   return Math.imul(bytes.getInt32(at, true), 0x9e3779b1) >>> 16;
 }
 
-/**
- * Returns the offset of the next four bytes that may be part of a keyword, or `end` if there are none. It looks up four
- * bytes in the hash table `places`, jumps `stepBytes` ahead, and repeats.
- */
+/** Returns the offset of the next four bytes that may be part of a keyword, or `end`. */
 function nextFragmentOffset(
   bytes: DataView,
   from: number,
@@ -124,7 +110,7 @@ function matchesAt(
   return true;
 }
 
-/** Inserts a keyword match into `found`, keeping the list sorted by offset. */
+/** Keeps `found` sorted by offset. */
 function insert(found: number[], start: number, number: number): void {
   let at = found.length;
   while (at > 0 && (found[at - 2] as number) > start) at -= 2;
@@ -132,7 +118,6 @@ function insert(found: number[], start: number, number: number): void {
   else found.splice(at, 0, start, number);
 }
 
-/** Builds the hash table that maps four-byte fragments to the search keywords that contain them. */
 function buildFragmentTable(
   words: readonly string[],
   step: number,

@@ -5,24 +5,18 @@ export const timestampLength = 23;
 /** The length of a timestamp without its millisecond digits. */
 const secondLength = 20;
 const toTheSecond = /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])[ T]([01]\d|2[0-3]):([0-5]\d):([0-5]\d)[,.]$/;
-/** A timestamp must start within this many bytes from the beginning of its log line. */
 const maxTimestampOffset = 120;
 
 const colon = 58;
 const hyphen = 45;
 
-/**
- * Parses log timestamps directly from bytes. Consecutive lines often differ only in their milliseconds, so the parser
- * reuses the rest of the previous timestamp if it can.
- */
+/** Consecutive lines often differ only in their milliseconds, so the rest of the previous timestamp is reused. */
 export class ByteTimestampParser {
-  /** The bytes of the most recently parsed timestamp, without its milliseconds. */
   readonly #bytes = new DataView(new ArrayBuffer(secondLength));
   #second = "";
   #secondMs = 0;
   #ms = 0;
 
-  /** The last timestamp found, as written in the log line. */
   get at(): string {
     return this.#second + threeDigits(this.#ms);
   }
@@ -33,8 +27,7 @@ export class ByteTimestampParser {
   }
 
   /**
-   * Parses a line's first timestamp in the format `2026-11-22 09:54:13,058`. Returns its offset, or `end` if there is
-   * none near the start of the line.
+   * Returns the offset of the first timestamp like `2026-11-22 09:54:13,058`, or `end` if there is none near the start.
    */
   find(view: DataView, start: number, end: number): number {
     const last = Math.min(end - timestampLength, start + maxTimestampOffset);

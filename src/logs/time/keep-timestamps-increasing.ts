@@ -1,13 +1,11 @@
-/**
- * The log lines of one process can be out of time order by up to this many ms, because its threads log concurrently.
- */
+/** The threads of one process log out of order by up to this many ms. */
 export const outOfOrderMs = 1000;
 
 /** Adjusts the times of one log so that they never decrease, even if the server's clock was set back. */
 export class MonotonicClock {
-  /** The time of the previous log record in ms, as returned by `next`. The caller must store it here. */
+  /** The caller must store the result of `next` here. */
   last = Number.NEGATIVE_INFINITY;
-  /** The total ms by which the server's clock was set back. It is added to all later timestamps. */
+  /** How far the server's clock was set back in total. It is added to all later timestamps. */
   setBackMs = 0;
   readonly #slackMs: number;
 
@@ -16,7 +14,6 @@ export class MonotonicClock {
     this.#slackMs = slackMs;
   }
 
-  /** Returns a log record's time in ms, adjusted so that it is never earlier than the previous record's. */
   next(ms: number): number {
     const steady = ms + this.setBackMs;
     if (steady < this.last - this.#slackMs) this.setBackMs += this.last - steady;

@@ -1,4 +1,3 @@
-/** Parses the timestamp formats of logs and log forwarders. */
 import { dateOf, daysFromCivil, timeOfDay } from "./time-zone.ts";
 
 export interface Timestamp {
@@ -11,12 +10,7 @@ export interface Timestamp {
   readonly local: number;
   /** The time zone offset in ms east of UTC, or undefined if the timestamp has none. */
   readonly offset: number | undefined;
-  /**
-   * Describes a timestamp whose date is incomplete.
-   * - A number from 1 to 12: the timestamp has no year, and the number is its month.
-   * - "time": the timestamp has only a time of day.
-   * - undefined: the date is complete.
-   */
+  /** The month (1 to 12) if there is no year, "time" if there is no date, and undefined if the date is complete. */
   readonly yearless: number | "time" | undefined;
   /** The timestamp's resolution in ms: 1, or 1000 for whole seconds. */
   readonly tickMs: number;
@@ -54,10 +48,7 @@ const timestampFormats: readonly RegExp[] = [
 
 /** Matches a Unix timestamp in seconds, ms, µs or ns, from 2001 to 2033. */
 const epoch = /(?<![\w.:-])(1\d{9})(?:[.,](\d{1,9})|(\d{3}|\d{6}|\d{9}))?(?![\w.:-])/g;
-/**
- * Matches a timestamp in the TAI64N format of daemontools: "@" and 24 hexadecimal digits. The first digit is a fixed 4,
- * the next 15 are the seconds, and the last 8 are the nanoseconds.
- */
+/** daemontools' TAI64N: "@4", 15 hexadecimal digits of seconds, and 8 of nanoseconds. */
 const tai = /@4([0-9a-f]{15})([0-9a-f]{8})\b/g;
 
 export interface LocatedTimestamp {
@@ -73,18 +64,16 @@ export function findTimestamps(text: string): LocatedTimestamp[] {
     const [from, to] = [match.index, match.index + match[0].length];
     if (stamp && !found.some((other) => from < other.to && other.from < to)) found.push({ from, to, stamp });
   };
-  // Count how many clock times, such as 9:54:13, the text contains. The loop below stops once it has parsed that many.
   const timeCount = text.match(/\d:\d\d:\d\d/g)?.length ?? 0;
   for (const form of timeCount > 0 || /\d{8}/.test(text) ? timestampFormats : []) {
-    // Use `exec` for speed. `matchAll` would copy the regular expression for every line, which takes longer than the
-    // search.
+    // `matchAll` would copy the regular expression for every line, which takes longer than the search.
     for (let match = form.exec(text); match; match = form.exec(text)) add(match, toTimestamp(match));
     if (timeCount > 0 && found.length >= timeCount) break;
   }
   if (found.length === 0) {
     for (const match of text.matchAll(epoch)) add(match, parseUnixTimestamp(match));
     for (const match of text.matchAll(tai)) {
-      // Convert TAI (International Atomic Time) to UTC. Since 2017, TAI is 37 s ahead.
+      // Since 2017, TAI is 37 s ahead of UTC.
       const seconds = Number.parseInt(match[1] as string, 16) - 37;
       add(match, timestampFromEpochMs(seconds * 1000 + Math.floor(Number.parseInt(match[2] as string, 16) / 1e6), 1));
     }
@@ -92,7 +81,6 @@ export function findTimestamps(text: string): LocatedTimestamp[] {
   return found.sort((one, other) => one.from - other.from);
 }
 
-/** Converts a match into a timestamp. Returns undefined if a field is out of range. */
 function toTimestamp(match: RegExpExecArray): Timestamp | undefined {
   const { y, M, name, d, a, b, h, m, s, f, half, zone: zoneText } = match.groups ?? {};
   const time = msOfDay(String((Number(h) % (half ? 12 : 24)) + (/p/i.test(half ?? "") ? 12 : 0)), m, s, f);
@@ -120,11 +108,6 @@ function parseUnixTimestamp([, seconds, fraction = "", more = ""]: RegExpExecArr
   );
 }
 
-/**
- * Creates a timestamp from a Unix time. Its text is in ISO 8601 format.
- *
- * @param ms the time in ms since 1970 (UTC)
- */
 export function timestampFromEpochMs(ms: number, tickMs: number): Timestamp {
   const days = Math.floor(ms / dayMs);
   const time = timeOfDay(ms - days * dayMs);
@@ -137,11 +120,7 @@ export function msOfDay(hour?: string, minute?: string, second?: string, fractio
   return seconds * 1000 + Number(fraction.slice(0, 3).padEnd(3, "0"));
 }
 
-/**
- * Returns a time zone offset in ms east of UTC.
- *
- * @param zone "Z", "+08:00", "+0800" or "+08"
- */
+/** Converts "Z", "+08:00", "+0800" or "+08" to ms east of UTC. */
 export function parseZoneOffset(zone: string): number {
   const match = /([+-])(\d\d):?(\d\d)?/.exec(zone);
   if (!match) return 0;
@@ -152,11 +131,7 @@ export function parseZoneOffset(zone: string): number {
 /** All time zone offsets are multiples of this many ms. */
 const quarterMs = 15 * 60_000;
 
-/**
- * Fills in the missing date or time zone of a server's timestamp (`own`).
- *
- * @param outer a second timestamp on the same line, added by a log forwarder such as Docker or syslog
- */
+/** Fills in a missing date or zone from `outer`, which a forwarder such as Docker or syslog added to the line. */
 export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined): Timestamp {
   if (!outer || own.offset !== undefined) return own;
   if (own.yearless === "time") {
@@ -169,16 +144,12 @@ export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined):
   return Math.abs(offset) <= 14 * 3_600_000 ? { ...own, offset } : own;
 }
 
-/**
- * Adds a date to a timestamp (`own`) that has only a time of day. The date comes from a second timestamp (`outer`),
- * which a tool such as Docker or syslog added to the line. The result is in the time zone of `outer`.
- */
+/** The result is in the time zone of `outer`. */
 function addForwarderDate(own: Timestamp, outer: Timestamp): Timestamp {
   const ofDay = ((outer.local % dayMs) + dayMs) % dayMs;
   const apart = own.local - ofDay;
   const nearest = apart - Math.round(apart / dayMs) * dayMs;
-  // The two timestamps may be in different time zones. Estimate the difference between the zones, rounded to a quarter
-  // hour.
+  // The two timestamps may be in different time zones.
   const zones = Math.round(nearest / quarterMs) * quarterMs;
   return { ...own, local: outer.local + nearest - zones, offset: outer.offset, yearless: outer.yearless };
 }

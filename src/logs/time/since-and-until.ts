@@ -4,19 +4,14 @@ const dayMs = 86_400_000;
 const timeArgumentPattern =
   /^(?:(\d{4})-(\d\d)-(\d\d)(?:[ T]|$))?(?:(\d\d):(\d\d)(?::(\d\d)(?:[.,](\d{1,3}))?)?)?(Z|[+-]\d\d:?\d\d)?$/;
 
-/** A time given by the user: either a date and time, or only a time of day. */
 export interface TimeArgument {
   /** The time in ms since 1970 (UTC), or undefined if only a time of day was given. */
   readonly ms: number | undefined;
-  /** The time of day as the user gave it, in ms since midnight. */
   readonly ofDay: number;
 }
 
 /**
- * Parses a time such as "2026-11-22 09:54:13,058", "2026-11-22", "2026-11-22T09:54Z" or "09:54".
- *
- * @param zone the time zone to use if the text has none
- * @returns undefined if the text is not a valid time
+ * Parses "2026-11-22 09:54:13,058", "2026-11-22", "2026-11-22T09:54Z" or "09:54". `zone` applies if the text has none.
  */
 export function parseTimeArgument(text: string, zone: Zone): TimeArgument | undefined {
   const match = timeArgumentPattern.exec(text);
@@ -33,11 +28,10 @@ export function parseTimeArgument(text: string, zone: Zone): TimeArgument | unde
   return { ms: local - (zoneText === undefined ? offsetOf(zone, local) : readOffset(zoneText)), ofDay };
 }
 
-/** Checks whether `ms` is before `moment`. If `moment` has no date, only the time of day is compared. */
+/** If `moment` has no date, only the time of day is compared. */
 export function isBefore(ms: number, moment: TimeArgument, zone: Zone): boolean {
   if (moment.ms !== undefined) return ms < moment.ms;
-  // Convert UTC to local time. `offsetOf` expects a local time but gets UTC here. So the result can be an hour off for
-  // some hours around a daylight saving change.
+  // `offsetOf` expects a local time but gets UTC, so this can be an hour off around a daylight saving change.
   const local = ms + offsetOf(zone, ms);
   return ((local % dayMs) + dayMs) % dayMs < moment.ofDay;
 }

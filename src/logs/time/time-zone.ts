@@ -20,8 +20,7 @@ export function offsetOf(zone: Zone, local: number): number {
   const quarter = Math.floor(local / quarterMs);
   let offset = known.get(quarter);
   if (offset === undefined) {
-    // `offsetAt` takes a UTC time, but only the local time is known. First treat the local time as UTC to get an
-    // approximate offset. Then use that offset to convert to UTC, and look up the exact offset.
+    // `offsetAt` takes UTC. Treating the local time as UTC gives an estimate, which then gives the exact offset.
     const estimatedOffset = offsetAt(zone, quarter * quarterMs);
     offset = offsetAt(zone, quarter * quarterMs - estimatedOffset);
     known.set(quarter, offset);
@@ -29,11 +28,7 @@ export function offsetOf(zone: Zone, local: number): number {
   return offset;
 }
 
-/**
- * Returns a time zone's offset at a UTC time.
- *
- * @param ms the time in ms since 1970 (UTC)
- */
+/** `ms` is UTC. */
 function offsetAt(zone: string, ms: number): number {
   const parts = new Map(
     formatOf(zone)

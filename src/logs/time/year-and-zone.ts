@@ -2,10 +2,7 @@ import type { Timestamp } from "./parse-timestamp.ts";
 import { daysFromCivil, offsetOf, type Zone } from "./time-zone.ts";
 
 const dayMs = 86_400_000;
-/**
- * Some logs show only the time of day. If that time goes back by more than this many ms, a new day has begun. The limit
- * is two hours, so that the end of daylight saving time does not count as a new day.
- */
+/** In a log without dates, a larger jump back begins a new day. The end of daylight saving time must not count. */
 const newDayJumpMs = 2 * 3_600_000;
 
 /** Converts the timestamps of one server's log to UTC, supplying the year, date and time zone if they are missing. */
@@ -17,16 +14,13 @@ export class YearAndZoneResolver {
   private days = 0;
   private time = 0;
 
-  /** @param year the year of the log's first line, used if the timestamps have no year */
+  /** `year` is that of the first line, for timestamps that have none. */
   constructor(zone: Zone, year: number) {
     this.zone = zone;
     this.year = year;
   }
 
-  /**
-   * Converts a timestamp to ms since 1970 (UTC). Pass the timestamps in line order, because a missing date is inferred
-   * from the earlier ones.
-   */
+  /** Pass the timestamps in line order, because a missing date is inferred from the earlier ones. */
   ms(stamp: Timestamp): number {
     const local = this.localOf(stamp);
     return local - (stamp.offset ?? offsetOf(this.zone, local));
@@ -37,18 +31,16 @@ export class YearAndZoneResolver {
     return stamp.yearless === "time" ? this.onDay(stamp.local) : this.inYear(stamp, stamp.yearless);
   }
 
-  /** Adds a date to a timestamp that has only a time of day. A jump such as from 23:59 to 00:01 begins a new day. */
   private onDay(time: number): number {
     const first = daysFromCivil(this.year, 1, 1);
-    // Around midnight, threads can log out of order: 00:00:00 first, then 23:59:59. Put the late 23:59:59 line on the
-    // previous day.
+    // Around midnight, threads can log 00:00:00 before 23:59:59. The late line belongs to the previous day.
     if (this.days > 0 && time - this.time > dayMs - newDayJumpMs) return (first + this.days - 1) * dayMs + time;
     if (this.time - time > newDayJumpMs) this.days++;
     this.time = time;
     return (first + this.days) * dayMs + time;
   }
 
-  /** Adds a year to a timestamp that has none. A jump such as from December to January begins a new year. */
+  /** A jump such as from December to January begins a new year. */
   private inYear(stamp: Timestamp, month: number): number {
     if (this.month - month > 6) this.year++;
     this.month = month;

@@ -6,44 +6,33 @@ interface PendingRecords {
   readonly log: number;
   readonly records: readonly LogRecord[];
   readonly at: number;
-  /** The records of this server's next log file, if its log continues in another file. */
+  /** The server's next log file, if any. */
   readonly next?: PendingRecords | undefined;
 }
 
-/** The maximum number of records to look ahead in one log file. */
 const maxAhead = 500;
 const maxRememberedVotes = 64;
 
 /** Whether a server is LOOKING, and how many elections it has finished at the timestamp `ms`. */
 interface Progress {
   readonly isLooking: boolean;
-  /** The log timestamp at which the server last started or finished an election, in ms. */
   readonly ms: number;
   readonly finishedElections: number;
 }
 
 /**
- * Orders the log records of several servers when their timestamps are missing or show only whole seconds. It uses two
- * rules:
+ * Orders records whose timestamps are missing or show only whole seconds, by two rules:
  * - A vote is cast before it is received.
- * - All servers finish one election before the next election begins.
+ * - All servers finish one election before the next begins.
  */
 export class CausalOrder {
-  /** The most recent votes that each server has cast according to its own log, keyed by sid. */
+  /** The latest votes that each server has cast, according to its own log. */
   readonly #cast = new Map<number, Set<string>>();
   readonly #progress = new Map<number, Progress>();
-  /**
-   * For each server (by sid) that is about to become LOOKING, the number of elections already finished at that
-   * timestamp. A log with whole-second timestamps can have several elections in one second, and this count puts them in
-   * order.
-   */
+  /** For each server about to become LOOKING, how many elections had already finished in that second. */
   readonly #electionsBeforeLooking = new Map<number, number>();
 
-  /**
-   * Chooses the server whose next log record should be merged first.
-   *
-   * @param all for each server, its unmerged records and the time of its next record
-   */
+  /** Chooses whose record is merged next. `all` has each server's pending records, and the time of the first. */
   first<T extends PendingRecords>(all: readonly (readonly [T, number])[]): [T, number] | undefined {
     let best: readonly [T, number] | undefined;
     let lowestRank = Number.POSITIVE_INFINITY;
@@ -56,11 +45,10 @@ export class CausalOrder {
     return best && [...best];
   }
 
-  /** Updates the known votes and elections. Call it for each log record that is added to the timeline. */
+  /** Call it for each record that is added to the timeline. */
   note(record: LogRecord): void {
     const { sid, entry, ms } = record;
-    // A restart resets the server's election counter (electionEpoch), so its new votes can look exactly like its old
-    // ones. Forget the old votes.
+    // A restart resets the electionEpoch, so new votes can look exactly like old ones.
     if (entry.kind === "start") this.#cast.delete(sid);
     if (entry.kind === "notification" && entry.from === sid && entry.state === "LOOKING") {
       const cast = this.#cast.get(sid) ?? new Set();
@@ -84,12 +72,7 @@ export class CausalOrder {
     return { isLooking, ms, finishedElections: then === ms ? finishedElections : 0 };
   }
 
-  /**
-   * Returns a sort key for a server's next log record. The record with the lowest key goes into the timeline first.
-   *
-   * Earlier elections get lower keys. Within an election, votes come first, then the decision, then whatever follows
-   * the decision.
-   */
+  /** Lower ranks go first: earlier elections, and within one the votes, then the decision, then what follows it. */
   #rankOf({ records, at }: PendingRecords, all: readonly (readonly [PendingRecords, number])[]): number {
     const record = records[at] as LogRecord;
     if (!this.#isCauseMerged(record, all)) return Number.MAX_SAFE_INTEGER;
@@ -105,12 +88,7 @@ export class CausalOrder {
       : 3 * finishedElections - 1;
   }
 
-  /**
-   * Counts the elections that other servers finished before the vote of server `sid` reached them.
-   *
-   * Timestamps in whole seconds can hide several elections in one second. This count shows how many of them came before
-   * `sid` took part.
-   */
+  /** Counts the elections that others finished in this second before the vote of `sid` reached them. */
   #countEarlierElections(sid: number, all: readonly (readonly [PendingRecords, number])[]): number {
     let after = 0;
     for (const [other] of all) {
@@ -129,9 +107,8 @@ export class CausalOrder {
   }
 
   /**
-   * Checks whether a log record may be added to the timeline now, or must wait for a record from another server.
-   * - A received vote waits until the sender's log shows that vote.
-   * - A broken connection waits for the last log record of the peer that stopped.
+   * A received vote waits until the sender's log shows it. A broken connection waits for the stopped peer's last
+   * record.
    */
   #isCauseMerged({ sid, entry, ms }: LogRecord, all: readonly (readonly [PendingRecords, number])[]): boolean {
     if (entry.kind === "broken") return !all.some(([other]) => other.sid === entry.to && processEndsBy(other, ms));
@@ -158,16 +135,12 @@ function isDecision(entry: LogRecord["entry"]): boolean {
   return (entry.kind === "state" || entry.kind === "phase") && entry.state !== "LOOKING";
 }
 
-/** Returns a server's upcoming records, continuing into its next log file. */
 function upcomingRecords({ records, at, next }: PendingRecords): readonly LogRecord[] {
   const own = records.slice(at, at + maxAhead);
   return own.length < maxAhead && next ? [...own, ...next.records.slice(next.at, next.at + maxAhead)] : own;
 }
 
-/**
- * Checks whether a server process writes its last log record at or before the time `ms`. Records after a restart belong
- * to a new process, and are ignored.
- */
+/** Records after a restart belong to a new process, and are ignored. */
 function processEndsBy(coming: PendingRecords, ms: number): boolean {
   const ahead = upcomingRecords(coming);
   const start = ahead.findIndex(({ entry }) => entry.kind === "start");

@@ -5,30 +5,22 @@ import { MonotonicClock } from "../time/keep-timestamps-increasing.ts";
 const maxDeliveryMs = 300;
 /** Logging can lag, so a receiver may log a vote up to this many ms before its sender does. */
 const maxLoggingLagMs = 20;
-/**
- * Tolerance for deciding that two servers' clocks agree. With 10, up to one vote in ten may have an implausible delay
- * between the sender's log and the receiver's log.
- */
+/** Two clocks still agree if one vote in this many has an implausible delay. */
 const toleranceRatio = 10;
 /** A LOOKING server resends its vote, so a copy may arrive up to this many ms after the vote was cast. */
 const maxResendMs = 600_000;
-/** Clock differences below this many ms are ignored, because they may just be thread or network delays. */
+/** Smaller differences may just be thread or network delays. */
 const minSkewMs = 100;
-/** The maximum number of log timestamps to store per vote when estimating clock differences between servers. */
 const maxSightings = 400;
 const maxCompared = 10_000;
 
-/** Maps each distinct vote to the times at which one server logged it, in ms by that server's clock. */
+/** The times at which one server logged each distinct vote, by its own clock. */
 type Sightings = Map<string, number[]>;
 
 /**
- * Estimates how far the servers' clocks differ. It compares the times at which the sender and the receiver logged the
- * same vote.
- *
- * The server with the lowest sid is the reference. For example, a result of 2 => 5000 means that the clock of S2 is
- * 5000 ms ahead of S1's. Servers whose clocks agree with the reference are left out.
- *
- * @param records the log records of all servers; the records of one server must keep their original order
+ * Compares when the sender and the receiver logged the same vote. A result of 2 => 5000 means that S2's clock is 5000
+ * ms ahead of that of the lowest sid. Clocks that agree with it are left out. Each server's records must be in log
+ * order.
  */
 export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, number> {
   const sightings = new Map<string, Sightings>();
@@ -71,10 +63,7 @@ function addSighting(sightings: Map<string, Sightings>, pair: string, ballot: st
   else if (times.length < maxSightings) times.push(ms);
 }
 
-/**
- * Returns how many ms each server's clock is ahead of the clock of the first server in `sids`. Servers that cannot be
- * compared directly are compared through a third server.
- */
+/** Servers that cannot be compared directly are compared through a third one. */
 function combinePairSkews(
   sids: readonly number[],
   compare: (a: number, b: number) => number | undefined,
@@ -96,22 +85,16 @@ function combinePairSkews(
   return ahead;
 }
 
-/**
- * Returns how many ms the clock of server `a` is ahead of the clock of server `b`. Returns undefined if no vote appears
- * in both servers' logs.
- */
+/** How many ms the clock of `a` is ahead of that of `b`. Undefined if no vote appears in both logs. */
 function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
-  // A vote's delay is the receiver's timestamp minus the sender's. The real delay is tiny, so this mostly measures the
-  // clock difference. If the clock of `a` is 1 s ahead, the delay is about +1 s for votes to `a`, and -1 s for votes to
-  // `b`.
+  // The real delay of a vote is tiny. So if `a` is 1 s ahead, votes to `a` seem to take +1 s, and votes to `b` -1 s.
   const [toA, toB] = [
     measureVoteDelays(sightings.get(`${b} ${a}`), own(b)),
     measureVoteDelays(sightings.get(`${a} ${b}`), own(a)),
   ];
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
-  // Tolerate a few votes with implausible timestamps when deciding whether two servers' clocks agree.
   const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;
   const isEqual = [toA, toB].every(
     ({ heard, possible, cast, answered }) =>
@@ -122,12 +105,7 @@ function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: numbe
   return Math.round(best.reduce((sum, each) => sum + each, 0) / best.length);
 }
 
-/**
- * Returns the largest group of similar estimates of a clock difference. On a tie, prefers the group nearest 0, because
- * small differences are more likely.
- *
- * @param numbers the estimates in ms, in ascending order
- */
+/** `numbers` must be ascending. A tie goes to the cluster nearest 0, because small differences are more likely. */
 function largestCluster(numbers: readonly number[]): readonly number[] {
   let best: readonly [from: number, to: number] = [0, 0];
   let from = 0;
@@ -141,16 +119,8 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
 }
 
 /**
- * Measures how long votes took from a sender to a receiver. Only votes that appear in both servers' logs are counted.
- *
- * @param heard when the receiver logged the arrival of each vote
- * @param castTimes when the sender logged casting each vote
- * @returns an object with these fields:
- * - `all`: the delays, in ms
- * - `cast`: how many times the sender cast a vote
- * - `answered`: how many of the `cast` votes arrived promptly
- * - `heard`: how many times a vote arrived at the receiver
- * - `possible`: how many of the `heard` arrivals have a plausible time, allowing for votes that were resent much later
+ * Counts only votes that appear in both logs. `all` has the delays in ms. Of the votes `cast`, `answered` arrived
+ * promptly. Of the arrivals `heard`, `possible` have a plausible time, allowing for resent votes.
  */
 function measureVoteDelays(
   heard: Sightings | undefined,

@@ -7,25 +7,24 @@ import type { TimedRecord } from "./timestamped-log-record.ts";
 
 /** After a connection breaks, the peer counts as dead if it refuses a new connection within this many ms. */
 const refusalWindowMs = 5000;
-/** How many records to look ahead in a server's log, when searching for signs that another server is up or down. */
+/** How many records to look ahead for signs that another server is up or down. */
 const maxAhead = 500;
 
 const noServers: readonly number[] = [];
 
 interface Stream {
-  /** The order in which this log was added. It breaks ties between records with equal timestamps. */
+  /** The order of adding, which breaks ties between equal timestamps. */
   readonly index: number;
   readonly sid: number;
-  /** The index of the log file that these records come from. */
   readonly log: number;
   records: LogRecord[];
-  /** The index in `records` of the next log record to merge. */
+  /** The next record to merge. */
   at: number;
   readonly clock: MonotonicClock;
-  /** The time of the next log record to merge, in ms, corrected for clock skew. Computed on first use. */
+  /** The time of that record, corrected for clock skew. Computed on first use. */
   ms: number | undefined;
   processNumber: number | undefined;
-  /** The records of this server's next log file, if its log continues in another file. */
+  /** The server's next log file, if any. */
   next?: Stream;
 }
 
@@ -37,17 +36,11 @@ export class MergeQueue {
   readonly #streams = new Map<number, Stream>();
   readonly #all: Stream[] = [];
   readonly #queue = new StreamQueue<Stream>((stream) => this.#timeOf(stream) as number);
-  /**
-   * For each sid, the server's log files that have not yet contributed a record to the timeline. The key stays when its
-   * list becomes empty, so `has(sid)` tells whether a server has any log.
-   */
+  /** Each server's files that have not contributed a record yet. `has(sid)` tells whether a server has any log. */
   readonly #unstarted = new Map<number, Stream[]>();
   readonly #aheadMs: (sid: number) => number;
   readonly #warn: (warning: LogWarning) => void;
-  /**
-   * A server can have several log files. This maps each sid to the id (`LogRecord.stream`) of the one that is being
-   * read now.
-   */
+  /** For each sid, the `LogRecord.stream` that is being read now. */
   readonly #currentStreams = new Map<number, number>();
   readonly #dead = new Set<number>();
   /**
@@ -58,25 +51,19 @@ export class MergeQueue {
   /** The last server that logged that it was leading. */
   #leader: number | undefined;
   #log = 0;
-  /**
-   * True if some log timestamps have no milliseconds. Time alone is then too coarse to sort the records, so they are
-   * also sorted by cause and effect (`CausalOrder`).
-   */
+  /** True if some timestamps have no milliseconds, so `CausalOrder` is needed. */
   #isCoarse = false;
   #now = Number.NEGATIVE_INFINITY;
   readonly #order = new CausalOrder();
-  /**
-   * The "Connection refused" log records that have been read but are not in the timeline yet. The key is the sid of the
-   * server that refused the connection.
-   */
+  /** The "Connection refused" records that are not merged yet, by the sid that refused. */
   readonly #refused = new Map<number, Set<LogRecord>>();
 
-  /** The index of the log file that supplied the most recently merged record. */
+  /** The index of the log that supplied the last merged record. */
   get log(): number {
     return this.#log;
   }
 
-  /** @param aheadMs returns by how many ms a server's clock is ahead, to correct its timestamps */
+  /** `aheadMs` returns how far a server's clock is ahead. */
   constructor(aheadMs: (sid: number) => number, warn: (warning: LogWarning) => void) {
     this.#aheadMs = aheadMs;
     this.#warn = warn;
@@ -114,7 +101,6 @@ export class MergeQueue {
     else this.#queue.activate(newStream);
   }
 
-  /** Returns the buffered records of one log, or of all logs. */
   held(log?: number): LogRecord[] {
     const streams = this.#all.filter((stream) => log === undefined || stream.log === log);
     return streams.flatMap(({ records, at }) => records.slice(at));
@@ -129,8 +115,7 @@ export class MergeQueue {
     const firstMs = this.#isCoarse ? this.#now : (first.ms as number);
     this.#advance(first);
     first.processNumber ??= this.#startStream(first, record, firstMs);
-    // Tell `#order` about this record, so that it knows which votes and elections have already happened. Ignore records
-    // from a second process that uses the same sid.
+    // Ignore a second process that uses the same sid.
     if (this.#isCoarse && first.processNumber === 0) this.#order.note(record);
     if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
     this.#dead.delete(record.sid);
@@ -142,7 +127,7 @@ export class MergeQueue {
     return died.length === 0 ? { record, ms: firstMs, processNumber } : { record, ms: firstMs, processNumber, died };
   }
 
-  /** Starts reading from each waiting log file whose first record may be the next one in time order. */
+  /** Activates each waiting file whose first record may be the next in time. */
   #activateDue(): void {
     let dueMs: number;
     do {
@@ -154,7 +139,6 @@ export class MergeQueue {
     } while (this.#queue.activateNext(dueMs));
   }
 
-  /** Returns the server log whose next record has the earliest timestamp. */
   #firstByTime(): Stream | undefined {
     let first: Stream | undefined;
     let firstMs = Number.POSITIVE_INFINITY;
@@ -168,18 +152,13 @@ export class MergeQueue {
     return first;
   }
 
-  /**
-   * Chooses the log that supplies the timeline's next record, when timestamps are too coarse to decide. It relies on
-   * cause and effect: for example, a vote is sent before it is received.
-   */
   #firstByCause(): Stream | undefined {
     const open: [Stream, number][] = [];
     for (const stream of this.#queue.active) {
       const ms = this.#timeOf(stream);
       if (ms !== undefined && !this.#waitsForOlderFile(stream, ms)) open.push([stream, ms]);
     }
-    // A server's log can continue in another file, and `CausalOrder` needs to look ahead into that file. Call
-    // `#waitsForOlderFile` for its side effect: it stores the following file in `next`.
+    // `CausalOrder` looks ahead into a server's next file, which `#waitsForOlderFile` stores in `next`.
     for (const sid of this.#currentStreams.keys()) {
       const current = this.#currentStreamOf(sid) as Stream;
       if (current.at === current.records.length) continue;
@@ -194,15 +173,14 @@ export class MergeQueue {
     }
     const [first, shownMs] = this.#order.first(candidates) ?? [undefined, 0];
     if (!first) return undefined;
-    // The timestamp may show only whole seconds, so choose a time in ms within that second. Keep it as close as
-    // possible to the time of the previous record.
+    // Within the second that the timestamp shows, stay as close as possible to the previous record.
     const timed = candidates.filter(([stream]) => isTimed(stream)).map(([, ms]) => ms);
     const earliestMs = isTimed(first) || timed.length === 0 ? this.#now : Math.max(this.#now, Math.min(...timed));
     this.#now = Math.max(shownMs, Math.min(earliestMs, shownMs + tickOf(first) - 1));
     return first;
   }
 
-  /** Returns the time of a log's next record in ms, corrected for clock skew. Within a log, it never decreases. */
+  /** Corrected for clock skew. Within a log, it never decreases. */
   #timeOf(stream: Stream): number | undefined {
     if (stream.ms !== undefined) return stream.ms;
     const record = stream.records[stream.at];
@@ -220,10 +198,7 @@ export class MergeQueue {
     stream.at = 0;
   }
 
-  /**
-   * Checks whether a log file must wait because the same server's previous file still has unread records. This happens
-   * with log rotation. As a side effect, the waiting file is stored in the previous file's `next`.
-   */
+  /** After log rotation, a file waits until the server's previous file is read. Also sets that file's `next`. */
   #waitsForOlderFile(stream: Stream, ms: number): boolean {
     if (stream.processNumber !== undefined) return false;
     const current = this.#currentStreamOf(stream.sid);
@@ -237,10 +212,7 @@ export class MergeQueue {
     return this.#streams.get(this.#currentStreams.get(sid) ?? -1);
   }
 
-  /**
-   * Checks whether a server's log file ends before the time `ms`, at which another of its files begins. An overlap of
-   * up to `outOfOrderMs` is usually tolerated, because threads can log slightly out of order.
-   */
+  /** Whether a file ends before `ms`, when the server's next file begins. Threads can make them overlap slightly. */
   #endsBy(stream: Stream, ms: number, first: LogRecord | undefined): boolean {
     const last = lastOf(stream);
     if (!last || stream.at >= stream.records.length) return true;
@@ -249,10 +221,7 @@ export class MergeQueue {
   }
 
   /**
-   * Registers a log file when its first record is reached, and returns a number for the process that wrote it.
-   *
-   * The number is normally 0. If the file overlaps in time with another log of the same sid, two processes share that
-   * sid. The user then gets a warning, and the number is 1 or higher.
+   * Returns the process number: normally 0, but higher if the file overlaps in time with another log of the same sid.
    */
   #startStream(stream: Stream, record: LogRecord, ms: number): number {
     const { sid, file, line } = record;
@@ -276,16 +245,13 @@ export class MergeQueue {
   }
 
   /**
-   * Returns the sids of the servers that are newly found to be dead at this log record.
-   *
-   * The main sign is that a server refuses connections and its process logs nothing more. If the leader is dead, other
-   * servers that log nothing more can count as dead too.
+   * A server is dead if it refuses connections and its process logs nothing more. If the leader is dead, other silent
+   * servers can count as dead too.
    */
   #deathsSeenBy(record: LogRecord, ms: number, stream: Stream): readonly number[] {
     const { entry } = record;
     const isLost = entry.kind === "broken" || entry.kind === "unreachable";
-    // A server connects to all its peers when it starts or begins an election. So these are good moments to find dead
-    // peers.
+    // A server connects to all its peers when it starts or begins an election.
     const begins = stream.processNumber === 0 && (entry.kind === "start" || entry.kind === "look");
     if (!isLost && !begins) return noServers;
     const suspects = isLost ? [entry.to] : this.#refusingServers(stream);
@@ -299,10 +265,8 @@ export class MergeQueue {
   }
 
   /**
-   * Decides whether a server (`sid`) is down, after a peer (`by`) has failed to connect to it.
-   *
-   * A peer that has never reached the server may simply have the wrong address. In that case, the server counts as up
-   * while any other peer is connected to it.
+   * A peer that failed to reach `sid` may have the wrong address, so `sid` can still be up if another peer is
+   * connected.
    */
   #isReallyDown(sid: number, by: number): boolean {
     if (this.#links.get(by)?.has(sid) !== false) return true;
@@ -310,11 +274,8 @@ export class MergeQueue {
   }
 
   /**
-   * Finds the servers that seem to have died together with the leader. A running server would log that it lost its
-   * leader. So a server counts as dead if the next thing in its log is a restart.
-   *
-   * @param isLater true if some time has passed since the leader died. In that case, servers whose logs have simply
-   *   ended count as dead too.
+   * A running server would log that it lost its leader, so one whose next record is a restart died with the leader. If
+   * time has passed since then (`isLater`), servers whose logs have ended count too.
    */
   #silentAfterLeaderDied(isLater: boolean): number[] {
     return [...this.#currentStreams.keys()].filter((sid) => {
@@ -323,19 +284,13 @@ export class MergeQueue {
     });
   }
 
-  /** Looks ahead in all servers' logs, and checks whether any of them receives another vote from server `sid`. */
   #sendsLaterVote(sid: number): boolean {
     return this.#all.some(({ records, at }) =>
       records.slice(at, at + maxAhead).some(({ entry }) => entry.kind === "notification" && entry.from === sid),
     );
   }
 
-  /**
-   * Returns the next unread record in a server's log.
-   *
-   * A starting server logs its configuration before its start message. If those lines come next, the start message is
-   * returned instead.
-   */
+  /** Skips the configuration that a starting server logs before its start message. */
   #nextOf(sid: number): LogRecord | undefined {
     const { records = [], at = 0 } = this.#currentStreamOf(sid) ?? {};
     for (let next = at; next < Math.min(records.length, at + maxAhead); next++) {
@@ -346,10 +301,9 @@ export class MergeQueue {
     return records[at];
   }
 
-  /** Looks ahead in one server's log, and returns the peers that refuse its next connection attempt. */
+  /** The peers that refuse this server's next connection attempt. */
   #refusingServers({ records, at }: Stream): number[] {
-    // Searching the log below is slow. Skip it if every server that refuses connections is either known to be dead
-    // already or still writing to its own log.
+    // The search is slow. Skip it if every refusing server is known to be dead, or is still logging.
     if (![...this.#refused.keys()].some((sid) => this.#mayBeGone(sid))) return [];
     const first = new Map<number, boolean>();
     for (const record of records.slice(at, at + maxAhead)) {
@@ -365,10 +319,7 @@ export class MergeQueue {
     return !this.#dead.has(sid) && this.#isSilent(sid);
   }
 
-  /**
-   * Checks whether there are no more log lines from a server's current process. This is true in three cases: the server
-   * has no log, its log has ended, or its next record is a restart.
-   */
+  /** True if the server has no log, its log has ended, or its next record is a restart. */
   #isSilent(sid: number): boolean {
     if (!this.#currentStreamOf(sid)) return !this.#unstarted.has(sid);
     const next = this.#nextOf(sid);
@@ -392,7 +343,6 @@ function tickOf({ records, at }: Stream): number {
   return records[at]?.tickMs ?? 1;
 }
 
-/** Checks whether the next record of `stream` comes before that of `other` in the same log file. */
 function isBefore(stream: Stream, other: Stream): boolean {
   return stream.log === other.log && (stream.records[stream.at]?.line ?? 0) < (other.records[other.at]?.line ?? 0);
 }

@@ -3,26 +3,19 @@ import { estimateClockSkew, toTimeOfDaySkew } from "./clock-skew.ts";
 import { MergeQueue } from "./log-merge-queue.ts";
 import type { TimedRecord } from "./timestamped-log-record.ts";
 
-/**
- * The maximum number of records, over all logs, that are read before the logs are combined into one timeline. These
- * records are used to identify the servers and to estimate how far their clocks differ.
- */
+/** How many records of all logs are read first, to identify the servers and estimate the clock skew. */
 export const totalReadAhead = 200_000;
 export const readAheadPerLog = 20_000;
-/**
- * How many records per log are buffered while the logs are combined into one timeline. Looking ahead in this buffer
- * shows whether a server has stopped logging. A small buffer is faster.
- */
+/** The lookahead per log during the merge, which shows whether a server has stopped logging. A small one is faster. */
 const laterReadAhead = 600;
 
-/** A log's records in line order, in batches. */
 export type RecordBatches = AsyncGenerator<readonly LogRecord[]>;
 
 interface Log {
   readonly index: number;
   readonly batches: RecordBatches;
   done: boolean;
-  /** The number of records that have been read from this log and are still held in memory. */
+  /** How many of its records are in memory. */
   held: number;
 }
 
@@ -32,11 +25,10 @@ export class Timeline {
   readonly #streams: MergeQueue;
   readonly #warn: (warning: LogWarning) => void;
   #isPaused = false;
-  /** True once `open` has read the first records of every log. */
   #isOpen = false;
-  /** Maps each sid to the number of ms by which that server's clock is ahead. */
+  /** How many ms each server's clock is ahead. */
   skew: ReadonlyMap<number, number> = new Map();
-  /** Each server's clock skew in ms, by sid, for display. Whole days are ignored if the logs have no dates. */
+  /** The skew for display, without whole days if the logs have no dates. */
   clocksApart: ReadonlyMap<number, number> = new Map();
 
   constructor(logs: readonly RecordBatches[], warn: (warning: LogWarning) => void) {
@@ -45,11 +37,7 @@ export class Timeline {
     this.#streams = new MergeQueue((sid) => this.skew.get(sid) ?? 0, warn);
   }
 
-  /**
-   * Reads the first records of every log and estimates the clock skew.
-   *
-   * @returns the records read
-   */
+  /** Reads and returns the first records of every log, and estimates the clock skew. */
   async open(): Promise<readonly LogRecord[]> {
     for (const log of this.#logs) {
       do await this.#fill(log);
@@ -62,12 +50,7 @@ export class Timeline {
     return records;
   }
 
-  /**
-   * Creates a new `Timeline` that combines only some of the logs. Call it before `read`, because `read` consumes the
-   * records that the new object needs.
-   *
-   * @param logs the positions of the wanted logs in the list that was given to the constructor
-   */
+  /** A timeline of the logs at the given indexes. Call it before `read`, which consumes the records. */
   subset(logs: readonly number[]): Timeline {
     const parts = logs.flatMap((at) => {
       const log = this.#logs[at];

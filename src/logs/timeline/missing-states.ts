@@ -1,11 +1,10 @@
-/** Infers the state changes that are missing from a log, for example because it was filtered with grep. */
 import type { LogRecord } from "../model/log-record-types.ts";
 import { StateInference } from "./state-from-votes.ts";
 
-/** How many log records are read in advance. A log line can often be interpreted only with the help of later lines. */
+/** A line can often be interpreted only with the help of later lines. */
 const lookaheadRecords = 100;
 
-/** Infers the process starts, elections and state changes that are missing from a log, and adds records for them. */
+/** Adds the starts, elections and state changes that a log lacks, for example because it was filtered with grep. */
 export async function* addInferredStates(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   const inferences = new Map<number, StateInference>();
   const inferenceFor = ({ stream, sid }: LogRecord): StateInference => {

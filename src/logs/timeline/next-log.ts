@@ -1,42 +1,27 @@
-/**
- * Tracks which logs are being merged ("active") and which begin later ("pending"). Only active logs are searched for
- * the next record, so the merge stays fast with thousands of files.
- */
+/** Only active logs are searched for the next record, so the merge stays fast with thousands of files. */
 export class StreamQueue<T extends { readonly index: number }> {
   readonly #startMsOf: (stream: T) => number;
   readonly #active: T[] = [];
-  /**
-   * The logs that are not needed yet, because their first record is later than the current time. They are sorted latest
-   * first, so that `pop` returns the next one.
-   */
+  /** The logs that begin later, sorted latest first, so that `pop` returns the next one. */
   readonly #pending: T[] = [];
   #isSorted = true;
 
-  /**
-   * Creates an empty queue of logs.
-   *
-   * @param startMsOf returns the time of a log's first record, in ms. It is not called when a log is added, but later,
-   *   in `activateNext`.
-   */
+  /** `startMsOf` returns the time of a log's first record. It is not called until `activateNext`. */
   constructor(startMsOf: (stream: T) => number) {
     this.#startMsOf = startMsOf;
   }
 
-  /** The logs that are currently being merged, sorted by `index`. */
+  /** Sorted by `index`. */
   get active(): readonly T[] {
     return this.#active;
   }
 
-  /** Adds a log to the waiting list. `activateNext` activates it once the time of its first record is reached. */
   enqueue(stream: T): void {
     this.#pending.push(stream);
     this.#isSorted = false;
   }
 
-  /**
-   * Takes the earliest log that is not being read yet, and adds it to the `active` list. Does nothing if that log
-   * starts after the time `ms`. Returns true if a log was added.
-   */
+  /** Activates the earliest pending log, unless it starts after `ms`. Returns true if it did. */
   activateNext(ms: number): boolean {
     if (!this.#isSorted) this.#pending.sort((a, b) => this.#startMsOf(b) - this.#startMsOf(a));
     this.#isSorted = true;
@@ -47,15 +32,11 @@ export class StreamQueue<T extends { readonly index: number }> {
     return true;
   }
 
-  /**
-   * Adds a log to `active`, the list of logs that are searched for the next record. The log must not be active or
-   * waiting already.
-   */
+  /** The log must not be active or pending already. */
   activate(stream: T): void {
     this.#active.splice(this.#active.findLastIndex(({ index }) => index < stream.index) + 1, 0, stream);
   }
 
-  /** Removes a log from the `active` list. Call it when the log has no records left to read. */
   deactivate(stream: T): void {
     this.#active.splice(this.#active.indexOf(stream), 1);
   }

@@ -1,19 +1,15 @@
-/** Removes the log records of a second ZooKeeper process that was started while the server was already running. */
 import type { Entry, LogRecord } from "../model/log-record-types.ts";
 
 const portTaken = /BindException: Address already in use/;
 
 /**
- * Drops the log records of a process that could not start because its port was in use. Usually the user started a
- * server that was already running, so the failure must not mark that server as down.
+ * Drops the records of a process whose port was in use. Usually the user started a server that was already running, so
+ * the failure must not mark that server as down.
  */
 export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
-  /** For each log, the records of a process that is starting. They are held until the start succeeds or fails. */
+  /** The records of each starting process, held until the start succeeds or fails. */
   const starting = new Map<number, LogRecord[]>();
-  /**
-   * The logs in which a second ZooKeeper process has just failed with "Address already in use". That process logs its
-   * exit next. The exit record is dropped, because it would make the running server appear to have stopped.
-   */
+  /** The logs in which a second process has just failed. Its exit record comes next, and is dropped too. */
   const failedStreams = new Set<number>();
   for await (const records of batches) {
     const all: LogRecord[] = [];
@@ -53,7 +49,6 @@ function isAborted(entry: Entry): boolean {
   return entry.kind === "failure" && entry.signature === "aborted";
 }
 
-/** Checks whether a log message shows that the process is past its startup phase. */
 function isAfterStartup({ kind }: Entry): boolean {
   return kind !== "member" && kind !== "interval" && kind !== "failure";
 }

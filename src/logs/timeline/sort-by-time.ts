@@ -7,11 +7,7 @@ export interface OrderedRecord {
   readonly ms: number;
 }
 
-/**
- * Sorts the log records of all servers chronologically.
- *
- * @param aheadMs returns by how many ms a server's clock is ahead, to correct its timestamps
- */
+/** `aheadMs` returns how far a server's clock is ahead. */
 export function sortByTime(records: readonly LogRecord[], aheadMs: (sid: number) => number): OrderedRecord[] {
   // Keep each server's records in line order, even if its clock was set back.
   const clocks = new Map<number, MonotonicClock>();

@@ -15,10 +15,7 @@ const voteKinds: ReadonlySet<Entry["kind"]> = new Set([
   "counted",
 ] as const);
 
-/**
- * Fills the gaps in one server's log. It uses the logged votes to infer when the server started, began an election, or
- * found a leader.
- */
+/** Infers from one server's logged votes when it started, began an election, or found a leader. */
 export class StateInference {
   readonly #sid: number;
   #logsStart = false;
@@ -26,39 +23,25 @@ export class StateInference {
   #logsState = false;
   #logsOtherEntries = false;
   #logsVotes = false;
-  /**
-   * The last "New election" line in this server's log. That line does not show the election's number (electionEpoch),
-   * so it is kept here until this server's next vote supplies the number.
-   */
+  /** The last "New election" line. It does not show the electionEpoch, which the server's next vote supplies. */
   #electionAwaitingVote: LogRecord | undefined;
   readonly #rounds = new WeakMap<LogRecord, number>();
 
   #state: PeerState | undefined;
   /** True once the current election has a "New election" record, logged or inferred. */
   #hasElectionStartRecord = false;
-  /**
-   * True if the server has logged that it stopped following or leading. A new election is then expected, and is not
-   * treated as a sign of an unlogged restart.
-   */
+  /** After the server has left its role, a new election is expected, and is no sign of an unlogged restart. */
   #hasLeft = false;
-  /** The server's own last vote in this election. */
   #vote: Notification["vote"] | undefined;
   /** The electionEpoch of the server's last vote, or 0 after a restart. */
   #round = 0;
   /** The last notification from each server in this election, including its own. */
   readonly #lastVoteBySender = new Map<number, Notification>();
-  /** The last notification that the server logged in the current election. */
   #last: LogRecord | undefined;
-  /**
-   * Received votes that may belong to either the current election or the next one. They wait here, and are added to the
-   * output once a later log record shows which.
-   */
+  /** Received votes that may belong to this election or the next, until a later record shows which. */
   readonly #held: LogRecord[] = [];
   readonly #voters = new Set<number>();
-  /**
-   * The highest vote count that is known to be too small for a quorum. For example, if a candidate has 2 votes and the
-   * log shows the server still waiting for more, then 2 is too small.
-   */
+  /** The most votes that a candidate had while the server was still waiting, which is therefore no quorum. */
   #maxMinorityCount = 1;
 
   constructor(sid: number) {
@@ -66,12 +49,7 @@ export class StateInference {
     this.#voters.add(sid);
   }
 
-  /**
-   * Looks at a log record in advance, to learn what this server's log contains. For example, if the log has its own
-   * "New election" lines, they need not be guessed from the votes.
-   *
-   * Call it for each record before passing that record to `take`.
-   */
+  /** Learns which kinds of line the log has, so that they are not guessed. Call it for each record before `take`. */
   preview(record: LogRecord): void {
     const { entry } = record;
     if (entry.kind === "notification") {
@@ -90,13 +68,7 @@ export class StateInference {
     }
   }
 
-  /**
-   * Appends a log record to `all`. If the record reveals an event that the log omits, such as a restart, a record for
-   * that event is appended first.
-   *
-   * A received vote may belong to the current election or the next one. Such a vote is appended by a later call, once
-   * that is clear.
-   */
+  /** Appends the record to `all`, after any events that it reveals. A received vote may be held for a later call. */
   take(record: LogRecord, all: LogRecord[]): void {
     if (this.#isUnclear(record)) {
       this.#held.push(record);
@@ -104,20 +76,14 @@ export class StateInference {
     }
     const inferred = this.#inferBefore(record);
     if (inferred.length > 0 || this.#held.length > 0) {
-      // Output the records in time order:
-      // 1. The result of the previous election, such as FOLLOWING, if the log omits it and it had to be guessed.
-      // 2. The received votes that were waiting in `#held`.
-      // 3. Any other events that the log omits, such as a restart.
+      // In time order: the inferred result of the previous election, the held votes, then other inferred events.
       const decided = inferred.splice(0, inferred[0]?.entry.kind === "state" ? 1 : 0);
       all.push(...decided, ...this.#held.splice(0), ...inferred);
     }
     all.push(record);
   }
 
-  /**
-   * Returns true if it is unclear whether a notification belongs to the current election or to the next one. After a
-   * restart, two elections can have the same electionEpoch.
-   */
+  /** After a restart, two elections can have the same electionEpoch, so a vote may belong to either. */
   #isUnclear({ entry, ms }: LogRecord): boolean {
     if (this.#logsState || this.#logsNewElection || !this.#hasElectionStartRecord || !this.#last) return false;
     if (entry.kind !== "notification" || entry.myState !== "LOOKING" || this.#isOwn(entry)) return false;
@@ -136,7 +102,7 @@ export class StateInference {
         this.#start();
         return [];
       case "interval":
-        // Infer a server start from the minNotificationInterval message, which is logged only at startup.
+        // minNotificationInterval is logged only at startup.
         return entry.which === "max" || this.#logsStart ? [] : [...this.#decide(record), ...this.#startAt(record)];
       case "look": {
         const isRestart = this.#impliesRestart(this.#rounds.get(record));
@@ -160,10 +126,7 @@ export class StateInference {
     }
   }
 
-  /**
-   * Creates a "New election" record when a log line shows that the server has become LOOKING. This is only needed for
-   * logs that have neither votes nor real "New election" lines.
-   */
+  /** Needed only for logs that have neither votes nor "New election" lines. */
   #inferLookFromState(record: LogRecord, state: PeerState): LogRecord[] {
     const startsLooking =
       state === "LOOKING" && this.#state !== "LOOKING" && !this.#logsNewElection && !this.#logsVotes;
@@ -171,27 +134,20 @@ export class StateInference {
     return startsLooking ? [{ ...record, entry: { kind: "look", zxid: null } }] : [];
   }
 
-  /**
-   * Returns the last records to add when a server's log has ended. These are the server's final state, if it must be
-   * guessed from the votes, and any received votes that have not been output yet.
-   */
+  /** At the end of the log: the final state, if it must be inferred, and the held votes. */
   finish(): LogRecord[] {
-    // The log may end in the middle of an election. Assume that the election finished only if this server's last vote
-    // agrees with the majority.
+    // The log may end in mid-election. It has finished only if the server's last vote agrees with the majority.
     const isChosen = this.#vote !== undefined && this.#vote.leader === this.#majority();
     return [...(isChosen ? this.#decide(undefined) : []), ...this.#held];
   }
 
-  /** Handles a notification received while the server is not LOOKING. */
   #receiveWhileNotLooking(record: LogRecord, { myState }: Notification): LogRecord[] {
-    // ZooKeeper logs the receiver's own state with each received vote. Just after an election starts, that can still be
-    // the old state. So ignore it until the server has cast its own vote.
+    // Just after an election starts, "my state" can still be the old one. Ignore it until the server has voted.
     const isStaleState = this.#state === "LOOKING" && this.#vote === undefined && myState !== "OBSERVING";
     const isStateChange = this.#state === undefined || this.#state === "LOOKING";
     return this.#logsState || isStaleState || !isStateChange ? [] : [this.#inferState(myState, record)];
   }
 
-  /** Handles a notification that the server received while LOOKING. The notification may be the server's own vote. */
   #receiveWhileLooking(record: LogRecord, heard: Notification): LogRecord[] {
     const { vote } = heard;
     const { leader, electionEpoch } = vote;
@@ -199,7 +155,7 @@ export class StateInference {
     const isLater = record.ms >= (this.#last?.ms ?? record.ms) + finalizeMs;
     if (electionEpoch > this.#round && isLater) inferred.push(...this.#decide(record));
     if (this.#isOwn(heard)) {
-      // A waiting server sends the same vote again and again. Do not mistake that for a new election.
+      // A waiting server resends its vote, which is not a new election.
       const isSame = this.#vote !== undefined && isEqual(vote, this.#vote);
       if (isSame && isLater) this.#noteStillWaiting();
       // Whether the server is catching up with a peer's higher electionEpoch, rather than starting an election itself.
@@ -216,8 +172,7 @@ export class StateInference {
       this.#vote = vote;
       this.#round = electionEpoch;
     }
-    // The received votes are used only to guess missing log lines. So store them only if the log lacks "New election"
-    // lines or lacks state lines such as "FOLLOWING".
+    // The received votes are needed only to infer missing lines.
     if (!this.#logsState || !this.#logsNewElection) this.#lastVoteBySender.set(heard.from, heard);
     this.#last = record;
     return inferred;
@@ -233,22 +188,16 @@ export class StateInference {
     );
   }
 
-  /**
-   * Detects a server restart that the log does not show. A running server increases its electionEpoch for every new
-   * election. So if `round`, the new electionEpoch, has not increased, the server must have restarted.
-   */
+  /** A running server increases its electionEpoch for every election. If `round` has not increased, it restarted. */
   #impliesRestart(round: number | undefined): boolean {
     return !this.#logsStart && !this.#hasLeft && round !== undefined && round <= this.#round;
   }
 
-  /**
-   * Checks whether a vote that this server cast is its first in a new election. This finds the start of an election if
-   * the log has no "New election" line for it.
-   */
+  /** Whether the server's own vote is its first in a new election. */
   #startsElection({ leader }: Notification["vote"], { tickMs }: LogRecord): boolean {
     if (this.#state === "LOOKING") return true;
-    // A real log file can begin in the middle of an election, because of log rotation. Input with only votes, or
-    // without timestamps, was probably pasted by the user. Assume that such input begins at the start of an election.
+    // A rotated file can begin in mid-election. Input with only votes or without timestamps was probably pasted, and is
+    // assumed to begin with an election.
     const mayBeginMidElection = this.#logsOtherEntries && tickMs !== Number.POSITIVE_INFINITY;
     return this.#state === undefined
       ? !mayBeginMidElection && leader === this.#sid
@@ -280,20 +229,13 @@ export class StateInference {
     this.#round = 0;
   }
 
-  /**
-   * Remembers that the best candidate's current number of votes is not enough for a quorum. Call it when the log shows
-   * that the server is still waiting for votes.
-   */
   #noteStillWaiting(): void {
     this.#maxMinorityCount = Math.max(this.#maxMinorityCount, this.#topCandidate()[1]);
   }
 
   /**
-   * Works out from the logged votes who won an election. Returns a record with this server's new state, such as
-   * FOLLOWING, or an empty list if the winner is unclear.
-   *
-   * @param isSure true if the election has certainly ended. Someone must then have won, so the best candidate is
-   *   accepted even without a visible majority. It still needs at least two votes.
+   * Returns a record with the server's new state, or none if the winner is unclear. If the election has certainly ended
+   * (`isSure`), the top candidate needs only two votes.
    */
   #decide(next: LogRecord | undefined, isSure = false): LogRecord[] {
     if (this.#logsState || this.#state !== "LOOKING" || !this.#last) return [];
@@ -303,7 +245,6 @@ export class StateInference {
     return [this.#inferState(leader === this.#sid ? "LEADING" : this.#vote ? "FOLLOWING" : "OBSERVING", next)];
   }
 
-  /** Returns the sid that a majority of the voters vote for in the current election, if there is one. */
   #majority(): number | undefined {
     const [leader, count] = this.#topCandidate();
     return count > this.#maxMinorityCount && 2 * count > this.#voters.size ? leader : undefined;
@@ -317,10 +258,7 @@ export class StateInference {
     return [...counts].sort(([, one], [, other]) => other - one)[0] ?? [undefined, 0];
   }
 
-  /**
-   * Creates the record for a state change that the log does not show. Its time lies between the election's last vote
-   * and the record `next`.
-   */
+  /** The record's time lies between the election's last vote and `next`. */
   #inferState(state: PeerState, next: LogRecord | undefined): LogRecord {
     const last = this.#last ?? next;
     if (!last) throw new Error("a server found a leader in no line");
