@@ -5,8 +5,8 @@ import {
   looksLikeGzip,
   rejectUnreadableFormats,
 } from "../formats/archives/detect-binary-format.ts";
-import type { LogWarning } from "../logs/model/log-record-types.ts";
 import type { LogSource } from "../logs/read/read-log.ts";
+import type { LogWarning } from "../logs/records.ts";
 import { withMinFirstChunk } from "../text/detect-encoding.ts";
 
 type Content = string | Uint8Array | AsyncIterable<Uint8Array>;

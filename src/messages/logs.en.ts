@@ -1,4 +1,4 @@
-import type { LogWarning } from "../logs/model/log-record-types.ts";
+import type { LogWarning } from "../logs/records.ts";
 import { formatZoneDifference } from "./format-numbers.ts";
 import { plural, pluralForm, serverList, servers } from "./grammar.en.ts";
 

@@ -5,7 +5,7 @@ import type { Archive } from "../../formats/archives/archive-as-directory.ts";
 import { isArchiveName } from "../../formats/archives/archive-file-extensions.ts";
 import { archiveKindOf } from "../../formats/archives/detect-archive-type.ts";
 import { MemoryBudget } from "../../formats/archives/memory-budget.ts";
-import type { LogWarning } from "../../logs/model/log-record-types.ts";
+import type { LogWarning } from "../../logs/records.ts";
 import { decodeStream } from "../../text/detect-encoding.ts";
 import { ArchiveDuplicateFinder } from "./archive-duplicates.ts";
 import {

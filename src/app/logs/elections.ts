@@ -1,11 +1,11 @@
 /** Extracts the elections from open logs, as a trace or as a list. */
 
 import { InputError } from "../../errors/input-error.ts";
-import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { ElectionSummary } from "../../logs/election-summary.ts";
 import type { TimeArgument } from "../../logs/time/since-and-until.ts";
 import { isBefore } from "../../logs/time/since-and-until.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
-import type { TimedRecord } from "../../logs/timeline/timestamped-log-record.ts";
+import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 import type { Language } from "../../messages/languages.ts";
 import { logMessagesOf, tableMessagesOf } from "../../messages/translations.ts";
 import {

@@ -2,7 +2,7 @@
 
 import type { Plan } from "../../lab/actions.ts";
 import type { LabRun } from "../../lab/result.ts";
-import type { LogWarning } from "../../logs/model/log-record-types.ts";
+import type { LogWarning } from "../../logs/records.ts";
 import type { TraceLine } from "../../trace/format/events.ts";
 import { type ElectionFilter, type ReplayCounters, tallyElections, traceElections } from "./elections.ts";
 import { openLogs } from "./identify-logs.ts";

@@ -1,8 +1,8 @@
 /** Opens the log files given on the command line. They must all belong to one ensemble. */
 
 import { InputError, type LocatedError, summarizeErrors } from "../../errors/input-error.ts";
-import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
+import type { LogWarning } from "../../logs/records.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import { mountArchives } from "../files/archives.ts";

@@ -1,6 +1,6 @@
 import { readFileHead } from "../../diagnose/input/peek.ts";
-import type { LogRecord } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
+import type { LogRecord } from "../../logs/records.ts";
 import { isSentence } from "../../scenario/importers/prose/is-sentence.ts";
 import type { AnyLine } from "../../trace/format/protocol-events.ts";
 import type { Source } from "../explain.ts";

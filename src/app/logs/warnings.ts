@@ -1,8 +1,8 @@
 /** Defines the notes that tell the user how the logs were read, such as which configuration file was used. */
 
 import type { LocatedError } from "../../errors/input-error.ts";
-import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
+import type { LogWarning } from "../../logs/records.ts";
 import type { Context } from "../input/caller.ts";
 
 export type LogNotice =

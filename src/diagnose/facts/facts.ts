@@ -1,5 +1,5 @@
-import type { MemberTracker } from "../../logs/membership/membership-change-tracker.ts";
-import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { ElectionSummary } from "../../logs/election-summary.ts";
+import type { MemberTracker } from "../../logs/membership/trackers.ts";
 import type { ClientLog } from "../evidence/clients/client-log.ts";
 import type { ExpiredSession } from "../evidence/clients/expired-sessions.ts";
 import type { Container } from "../evidence/config/container-definitions.ts";

@@ -1,6 +1,6 @@
 /** Distinguishes elections after the loss of a leader from elections at startup. */
 
-import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { ElectionSummary } from "../../logs/election-summary.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 
 export function isLoss(reason: StateReason): boolean {

@@ -1,5 +1,5 @@
 /** Finds servers that are down, from the logs of their peers. */
-import { minSurvivalMs } from "../../logs/membership/removed-servers.ts";
+import { minSurvivalMs } from "../../logs/membership/ensemble.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";

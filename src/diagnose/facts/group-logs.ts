@@ -1,5 +1,6 @@
 /** Separates the logs by ensemble if the input covers several ensembles, so that each can be diagnosed on its own. */
-import type { LogRecord } from "../../logs/model/log-record-types.ts";
+
+import type { LogRecord } from "../../logs/records.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import { splitFileName } from "../parse/ensemble-names.ts";

@@ -1,6 +1,6 @@
 /** Maps the hosts in terminal output to servers and their ports. */
 
-import { sidFromName } from "../../logs/identity/sid-from-name.ts";
+import { sidFromName } from "../../logs/sid-from-name.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import type { ConfigServer } from "../evidence/config/zoo-cfg.ts";
 import type { StatusResponse } from "../evidence/status/status-response-type.ts";

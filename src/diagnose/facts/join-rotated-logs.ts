@@ -1,8 +1,8 @@
 /** Joins the files of a rotated (rolled) log, such as `zookeeper.log.1` and `zookeeper.log`. */
 
-import type { LogRecord } from "../../logs/model/log-record-types.ts";
 import { isBeforeStart } from "../../logs/patterns/startup-errors.ts";
-import { outOfOrderMs } from "../../logs/time/keep-timestamps-increasing.ts";
+import type { LogRecord } from "../../logs/records.ts";
+import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 
 /** Removes the suffixes that log rotation adds to a file name. Example: `zookeeper.log.1.gz` gives `zookeeper.log`. */

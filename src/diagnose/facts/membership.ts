@@ -1,6 +1,6 @@
 /** Determines the members of the ensemble, and whether a quorum remains when some of them are missing. */
 
-import type { MemberTracker } from "../../logs/membership/membership-change-tracker.ts";
+import type { MemberTracker } from "../../logs/membership/trackers.ts";
 import { type Support, supportOf } from "../../trace/cluster/quorum.ts";
 import type { TraceServer } from "../../trace/format/events.ts";
 import { type ConfigFile, membersOf, selectActiveConfigs, versionOf } from "../evidence/config/zoo-cfg.ts";

@@ -3,7 +3,7 @@
  * wrong.
  */
 
-import { serverLabelFromName, sidFromName } from "../../logs/identity/sid-from-name.ts";
+import { serverLabelFromName, sidFromName } from "../../logs/sid-from-name.ts";
 import { groupBy } from "../../trace/lists.ts";
 import { stripDeploymentSuffix } from "../evidence/pasted-text/container-names.ts";
 import type { ServerName } from "../model/diagnosis.ts";

@@ -2,8 +2,8 @@
 
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import type { LogWarning } from "../../logs/model/log-record-types.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
+import type { LogWarning } from "../../logs/records.ts";
 import { detectKeeperConfig } from "../../scenario/importers/config/kraft.ts";
 import { hasServerLines, isServerLog } from "../evidence/clients/client-log.ts";
 import { detectDataDump, parseDataFileName } from "../evidence/data-dir/data-files.ts";

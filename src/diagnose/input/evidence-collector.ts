@@ -1,9 +1,9 @@
 import { parseServerAddress } from "../../formats/containers/server-line.ts";
-import { MemberTracker } from "../../logs/membership/membership-change-tracker.ts";
-import type { ElectionSummary } from "../../logs/model/election-summary.ts";
-import type { LogRecord } from "../../logs/model/log-record-types.ts";
-import { MonotonicClock } from "../../logs/time/keep-timestamps-increasing.ts";
+import type { ElectionSummary } from "../../logs/election-summary.ts";
+import { MemberTracker } from "../../logs/membership/trackers.ts";
+import type { LogRecord } from "../../logs/records.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
+import { MonotonicClock } from "../../logs/timeline/timed-record.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import { findCheckableManifests } from "../analysis/pod-names.ts";
 import type { ClientLog } from "../evidence/clients/client-log.ts";

@@ -2,7 +2,7 @@
  * Works out which ensemble each configuration belongs to, from its server ids and addresses. This is needed if the
  * input covers several ensembles and the file names do not help.
  */
-import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import type { LogRecord } from "../../logs/records.ts";
 import { type ConfigFile, isWildcard } from "../evidence/config/zoo-cfg.ts";
 
 /** The first log entries of one ensemble (`own`) and of all other ensembles in the input (`others`). */

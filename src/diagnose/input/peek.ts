@@ -1,5 +1,5 @@
 /** Reads the beginning of a file without consuming it, so that the file can be classified before it is read. */
-import { shortenLongRuns } from "../../logs/model/long-words.ts";
+import { shortenLongRuns } from "../../logs/long-words.ts";
 import { detectUtf16 } from "../../text/detect-encoding.ts";
 
 export interface FileHead {

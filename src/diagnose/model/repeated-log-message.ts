@@ -1,5 +1,5 @@
-import type { Entry, LogRecord } from "../../logs/model/log-record-types.ts";
-import { memoize } from "../../logs/model/memoize.ts";
+import { memoize } from "../../logs/memoize.ts";
+import type { Entry, LogRecord } from "../../logs/records.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { Evidence } from "./finding.ts";
 import { isKnownSid } from "./unknown-sid.ts";

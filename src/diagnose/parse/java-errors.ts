@@ -1,6 +1,6 @@
 /** Classifies the exceptions in logs. */
 
-import { memoize } from "../../logs/model/memoize.ts";
+import { memoize } from "../../logs/memoize.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import type { ConnectCause } from "../model/finding-types/connection-problems.ts";
 import type { DiskProblem, FollowCause } from "../model/finding-types/replication-problems.ts";

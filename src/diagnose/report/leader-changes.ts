@@ -1,6 +1,6 @@
 /** Finds the leader changes, and the length of each outage. */
 
-import type { ElectionSummary, LogPoint } from "../../logs/model/election-summary.ts";
+import type { ElectionSummary, LogPoint } from "../../logs/election-summary.ts";
 import { isReelection } from "../facts/failovers.ts";
 import type { LeaderChange } from "../model/diagnosis.ts";
 

@@ -1,5 +1,5 @@
 import { parseShallowJson } from "../../text/limit-json-nesting.ts";
-import { jsonMessageOf, jsonTimeOf } from "../layout/json-log-lines.ts";
+import { jsonMessageOf, jsonTimeOf } from "../layout/json-lines.ts";
 
 /** JSON, YAML and CSV logs up to this many bytes are parsed as a whole. Larger files are read line by line. */
 export const maxLength = 64 << 20;

@@ -1,6 +1,6 @@
 /** Logs exported as YAML, by `gcloud logging read` or `aws logs --output yaml`. */
 
-import { jsonMessageOf } from "../layout/json-log-lines.ts";
+import { jsonMessageOf } from "../layout/json-lines.ts";
 import { type ExportedRecords, recordToLine } from "./json.ts";
 
 const key = /^( *)((?:- +)*)(?:'([^']*)'|"([^"]*)"|([A-Za-z@_][^\s:'"{}[\]]*)):(?: +(.*))?$/;

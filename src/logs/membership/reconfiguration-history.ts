@@ -1,10 +1,9 @@
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
 import { sortUnique } from "../../trace/lists.ts";
-import type { LogRecord } from "../model/log-record-types.ts";
-import type { OrderedRecord } from "../timeline/sort-by-time.ts";
-import { ContactedPeerTracker } from "./contacted-peers.ts";
-import { Members } from "./member-types.ts";
-import { MemberTracker } from "./membership-change-tracker.ts";
+import type { LogRecord } from "../records.ts";
+import type { OrderedRecord } from "../timeline/timed-record.ts";
+import { Members } from "./members.ts";
+import { ContactedPeerTracker, MemberTracker } from "./trackers.ts";
 
 /** The members of an ensemble at one time. A server on neither list is not a member. */
 export interface Membership {

@@ -1,5 +1,5 @@
-import type { Pattern } from "../model/log-record-types.ts";
-import { defineFailure } from "./define-log-pattern.ts";
+import type { Pattern } from "../records.ts";
+import { defineFailure } from "./define.ts";
 
 /** A vote is ignored if its sender or its candidate is not a voter (FastLeaderElection.validVoter). */
 export const nonMemberVotePatterns: readonly Pattern[] = [

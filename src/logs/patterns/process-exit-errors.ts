@@ -1,6 +1,6 @@
-import type { Pattern } from "../model/log-record-types.ts";
-import { shellErrorKeywords } from "../os-messages/chinese.ts";
-import { defineFailure } from "./define-log-pattern.ts";
+import { shellErrorKeywords } from "../os-messages.ts";
+import type { Pattern } from "../records.ts";
+import { defineFailure } from "./define.ts";
 
 /** Messages that are logged when a process dies or cannot be launched, and the exceptions below them. */
 export const exitErrorPatterns: readonly Pattern[] = [

@@ -1,5 +1,5 @@
-import type { Entry, Pattern } from "../model/log-record-types.ts";
-import { defineFailure } from "./define-log-pattern.ts";
+import type { Entry, Pattern } from "../records.ts";
+import { defineFailure } from "./define.ts";
 
 /** Errors that a server usually survives, but that indicate a fixable problem. */
 export const recoverableErrorPatterns: readonly Pattern[] = [

@@ -1,5 +1,5 @@
-import type { Pattern } from "../model/log-record-types.ts";
-import { defineFailure } from "./define-log-pattern.ts";
+import type { Pattern } from "../records.ts";
+import { defineFailure } from "./define.ts";
 
 /** Messages that a leader logs when it loses a follower or observer, or hands over the leadership. */
 export const departurePatterns: readonly Pattern[] = [

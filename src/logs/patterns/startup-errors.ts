@@ -1,5 +1,5 @@
-import type { Entry, Pattern } from "../model/log-record-types.ts";
-import { defineFailure } from "./define-log-pattern.ts";
+import type { Entry, Pattern } from "../records.ts";
+import { defineFailure } from "./define.ts";
 
 /** Messages that show which ensemble a server belongs to, or that it runs standalone. */
 export const ensembleIdentityPatterns: readonly Pattern[] = [

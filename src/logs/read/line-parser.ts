@@ -1,11 +1,10 @@
-import { type JsonLine, parseJsonLine } from "../layout/json-log-lines.ts";
-import { composePrefixOf, parseLine, parseSid, sanitizeLine, sidOfThread } from "../layout/known-log-layouts.ts";
-import { findException, MessageFinder } from "../layout/unknown-log-layout.ts";
-import type { Entry, Pattern } from "../model/log-record-types.ts";
-import type { Line } from "../model/parsed-line.ts";
-import { translateGlibcMessages } from "../os-messages/glibc.ts";
-import { maxLookaheadLines } from "../scan/find-lines.ts";
+import { type JsonLine, parseJsonLine } from "../layout/json-lines.ts";
+import { composePrefixOf, type Line, parseLine, parseSid, sanitizeLine, sidOfThread } from "../layout/known-layouts.ts";
+import { findException, MessageFinder } from "../layout/unknown-layout.ts";
+import { translateGlibcMessages } from "../os-messages.ts";
+import type { Entry, Pattern } from "../records.ts";
 import { completeTimestamp } from "../time/parse-timestamp.ts";
+import { maxLookaheadLines } from "./line-scanner.ts";
 
 export interface ParsedLine {
   readonly line: Line;
@@ -29,7 +28,7 @@ const escapedStackTrace =
 const inlineStackTrace = /(?:Exception|Error)\b.* at [\w$./@-]+\([\w$.]+(?::\d+)?\)/;
 
 /** Returns the line that is `count` lines below the current one, or undefined if there is none. */
-export type LineLookahead = (count: number) => string | undefined;
+type LineLookahead = (count: number) => string | undefined;
 
 const exception = /^(?:Caused by: )?((?:[a-z_][\w$]*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)(: .*)?)$/;
 const frame = /^\s*(?:at |\.\.\. )|[\s|>](?:at [\w$./@-]+\(|\.\.\. \d+ )/;
@@ -212,4 +211,35 @@ function mergeJsonFields(json: JsonLine, line: Line): Line {
 
 function serializeEntry(entry: Entry): string {
   return JSON.stringify(entry, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value));
+}
+
+/** The learner was still connecting or synchronizing. In that phase, the timeout is initLimit, not syncLimit. */
+const joiningFrame = /\bLearner\.(?:registerWithLeader|syncWithLeader)\(/;
+const learnerHandlerFrame = /\bLearnerHandler\.run\(LearnerHandler\.java:(\d+)\)/;
+const traceLine = /^\W*(?:\S+ +\| +)?(?:at |\.\.\. )|Exception\b/;
+
+/**
+ * Whether the leader was waiting for a learner's first packet. LearnerHandler.java reads it before line 400 up to 3.5,
+ * and in lines 466 to 474 in newer releases.
+ */
+function isFirstRead(line: number): boolean {
+  return line < 400 || (line >= 466 && line <= 474);
+}
+
+/**
+ * Uses the stack trace to mark a disconnect that happened while a learner was joining. The learner's entry gets
+ * `joining`. The leader's gets `args.unnamed` if it had not yet received the learner's sid.
+ */
+export function addJoinProgress(entry: Entry, below: LineLookahead | undefined): Entry {
+  const isBroken = entry.kind === "failure" && entry.signature === "learner-broken";
+  if ((entry.kind !== "left" && !isBroken) || !below) return entry;
+  for (let count = 1; count <= maxLookaheadLines; count++) {
+    const text = below(count);
+    if (text === undefined || !traceLine.test(text)) return entry;
+    if (entry.kind === "left" && joiningFrame.test(text)) return { ...entry, joining: true };
+    const line = isBroken ? learnerHandlerFrame.exec(text)?.[1] : undefined;
+    if (isBroken && line !== undefined)
+      return isFirstRead(Number(line)) ? { ...entry, args: { ...entry.args, unnamed: "yes" } } : entry;
+  }
+  return entry;
 }

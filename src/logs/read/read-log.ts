@@ -1,22 +1,18 @@
 import { isShellErrorReply } from "../../text/detect-shell-prompt.ts";
-import { type LineTime, type LoggingServer, maxClockJitterMs, ServerAttribution } from "../identity/line-author.ts";
-import { sanitizeLine } from "../layout/known-log-layouts.ts";
-import type { Entry, LogRecord, LogWarning, Pattern } from "../model/log-record-types.ts";
-import type { Line } from "../model/parsed-line.ts";
-import { isMessagePrefix, isTruncatedEntry } from "../patterns/truncated-messages.ts";
+import { type Line, sanitizeLine } from "../layout/known-layouts.ts";
+import { isMessagePrefix, isTruncatedEntry } from "../patterns/failures.ts";
+import type { Entry, LogRecord, LogWarning, Pattern } from "../records.ts";
 import { toSearchableUtf8 } from "../repair/convert-to-utf8.ts";
 import { repairLog } from "../repair/repair-log.ts";
 import { isGeneratedHeadingName } from "../repair/server-headings.ts";
 import { stripMarkup } from "../repair/strip-markup.ts";
-import { chunkBytes, type FoundLine, LineScanner, maxLookaheadLines } from "../scan/find-lines.ts";
-import type { KeywordIndex } from "../scan/keywords.ts";
 import type { Timestamp } from "../time/parse-timestamp.ts";
 import { daysFromCivil, type Zone } from "../time/time-zone.ts";
-import { WarningCollector } from "./collect-parse-warnings.ts";
-import { addJoinProgress } from "./connection-stage.ts";
-import { isStackTraceLine, type LineReader, type ParsedLine } from "./line-parser.ts";
-import type { LineCache } from "./parsed-line-cache.ts";
-import { type LineParser, lineParserFor } from "./pattern-index.ts";
+import { type LineTime, type LoggingServer, maxClockJitterMs, ServerAttribution } from "./line-author.ts";
+import type { LineCache } from "./line-cache.ts";
+import { addJoinProgress, isStackTraceLine, type LineReader, type ParsedLine } from "./line-parser.ts";
+import { chunkBytes, type FoundLine, LineScanner, maxLookaheadLines } from "./line-scanner.ts";
+import { type KeywordIndex, type LineParser, lineParserFor } from "./pattern-index.ts";
 
 /**
  * One log file as chunks of bytes. The reader finishes each chunk before it asks for the next, so the chunks may share
@@ -373,4 +369,38 @@ function isInSortedExceptions(text: string, next: string | undefined): boolean {
 function isGenericCausedBy({ entry }: PendingRecord): boolean {
   if (entry.kind !== "failure" || entry.signature !== "caused-by") return false;
   return !/ConfigException: /.test(entry.args["cause"] ?? "");
+}
+
+type Warning = Omit<LogWarning, "file">;
+type Kind = LogWarning["kind"];
+
+class WarningCollector {
+  readonly #all: Warning[] = [];
+  readonly #onceOnly = new Map<Kind, Warning>();
+  /** The first affected line, and the number of affected lines. */
+  readonly #counted = new Map<Kind, { readonly line: number; count: number }>();
+
+  add(kind: Kind, line: number | undefined, ...args: LogWarning["args"]): void {
+    this.#all.push({ kind, args, ...(line !== undefined && { line }) });
+  }
+
+  addOnce(kind: Kind, line: number, ...args: LogWarning["args"]): void {
+    if (!this.#onceOnly.has(kind)) this.#onceOnly.set(kind, { kind, line, args });
+  }
+
+  count(kind: Kind, line: number): void {
+    const known = this.#counted.get(kind);
+    if (known) known.count++;
+    else this.#counted.set(kind, { line, count: 1 });
+  }
+
+  has(kind: Kind): boolean {
+    return this.#counted.has(kind);
+  }
+
+  /** Warnings about the whole log come first. */
+  inOrder(): Warning[] {
+    const counted = [...this.#counted].map(([kind, { line, count }]) => ({ kind, line, args: [count] }));
+    return [...this.#all, ...this.#onceOnly.values(), ...counted].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+  }
 }

@@ -3,17 +3,20 @@ import { parsePromptCommand } from "../../text/detect-shell-prompt.ts";
 import { csvToJsonLines, detectSeparator } from "../exports/csv.ts";
 import { type ExportedRecords, isJsonDocument, parseJsonDocument, readWholeText } from "../exports/json.ts";
 import { isYamlExport, parseYamlExport } from "../exports/yaml.ts";
-import { shortenLongRuns } from "../model/long-words.ts";
+import { shortenLongRuns } from "../long-words.ts";
 import { findTimestamps } from "../time/parse-timestamp.ts";
-import { detectDuplication, removeDuplicatedLines } from "./duplicated-lines.ts";
-import { hasFoldedHeaders, unfoldHeaders } from "./email-wrapped-lines.ts";
-import { isGrepExcerpt, normalizeGrepPrefixes } from "./grep-context.ts";
-import { isJavaUtilLogging, joinTwoLineEntries } from "./java-util-logging.ts";
-import { hasBrokenLines, type LineInterpreter, rejoinBrokenLines } from "./rejoin-wrapped-messages.ts";
+import { mapLines, prependChunk } from "./chunks.ts";
 import { hasServerHeadings, normalizeServerHeadings } from "./server-headings.ts";
-import { findTruncatedDates, restoreTruncatedDates } from "./truncated-dates.ts";
-import { hasSplitHeaders, joinSplitHeaders } from "./two-line-entries.ts";
-import { detectWrapWidth, unwrapLines } from "./word-wrapped-lines.ts";
+import { hasSplitHeaders, isJavaUtilLogging, joinSplitHeaders, joinTwoLineEntries } from "./two-line-entries.ts";
+import {
+  detectWrapWidth,
+  hasBrokenLines,
+  hasFoldedHeaders,
+  type LineInterpreter,
+  rejoinBrokenLines,
+  unfoldHeaders,
+  unwrapLines,
+} from "./wrapped-lines.ts";
 
 /** How many lines at the start of a log decide which repairs it needs. */
 const maxLines = 400;
@@ -111,11 +114,6 @@ async function* inBuffers(lines: readonly Buffer[]): AsyncGenerator<Uint8Array> 
 }
 
 async function* noChunks(): AsyncGenerator<Uint8Array> {}
-
-async function* prependChunk(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
-  yield first;
-  for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
-}
 
 /** One character per byte, which loses nothing, whatever the real encoding is. */
 function latin1(bytes: Uint8Array): string {
@@ -245,4 +243,108 @@ function isReversedByLine(lines: readonly string[], begins: readonly boolean[]):
   // The "at ..." lines normally come below the exception's name.
   const exceptionIndex = lines.findIndex((line, at) => begins[at] === false && exceptionLine.test(line));
   return exceptionIndex >= 0 && !frame.test(lines[exceptionIndex + 1] ?? "");
+}
+
+/** In the output of `grep -A`, `-B` or `-C`, "--" marks omitted lines. */
+function isGrepExcerpt(lines: readonly string[]): boolean {
+  return lines.includes("--");
+}
+
+/** Matches grep's prefix on a context line: "zk1.log-12-", "zk1.log-" or "12-". */
+const contextPrefix = /^(?:(\S*?\.(?:log|out|txt)(?:\.\d+)?)-(?:(\d+)-)?|(\d+)-(?=\d{4}-\d\d-|\D))/;
+
+/** Turns "zk1.log-12-" (a context line) into "zk1.log:12:" (as on a matching line), and "--" into an empty line. */
+function normalizeGrepPrefixes(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const take = (line: string): string => {
+    if (line === "--" || line === "--\r") return "\n";
+    const named = line.replace(contextPrefix, (_, file?: string, number?: string, numberWithoutFile?: string) =>
+      [file, number ?? numberWithoutFile].flatMap((part) => (part === undefined ? [] : [`${part}:`])).join(""),
+    );
+    return `${named}\n`;
+  };
+  return mapLines(chunks, take, () => "");
+}
+
+/** Matches a line that starts with a complete date, year first or year last, followed by a time. */
+const completeDate = /^(\W{0,3})((?:\d{4}([-/.])\d\d\3\d\d|\d\d([-/.])\d\d\4\d{4})[ T])\d\d:\d\d:\d\d/;
+const truncatedDate = /^([\d/.-]{0,9}[ T]|)\d\d:\d\d:\d\d/;
+/** How many lines are searched for a complete date to copy the missing digits from. */
+const maxLinesToDate = 50;
+
+/** Finds lines that lost the start of their date in copying, as in "26-11-22". Maps each index to the missing text. */
+function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number, string> {
+  const missing = new Map<number, string>();
+  for (const [at, line] of lines.entries()) {
+    const remainingDate = truncatedDate.exec(line)?.[1];
+    if (remainingDate === undefined) continue;
+    const next = lines.slice(at + 1, at + maxLinesToDate).flatMap((other) => completeDate.exec(other) ?? []);
+    const [, before = "", date = ""] = next;
+    if (date !== "" && date.endsWith(remainingDate))
+      missing.set(at, before + date.slice(0, date.length - remainingDate.length));
+  }
+  return missing;
+}
+
+function restoreTruncatedDates(
+  chunks: AsyncIterable<Uint8Array>,
+  missing: ReadonlyMap<number, string>,
+): AsyncGenerator<Uint8Array> {
+  let at = 0;
+  return mapLines(
+    chunks,
+    (line) => `${missing.get(at++) ?? ""}${line}\n`,
+    () => "",
+  );
+}
+
+/** A few repeated lines are normal, because a server can log the same text twice in one ms. */
+const minPairs = 8;
+
+type StartsEntry = (line: string) => boolean;
+
+/** Two collectors that write to one file double everything: each line, or each entry with its stack trace. */
+function detectDuplication(lines: readonly string[], startsEntry: StartsEntry): "lines" | "entries" | undefined {
+  if (arePairs(lines)) return "lines";
+  const entries: string[] = [];
+  for (const line of lines) {
+    if (startsEntry(line) || entries.length === 0) entries.push(line);
+    else entries.push(`${entries.pop()}\n${line}`);
+  }
+  // Leave out the last entry, because `lines` may end in the middle of its stack trace.
+  return arePairs(entries.slice(0, -1)) ? "entries" : undefined;
+}
+
+function arePairs(texts: readonly string[]): boolean {
+  let [pairs, others] = [0, 0];
+  for (let at = 0; at < texts.length; at++) {
+    // Three or more copies probably come from the server itself.
+    if (texts[at] === texts[at + 1] && texts[at] !== texts[at + 2]) {
+      pairs++;
+      at++;
+    } else if (++others > 1 + pairs / 10) return false;
+  }
+  return pairs >= minPairs;
+}
+
+/** Replaces each duplicate line with an empty one, to keep the line numbers. */
+function removeDuplicatedLines(
+  chunks: AsyncIterable<Uint8Array>,
+  which: "lines" | "entries",
+  startsEntry: StartsEntry,
+): AsyncGenerator<Uint8Array> {
+  // The lines of the first copy.
+  let entry: string[] = [];
+  let repeatedCount = 0;
+  const take = (line: string): string => {
+    const isNew = which === "lines" || startsEntry(line);
+    if (line === entry[repeatedCount] && (repeatedCount > 0 || isNew)) {
+      repeatedCount++;
+      if (repeatedCount === entry.length) [entry, repeatedCount] = [[], 0];
+      return "\n";
+    }
+    entry = isNew ? [line] : [...entry, line];
+    repeatedCount = 0;
+    return `${line}\n`;
+  };
+  return mapLines(chunks, take, () => "");
 }

@@ -1,6 +1,6 @@
 /** In bug reports, people write a heading such as "zk1:" above each server's log. */
 
-import { mapLines } from "./line-by-line.ts";
+import { mapLines } from "./chunks.ts";
 
 /** A server name such as "zk1" or "Server 2". */
 const name =

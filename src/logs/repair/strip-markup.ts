@@ -1,5 +1,5 @@
 import { withMinFirstChunk } from "../../text/detect-encoding.ts";
-import { mapLines } from "./line-by-line.ts";
+import { mapLines, prependChunk } from "./chunks.ts";
 
 /** Matches the ESC character of a colour code, also in printable forms such as `^[` (`cat -v`) or `#033` (rsyslog). */
 const escapeForms = "(?:\\^\\[|#033|\\\\u001[bB]|\\\\x1[bB]|\\\\033|\\\\e|\\xe2\\x90\\x9b|\\x1b)";
@@ -103,9 +103,4 @@ export async function* stripMarkup(chunks: AsyncIterable<Uint8Array>): AsyncGene
         () => "",
       )
     : all;
-}
-
-async function* prependChunk(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
-  yield first;
-  for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }

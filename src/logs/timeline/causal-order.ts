@@ -1,4 +1,4 @@
-import type { LoggedVote, LogRecord } from "../model/log-record-types.ts";
+import type { LoggedVote, LogRecord } from "../records.ts";
 
 /** One server's log records that have not been merged into the timeline yet. `records[at]` is the next one. */
 interface PendingRecords {

@@ -1,5 +1,5 @@
-import type { LogRecord } from "../model/log-record-types.ts";
-import { MonotonicClock } from "../time/keep-timestamps-increasing.ts";
+import type { LogRecord } from "../records.ts";
+import { MonotonicClock } from "./timed-record.ts";
 
 /** A receiver normally logs a vote within this many ms after the sender logs it. */
 const maxDeliveryMs = 300;

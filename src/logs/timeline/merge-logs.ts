@@ -1,7 +1,7 @@
-import type { LogRecord, LogWarning } from "../model/log-record-types.ts";
+import type { LogRecord, LogWarning } from "../records.ts";
 import { estimateClockSkew, toTimeOfDaySkew } from "./clock-skew.ts";
-import { MergeQueue } from "./log-merge-queue.ts";
-import type { TimedRecord } from "./timestamped-log-record.ts";
+import { MergeQueue } from "./merge-queue.ts";
+import type { TimedRecord } from "./timed-record.ts";
 
 /** How many records of all logs are read first, to identify the servers and estimate the clock skew. */
 export const totalReadAhead = 200_000;

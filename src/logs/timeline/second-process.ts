@@ -1,4 +1,4 @@
-import type { Entry, LogRecord } from "../model/log-record-types.ts";
+import type { Entry, LogRecord } from "../records.ts";
 
 const portTaken = /BindException: Address already in use/;
 

@@ -1,4 +1,4 @@
-import type { ElectionSummary } from "../../logs/model/election-summary.ts";
+import type { ElectionSummary } from "../../logs/election-summary.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
 import type { ElectionListener } from "./find-elections.ts";
 import type { Divergence } from "./server/mismatch.ts";

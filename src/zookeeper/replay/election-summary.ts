@@ -1,5 +1,5 @@
-import type { ElectionSummary, LogPoint } from "../../logs/model/election-summary.ts";
-import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import type { ElectionSummary, LogPoint } from "../../logs/election-summary.ts";
+import type { LogRecord } from "../../logs/records.ts";
 import type { DecideEvent, StateEvent, TraceEvent } from "../../trace/format/events.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import type { Outage } from "../../trace/trackers/outages.ts";

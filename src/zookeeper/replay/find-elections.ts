@@ -1,8 +1,8 @@
+import type { ElectionSummary } from "../../logs/election-summary.ts";
 import type { Ensemble } from "../../logs/membership/ensemble.ts";
-import type { Member } from "../../logs/membership/member-types.ts";
-import type { ElectionSummary } from "../../logs/model/election-summary.ts";
-import type { LogRecord } from "../../logs/model/log-record-types.ts";
-import type { TimedRecord } from "../../logs/timeline/timestamped-log-record.ts";
+import type { Member } from "../../logs/membership/members.ts";
+import type { LogRecord } from "../../logs/records.ts";
+import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 import type { TraceEvent, TraceServer } from "../../trace/format/events.ts";
 import { OutageTracker } from "../../trace/trackers/outages.ts";
 import { ElectionSummarizer } from "./election-summary.ts";

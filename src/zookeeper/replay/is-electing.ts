@@ -1,4 +1,4 @@
-import type { TimedRecord } from "../../logs/timeline/timestamped-log-record.ts";
+import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 
 /** How long an election's votes may keep arriving after a server has decided, in ms. */
 const maxLateVoteMs = 1000;

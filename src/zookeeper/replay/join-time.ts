@@ -1,4 +1,4 @@
-import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import type { LogRecord } from "../../logs/records.ts";
 import type { Ballot, ReplayContext } from "./server/settings.ts";
 
 /** A LOOKING server is assumed to join an existing leader within this many ms. */

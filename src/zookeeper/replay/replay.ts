@@ -1,8 +1,8 @@
 import type { Ensemble } from "../../logs/membership/ensemble.ts";
-import type { Member } from "../../logs/membership/member-types.ts";
+import type { Member } from "../../logs/membership/members.ts";
 import type { Membership } from "../../logs/membership/reconfiguration-history.ts";
-import type { Entry, LogRecord } from "../../logs/model/log-record-types.ts";
-import type { TimedRecord } from "../../logs/timeline/timestamped-log-record.ts";
+import type { Entry, LogRecord } from "../../logs/records.ts";
+import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 import { applyMembership } from "../../trace/cluster/servers.ts";
 import type { ServerResult, ServerState, TraceEvent } from "../../trace/format/events.ts";
 import { QuorumVerifier } from "../election/quorum.ts";

@@ -1,5 +1,5 @@
-import type { ElectionSummary } from "../../logs/model/election-summary.ts";
-import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import type { ElectionSummary } from "../../logs/election-summary.ts";
+import type { LogRecord } from "../../logs/records.ts";
 import type { TraceEvent, TraceLine } from "../../trace/format/events.ts";
 import type { ElectionListener } from "./find-elections.ts";
 import type { Divergence } from "./server/mismatch.ts";

@@ -1,4 +1,4 @@
-import type { TimedRecord } from "../../logs/timeline/timestamped-log-record.ts";
+import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 import { type InferredLooking, InferredLookingTracker } from "./is-electing.ts";
 
 /** Maximum number of log records to buffer while no election is in progress. */

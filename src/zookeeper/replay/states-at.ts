@@ -1,5 +1,5 @@
 import type { Ensemble } from "../../logs/membership/ensemble.ts";
-import type { Member } from "../../logs/membership/member-types.ts";
+import type { Member } from "../../logs/membership/members.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type {
   Header,

@@ -1,5 +1,5 @@
-import type { Member } from "../../logs/membership/member-types.ts";
-import type { LogRecord } from "../../logs/model/log-record-types.ts";
+import type { Member } from "../../logs/membership/members.ts";
+import type { LogRecord } from "../../logs/records.ts";
 import type { PeerState, ServerState, Vote } from "../../trace/format/events.ts";
 import { compareVotes, sameVote } from "../election/vote.ts";
 import type { InferredLooking } from "./is-electing.ts";

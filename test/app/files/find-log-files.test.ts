@@ -8,7 +8,7 @@ import { findLogs, openLog } from "../../../src/app/files/find-log-files.ts";
 import { isLogName } from "../../../src/app/files/recognize-log-files.ts";
 import { createNodeIo } from "../../../src/cli/node/platform.ts";
 import { InputError } from "../../../src/errors/input-error.ts";
-import type { LogWarning } from "../../../src/logs/model/log-record-types.ts";
+import type { LogWarning } from "../../../src/logs/records.ts";
 
 const io = createNodeIo();
 let folder = "";

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { TailBuffer } from "../../../src/diagnose/evidence/server-log/log-end.ts";
 import { decodeAllText, readFileHead } from "../../../src/diagnose/input/peek.ts";
 import { stripTrailingComment } from "../../../src/diagnose/parse/java-properties-quirks.ts";
-import { maxRun, shortenLongRuns } from "../../../src/logs/model/long-words.ts";
+import { maxRun, shortenLongRuns } from "../../../src/logs/long-words.ts";
+import { LineScanner } from "../../../src/logs/read/line-scanner.ts";
 import { toSearchableUtf8 } from "../../../src/logs/repair/convert-to-utf8.ts";
-import { LineScanner } from "../../../src/logs/scan/find-lines.ts";
 
 async function* chunksOf(text: string) {
   yield Buffer.from(text);

@@ -8,9 +8,9 @@ import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status/fou
 import { Collector } from "../../../src/diagnose/input/evidence-collector.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import { unknownSid } from "../../../src/diagnose/model/unknown-sid.ts";
-import { withThreadDetails } from "../../../src/logs/patterns/define-log-pattern.ts";
+import { withThreadDetails } from "../../../src/logs/patterns/define.ts";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
-import { failurePatterns } from "../../../src/logs/patterns/index.ts";
+import { failurePatterns } from "../../../src/logs/patterns/failures.ts";
 import { readLog } from "../../../src/logs/read/read-log.ts";
 
 const patterns = [...electionPatterns, ...failurePatterns].map(withThreadDetails);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sidFromName } from "../../../src/logs/identity/sid-from-name.ts";
+import { sidFromName } from "../../../src/logs/sid-from-name.ts";
 
 describe("deriving a sid from a name", () => {
   test.each([

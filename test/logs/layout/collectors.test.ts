@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { failurePatterns } from "../../../src/logs/patterns/index.ts";
+import { failurePatterns } from "../../../src/logs/patterns/failures.ts";
 import { dateOf, daysFromCivil } from "../../../src/logs/time/time-zone.ts";
 import { run } from "../../cli/fake-io.ts";
 import {

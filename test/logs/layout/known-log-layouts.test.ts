@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { LogRecord } from "../../../src/logs/model/log-record-types.ts";
+import type { LogRecord } from "../../../src/logs/records.ts";
 import {
   formatLog,
   interleaveLogs,

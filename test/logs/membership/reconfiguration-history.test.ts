@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { buildMemberHistory, type Membership } from "../../../src/logs/membership/reconfiguration-history.ts";
-import type { Entry, LogRecord } from "../../../src/logs/model/log-record-types.ts";
-import { sortByTime } from "../../../src/logs/timeline/sort-by-time.ts";
+import type { Entry, LogRecord } from "../../../src/logs/records.ts";
+import { sortByTime } from "../../../src/logs/timeline/timed-record.ts";
 
 type TimedEntry = readonly [ms: number, sid: number, entry: Entry];
 

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { parseLine, sanitizeLine } from "../../../src/logs/layout/known-log-layouts.ts";
-import type { Entry } from "../../../src/logs/model/log-record-types.ts";
+import { parseLine, sanitizeLine } from "../../../src/logs/layout/known-layouts.ts";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
-import { failurePatterns } from "../../../src/logs/patterns/index.ts";
+import { failurePatterns } from "../../../src/logs/patterns/failures.ts";
 import { LineReader } from "../../../src/logs/read/line-parser.ts";
+import type { Entry } from "../../../src/logs/records.ts";
 import { logsFolder, parseLoggedMessage, read } from "../support/recordings.ts";
 
 const vote = { leader: 3, zxid: 0x100000008n, peerEpoch: 1, electionEpoch: 2 };

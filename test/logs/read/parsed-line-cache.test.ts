@@ -1,9 +1,9 @@
 /** Tests that a cached log line gives the same result as parsing the line again. */
 import { describe, expect, test } from "vitest";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
+import { LineCache } from "../../../src/logs/read/line-cache.ts";
 import { LineReader, type ParsedLine } from "../../../src/logs/read/line-parser.ts";
-import { LineCache } from "../../../src/logs/read/parsed-line-cache.ts";
-import { LineScanner } from "../../../src/logs/scan/find-lines.ts";
+import { LineScanner } from "../../../src/logs/read/line-scanner.ts";
 import { formatLog, layouts, parseRecordedLog, prefixes, type RecordedEntry } from "../support/layouts.ts";
 import { recordings } from "../support/recordings.ts";
 

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
-import { failurePatterns } from "../../../src/logs/patterns/index.ts";
-import { createKeywordSearch } from "../../../src/logs/scan/keyword-search.ts";
+import { failurePatterns } from "../../../src/logs/patterns/failures.ts";
+import { createKeywordSearch } from "../../../src/logs/read/keyword-search.ts";
 import { read, recordings } from "../support/recordings.ts";
 
 const linePrefix = "2026-11-22 09:42:08,070 [myid:1] - INFO  [QuorumPeer[myid=1](plain=0.0.0.0:2181):QuorumPeer@1] - ";

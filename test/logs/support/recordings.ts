@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { LogRecord, LogWarning } from "../../../src/logs/model/log-record-types.ts";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { type ReadOptions, readLog } from "../../../src/logs/read/read-log.ts";
+import type { LogRecord, LogWarning } from "../../../src/logs/records.ts";
 
 export const logsFolder = join(import.meta.dirname, "../../../fixtures/logs");
 

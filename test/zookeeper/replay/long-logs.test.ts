@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import { tallyElections } from "../../../src/app/logs/elections.ts";
 import { openLogs } from "../../../src/app/logs/identify-logs.ts";
-import type { ElectionSummary } from "../../../src/logs/model/election-summary.ts";
+import type { ElectionSummary } from "../../../src/logs/election-summary.ts";
 import { interleaveLogs, layouts, parseRecordedLog } from "../../logs/support/layouts.ts";
 import { logsOf, traceLogs } from "./support/trace-logs.ts";
 

@@ -3,7 +3,7 @@
  * events are ordered by cause and effect.
  */
 import { describe, expect, test } from "vitest";
-import type { ElectionSummary } from "../../../src/logs/model/election-summary.ts";
+import type { ElectionSummary } from "../../../src/logs/election-summary.ts";
 import { configOf, type Logs, logsOf, recorded, traceLogs } from "./support/trace-logs.ts";
 
 const inSeconds = (logs: Logs): Logs =>

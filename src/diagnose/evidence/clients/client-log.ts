@@ -3,7 +3,7 @@
  * client's problem, and the servers that it tried to reach.
  */
 
-import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
+import { translateOsMessages } from "../../../logs/os-messages.ts";
 import { findTimestamps } from "../../../logs/time/parse-timestamp.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
 import type { Evidence } from "../../model/finding.ts";

@@ -4,7 +4,7 @@ import type { Neighbours } from "../../../formats/containers/compose-servers.ts"
 import type { IgnoredVariable } from "../../../formats/containers/docker-entrypoint-config.ts";
 import { parseServerAddress, type ServerAddress } from "../../../formats/containers/server-line.ts";
 import { type Property, readProperties } from "../../../formats/java-properties.ts";
-import { areNamesZeroBased, sidFromName } from "../../../logs/identity/sid-from-name.ts";
+import { areNamesZeroBased, sidFromName } from "../../../logs/sid-from-name.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
 import type { Member } from "../../model/ensemble-member.ts";
 import type { Evidence } from "../../model/finding.ts";

@@ -1,5 +1,5 @@
 /** Finds the container or pod that a line of docker or kubectl output is about. */
-import { sidFromName } from "../../../logs/identity/sid-from-name.ts";
+import { sidFromName } from "../../../logs/sid-from-name.ts";
 import { commandTarget } from "./command-host.ts";
 
 export interface WorkloadName {

@@ -1,5 +1,5 @@
 /** Finds the contents of myid files in terminal output, such as that of `cat myid` on one or several hosts. */
-import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
+import { translateOsMessages } from "../../../logs/os-messages.ts";
 import { parsePromptCommand } from "../../../text/detect-shell-prompt.ts";
 import { commandTarget } from "./command-host.ts";
 import { parseShellLoop, type ShellLoop } from "./for-loops.ts";

@@ -3,7 +3,7 @@
  * starts the server, but the file's settings are missing.
  */
 
-import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
+import { translateOsMessages } from "../../../logs/os-messages.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 

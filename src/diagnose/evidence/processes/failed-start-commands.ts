@@ -3,7 +3,7 @@
  * arguments.
  */
 
-import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
+import { translateOsMessages } from "../../../logs/os-messages.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { FailedStartCause } from "../../model/finding-types/process-problems.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";

@@ -1,6 +1,6 @@
 /** Finds servers that a user killed in a terminal session, for example to free a port, and did not restart. */
 
-import { sidFromName } from "../../../logs/identity/sid-from-name.ts";
+import { sidFromName } from "../../../logs/sid-from-name.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 import { readProcessList } from "./process-lists.ts";

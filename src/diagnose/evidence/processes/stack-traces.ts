@@ -1,6 +1,6 @@
 /** Reads exceptions that were pasted without the log message above them. */
 
-import { failurePatterns } from "../../../logs/patterns/index.ts";
+import { failurePatterns } from "../../../logs/patterns/failures.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 

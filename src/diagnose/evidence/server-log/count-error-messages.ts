@@ -1,4 +1,4 @@
-import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
 

@@ -1,7 +1,7 @@
 /** Tracks the followers that a leader lost, by IP address, because the leader's log may not show their ids. */
 
-import type { LogRecord } from "../../../logs/model/log-record-types.ts";
-import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
+import type { ThreadAwareEntry } from "../../../logs/patterns/define.ts";
+import type { LogRecord } from "../../../logs/records.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
 import { ipOf } from "../../parse/socket-address.ts";
 

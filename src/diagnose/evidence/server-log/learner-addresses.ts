@@ -3,9 +3,9 @@
  * the address.
  */
 
-import type { LogRecord } from "../../../logs/model/log-record-types.ts";
-import { memoize } from "../../../logs/model/memoize.ts";
-import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
+import { memoize } from "../../../logs/memoize.ts";
+import type { ThreadAwareEntry } from "../../../logs/patterns/define.ts";
+import type { LogRecord } from "../../../logs/records.ts";
 import { remoteIpv4Of, stripPort } from "../../parse/socket-address.ts";
 
 /** Maximum number of addresses that are tracked, which limits the memory used for a damaged log. */

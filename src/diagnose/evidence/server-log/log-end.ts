@@ -1,8 +1,8 @@
 /** Summarises the last lines of a log: when it ends, and with which errors, including unrecognised ones. */
 
-import type { Pattern } from "../../../logs/model/log-record-types.ts";
-import { shortenLongRuns } from "../../../logs/model/long-words.ts";
+import { shortenLongRuns } from "../../../logs/long-words.ts";
 import { readLog } from "../../../logs/read/read-log.ts";
+import type { Pattern } from "../../../logs/records.ts";
 import type { Zone } from "../../../logs/time/time-zone.ts";
 import { decodeBytes } from "../../../text/detect-encoding.ts";
 import type { Evidence } from "../../model/finding.ts";

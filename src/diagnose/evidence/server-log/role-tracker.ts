@@ -1,5 +1,5 @@
-import type { Entry, LoggedVote, LogRecord } from "../../../logs/model/log-record-types.ts";
-import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
+import type { ThreadAwareEntry } from "../../../logs/patterns/define.ts";
+import type { Entry, LoggedVote, LogRecord } from "../../../logs/records.ts";
 import type { PeerState } from "../../../trace/format/events.ts";
 import { sortUnique } from "../../../trace/lists.ts";
 import { epochOf } from "../../../zxid.ts";

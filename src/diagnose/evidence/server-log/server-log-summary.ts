@@ -1,6 +1,6 @@
-import { ContactedPeerTracker } from "../../../logs/membership/contacted-peers.ts";
-import type { Entry, LogRecord } from "../../../logs/model/log-record-types.ts";
-import type { ThreadAwareEntry } from "../../../logs/patterns/define-log-pattern.ts";
+import { ContactedPeerTracker } from "../../../logs/membership/trackers.ts";
+import type { ThreadAwareEntry } from "../../../logs/patterns/define.ts";
+import type { Entry, LogRecord } from "../../../logs/records.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { PeerState } from "../../../trace/format/events.ts";
 import type { Evidence } from "../../model/finding.ts";

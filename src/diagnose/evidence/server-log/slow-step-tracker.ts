@@ -1,5 +1,5 @@
 /** Measures how long a server takes to load or save its data, and to shut down its leader or follower role. */
-import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceOf } from "../../model/repeated-log-message.ts";
 

@@ -1,7 +1,7 @@
 /** Tracks the failed TLS handshakes in one log, with peers and with clients. */
 
-import type { LogRecord } from "../../../logs/model/log-record-types.ts";
-import { memoize } from "../../../logs/model/memoize.ts";
+import { memoize } from "../../../logs/memoize.ts";
+import type { LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
 

@@ -2,7 +2,7 @@
  * Tracks when a server may have been down. A downtime lasts from the last log line of one process to the start of the
  * next.
  */
-import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { LogRecord } from "../../../logs/records.ts";
 
 /** A span of time, in ms since 1970. */
 export interface TimeSpan {

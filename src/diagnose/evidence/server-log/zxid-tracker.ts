@@ -1,5 +1,5 @@
 /** Tracks the zxids of a server, to detect data that is lost at a restart or during synchronization. */
-import type { Entry, LoggedVote, LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { Entry, LoggedVote, LogRecord } from "../../../logs/records.ts";
 import { counterOf, epochOf } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
 

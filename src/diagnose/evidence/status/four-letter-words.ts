@@ -4,8 +4,8 @@
  */
 
 import { parseServerMode, parseStatusFields, type StatusFields } from "../../../formats/server-status-response.ts";
-import { areNamesZeroBased, sidFromName } from "../../../logs/identity/sid-from-name.ts";
-import { translateOsMessages } from "../../../logs/os-messages/chinese.ts";
+import { translateOsMessages } from "../../../logs/os-messages.ts";
+import { areNamesZeroBased, sidFromName } from "../../../logs/sid-from-name.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";

@@ -2,7 +2,8 @@
  * Drops outdated responses to status commands such as `srvr`. A terminal session can show a server both before and
  * after a restart.
  */
-import { sidFromName } from "../../../logs/identity/sid-from-name.ts";
+
+import { sidFromName } from "../../../logs/sid-from-name.ts";
 import { groupBy } from "../../../trace/lists.ts";
 import type { StatusMode, StatusResponse } from "./status-response-type.ts";
 

@@ -1,6 +1,6 @@
 /** Reads running servers from `kubectl get pods`, `docker ps` and `systemctl status`. */
 
-import { sidFromName } from "../../../logs/identity/sid-from-name.ts";
+import { sidFromName } from "../../../logs/sid-from-name.ts";
 import { type PodRow, parsePodRow } from "../kubernetes/pod-row.ts";
 import { areDeploymentsZeroBased } from "../pasted-text/container-names.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";

@@ -1,4 +1,4 @@
-import type { ElectionSummary } from "../../../logs/model/election-summary.ts";
+import type { ElectionSummary } from "../../../logs/election-summary.ts";
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { sharesServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";

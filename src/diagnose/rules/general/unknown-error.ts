@@ -1,5 +1,4 @@
-import { failurePatterns } from "../../../logs/patterns/index.ts";
-import { persistentErrorPattern } from "../../../logs/patterns/lasting-errors.ts";
+import { failurePatterns, persistentErrorPattern } from "../../../logs/patterns/failures.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { EarlierFindings, Rule } from "../../engine/rule.ts";
 import { isZooKeeperLine, type LastError } from "../../evidence/server-log/log-end.ts";

@@ -1,4 +1,4 @@
-import { areNamesZeroBased, sidFromName } from "../../../logs/identity/sid-from-name.ts";
+import { areNamesZeroBased, sidFromName } from "../../../logs/sid-from-name.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { type Collision, sharesServer } from "../../analysis/causes.ts";
 import { findHostAddressBindings, type HostAddressBinding } from "../../analysis/config-checks.ts";

@@ -1,5 +1,5 @@
-import type { Entry } from "../../../logs/model/log-record-types.ts";
-import type { TimedRecord } from "../../../logs/timeline/timestamped-log-record.ts";
+import type { Entry } from "../../../logs/records.ts";
+import type { TimedRecord } from "../../../logs/timeline/timed-record.ts";
 import { sameVote } from "../../election/vote.ts";
 import { ballotOf } from "./log-record-iterator.ts";
 import type { Ballot } from "./settings.ts";

@@ -1,4 +1,4 @@
-import type { Entry, LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { Entry, LogRecord } from "../../../logs/records.ts";
 import type { ReceiveEvent, ServerState, StateReason, TraceEvent } from "../../../trace/format/events.ts";
 import type { ElectionEffect } from "../../election/effects.ts";
 import type { ServerState as Election } from "../../election/server-state.ts";

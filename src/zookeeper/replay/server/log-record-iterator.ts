@@ -1,4 +1,4 @@
-import type { Entry } from "../../../logs/model/log-record-types.ts";
+import type { Entry } from "../../../logs/records.ts";
 import type { AnnotatedRecord } from "../split-log.ts";
 import type { Ballot } from "./settings.ts";
 

@@ -1,4 +1,4 @@
-import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { LogRecord } from "../../../logs/records.ts";
 import type { PeerState, Vote } from "../../../trace/format/events.ts";
 
 /** A server's vote or decision, either as its log shows it or as the election algorithm predicts it. */

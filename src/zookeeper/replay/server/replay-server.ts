@@ -1,5 +1,5 @@
-import type { Entry, LogRecord } from "../../../logs/model/log-record-types.ts";
-import { minElapsedMs, type TimedRecord } from "../../../logs/timeline/timestamped-log-record.ts";
+import type { Entry, LogRecord } from "../../../logs/records.ts";
+import { minElapsedMs, type TimedRecord } from "../../../logs/timeline/timed-record.ts";
 import { maskSecrets } from "../../../text/mask-secrets.ts";
 import type { PeerState, PhaseEvent, StateReason } from "../../../trace/format/events.ts";
 import { epochOf } from "../../../zxid.ts";

@@ -1,4 +1,4 @@
-import type { LogRecord } from "../../../logs/model/log-record-types.ts";
+import type { LogRecord } from "../../../logs/records.ts";
 import type { PeerState, ServerState, TraceEvent, Vote } from "../../../trace/format/events.ts";
 import type { QuorumVerifier } from "../../election/quorum.ts";
 import type { ServerConfig } from "../../election/server-state.ts";

@@ -1,4 +1,4 @@
-import type { Entry } from "../../../logs/model/log-record-types.ts";
+import type { Entry } from "../../../logs/records.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 
 type Left = Extract<Entry, { kind: "left" }>;

@@ -1,5 +1,5 @@
 import { maskSecrets } from "../../text/mask-secrets.ts";
-import type { Entry, Pattern } from "../model/log-record-types.ts";
+import type { Entry, Pattern } from "../records.ts";
 
 /** Enough for the user to recognize the line. */
 const maxTextLength = 300;

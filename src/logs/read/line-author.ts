@@ -1,8 +1,8 @@
-import { parseSid } from "../layout/known-log-layouts.ts";
-import type { Line } from "../model/parsed-line.ts";
+import type { Line } from "../layout/known-layouts.ts";
+import { parseSid } from "../layout/known-layouts.ts";
+import { serverLabelFromName, sidFromName } from "../sid-from-name.ts";
+import { YearAndZoneResolver } from "../time/parse-timestamp.ts";
 import type { Zone } from "../time/time-zone.ts";
-import { YearAndZoneResolver } from "../time/year-and-zone.ts";
-import { serverLabelFromName, sidFromName } from "./sid-from-name.ts";
 
 /** Guards against mistaking ordinary text for thousands of server names. */
 export const maxServersPerLog = 1000;

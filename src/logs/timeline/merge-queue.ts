@@ -1,9 +1,7 @@
-import type { LogRecord, LogWarning } from "../model/log-record-types.ts";
 import { isBeforeStart } from "../patterns/startup-errors.ts";
-import { MonotonicClock, outOfOrderMs } from "../time/keep-timestamps-increasing.ts";
+import type { LogRecord, LogWarning } from "../records.ts";
 import { CausalOrder } from "./causal-order.ts";
-import { StreamQueue } from "./next-log.ts";
-import type { TimedRecord } from "./timestamped-log-record.ts";
+import { MonotonicClock, outOfOrderMs, type TimedRecord } from "./timed-record.ts";
 
 /** After a connection breaks, the peer counts as dead if it refuses a new connection within this many ms. */
 const refusalWindowMs = 5000;
@@ -353,4 +351,48 @@ function lastOf({ records }: Stream): LogRecord | undefined {
 
 function isRefused({ entry, cause = "" }: LogRecord): boolean {
   return entry.kind === "unreachable" && /refused/i.test(cause);
+}
+
+/** Only active logs are searched for the next record, so the merge stays fast with thousands of files. */
+class StreamQueue<T extends { readonly index: number }> {
+  readonly #startMsOf: (stream: T) => number;
+  readonly #active: T[] = [];
+  /** The logs that begin later, sorted latest first, so that `pop` returns the next one. */
+  readonly #pending: T[] = [];
+  #isSorted = true;
+
+  /** `startMsOf` returns the time of a log's first record. It is not called until `activateNext`. */
+  constructor(startMsOf: (stream: T) => number) {
+    this.#startMsOf = startMsOf;
+  }
+
+  /** Sorted by `index`. */
+  get active(): readonly T[] {
+    return this.#active;
+  }
+
+  enqueue(stream: T): void {
+    this.#pending.push(stream);
+    this.#isSorted = false;
+  }
+
+  /** Activates the earliest pending log, unless it starts after `ms`. Returns true if it did. */
+  activateNext(ms: number): boolean {
+    if (!this.#isSorted) this.#pending.sort((a, b) => this.#startMsOf(b) - this.#startMsOf(a));
+    this.#isSorted = true;
+    const next = this.#pending.at(-1);
+    if (!next || this.#startMsOf(next) > ms) return false;
+    this.#pending.pop();
+    this.activate(next);
+    return true;
+  }
+
+  /** The log must not be active or pending already. */
+  activate(stream: T): void {
+    this.#active.splice(this.#active.findLastIndex(({ index }) => index < stream.index) + 1, 0, stream);
+  }
+
+  deactivate(stream: T): void {
+    this.#active.splice(this.#active.indexOf(stream), 1);
+  }
 }

@@ -17,3 +17,12 @@ export async function* mapLines(
   const last = (rest === "" ? "" : transform(rest).replace(/\n$/, "")) + flush();
   if (last !== "") yield Buffer.from(last, "latin1");
 }
+
+export function stripCarriageReturn(line: string): string {
+  return line.replace(/\r$/, "");
+}
+
+export async function* prependChunk(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+  yield first;
+  for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
+}

@@ -1,4 +1,4 @@
-import type { PeerState } from "../../trace/format/events.ts";
+import type { PeerState } from "../trace/format/events.ts";
 
 /** A recognized log line, with its position, time and server. */
 export interface LogRecord {

@@ -1,4 +1,4 @@
-import type { StateReason } from "../../trace/format/events.ts";
+import type { StateReason } from "../trace/format/events.ts";
 
 export interface LogPoint {
   /** The time in ms since 1970 (UTC), corrected for differences between the servers' clocks. */

@@ -3,11 +3,11 @@
  * text. The time, server and thread are then taken from the text around it.
  */
 
-import type { Entry, Pattern } from "../model/log-record-types.ts";
-import type { Line } from "../model/parsed-line.ts";
-import { translateGlibcMessages } from "../os-messages/glibc.ts";
+import { translateGlibcMessages } from "../os-messages.ts";
+import type { Entry, Pattern } from "../records.ts";
 import { completeTimestamp, findTimestamps } from "../time/parse-timestamp.ts";
-import { parseSid } from "./known-log-layouts.ts";
+import type { Line } from "./known-layouts.ts";
+import { parseSid } from "./known-layouts.ts";
 
 /** How many characters around a message are searched for its time, thread and server. */
 const maxContextLength = 2000;

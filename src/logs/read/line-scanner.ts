@@ -1,5 +1,5 @@
 import { detectChineseEncoding } from "../../text/detect-encoding.ts";
-import { shortenLongRuns } from "../model/long-words.ts";
+import { shortenLongRuns } from "../long-words.ts";
 import { createKeywordSearch, type KeywordSearch, sharedKeywordSearch } from "./keyword-search.ts";
 
 const maxBufferBytes = 2 << 20;

@@ -1,5 +1,5 @@
 import type { PeerState, TraceServer } from "../../trace/format/events.ts";
-import type { LogRecord } from "../model/log-record-types.ts";
+import type { Entry, LogRecord } from "../records.ts";
 
 type Role = TraceServer["role"];
 
@@ -93,5 +93,43 @@ export class MemberTracker {
   #markMember(sid: number, role: Role, ms: number): void {
     const known = this.#listed.get(sid);
     if (known ? known.ms <= ms : this.#listed.size < maxSids) this.#listed.set(sid, { role, ms });
+  }
+}
+
+/** The time that a LOOKING server needs to try all its peers. One attempt can take 5 s. */
+const connectAllMs = 10_000;
+
+/** Tracks which peers a server has contacted since a reconfiguration closed all its election connections. */
+export class ContactedPeerTracker {
+  /** Undefined if the server has not been reconfigured since it started. */
+  #contacted: Set<number> | undefined;
+
+  add(entry: Entry): void {
+    if (entry.kind === "start") this.#contacted = undefined;
+    else if (entry.kind === "reconfigured") this.#contacted = new Set();
+    else if (entry.kind === "notification") this.#addContact(entry.from);
+    else if (entry.kind === "unreachable") this.#addContact(entry.to);
+    else if (entry.kind === "failure" && (entry.signature === "smaller-id" || entry.signature === "no-secure-channel"))
+      this.#addContact(Number(entry.args["sid"] ?? entry.args["to"]));
+  }
+
+  /**
+   * A LOOKING server contacts every voter. So the reconfiguration probably removed the peers that it has not contacted.
+   */
+  findUncontacted(known: Iterable<number>, lookingMs: number): number[] {
+    const contacted = this.#contacted;
+    return contacted && lookingMs >= connectAllMs ? [...known].filter((sid) => !contacted.has(sid)) : [];
+  }
+
+  /**
+   * Without a connection, the server cannot notice when the peer stops. After a reconfiguration, a peer counts as
+   * connected only once the log shows contact with it, even a failed attempt.
+   */
+  isConnectedTo(sid: number): boolean {
+    return this.#contacted?.has(sid) ?? true;
+  }
+
+  #addContact(sid: number): void {
+    if (this.#contacted && this.#contacted.size < maxSids) this.#contacted.add(sid);
   }
 }
