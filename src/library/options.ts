@@ -3,8 +3,8 @@ import { InputError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote-value.ts";
 import { isMapping } from "../formats/object-type-guards.ts";
 import { type Language, languages, parseLanguageName } from "../messages/languages.ts";
-import { plainStyle } from "../render/plain-style.ts";
 import type { Style } from "../render/style.ts";
+import { plainStyle } from "../render/style.ts";
 
 /** Options for text output. */
 export interface TextOptions {

@@ -1,7 +1,6 @@
 import type { Support } from "../trace/cluster/quorum.ts";
 import type { StateReason, StepAction } from "../trace/format/events.ts";
 import type { Outage } from "../trace/trackers/outages.ts";
-import { extractNumbers, formatCrashPoint, parseWriteStep } from "./describe-scenario-steps.ts";
 import { formatSpan, type Span } from "./format-numbers.ts";
 import { serverLabel } from "./format-server-lists.ts";
 import {
@@ -17,9 +16,9 @@ import {
   shortServers,
 } from "./grammar.en.ts";
 import { formatLinks, formatNetwork } from "./links.en.ts";
-import { parseLinkNames } from "./network-link-names.ts";
 import { texts as service } from "./outages.en.ts";
-import { type CandidateCount, isOneVoteEach } from "./vote-count-types.ts";
+import { extractNumbers, formatCrashPoint, parseLinkNames, parseWriteStep } from "./scenario-steps.ts";
+import { type CandidateCount, isOneVoteEach } from "./vote-counts.ts";
 
 const writes = (count: number) => plural(count, "write");
 const them = (count: number) => pluralForm(count, "it", "them");

@@ -1,13 +1,12 @@
 import type { StepAction } from "../trace/format/events.ts";
-import { extractNumbers, formatCrashPoint, parseWriteStep } from "./describe-scenario-steps.ts";
 import type { ElectionTableMessages, PassedOverReason } from "./election-table.en.ts";
 import { formatSpan } from "./format-numbers.ts";
 import { serverLabel } from "./format-server-lists.ts";
 import { duration, explainUnknownQuorum, list, servers } from "./grammar.zh-CN.ts";
 import { linksText, networkText } from "./links.zh-CN.ts";
-import { parseLinkNames } from "./network-link-names.ts";
 import { texts as service } from "./outages.zh-CN.ts";
-import { isOneVoteEach } from "./vote-count-types.ts";
+import { extractNumbers, formatCrashPoint, parseLinkNames, parseWriteStep } from "./scenario-steps.ts";
+import { isOneVoteEach } from "./vote-counts.ts";
 
 const moments = {
   "epoch-accepted": "刚接受新 epoch 就",

@@ -1,8 +1,98 @@
 import type { MessagePart, SidSummary } from "../errors/error-codes.ts";
-import { type ErrorMessages, formatByCode } from "./error-message-types.ts";
-import { phrases } from "./error-parts.en.ts";
-import { flagExample } from "./example-simulate-command.ts";
+import { type ErrorMessages, flagExample, formatByCode, type MessagePartCatalog } from "./error-catalog.ts";
 import { list, plural, pluralForm, servers } from "./grammar.en.ts";
+
+export const phrases: MessagePartCatalog = {
+  written: (text) => text,
+
+  line: (number) => `line ${number}`,
+  nothing: "nothing",
+  emptyList: "an empty list",
+  list: "a list",
+  object: "an object",
+  objectWith: (fields, more) =>
+    `an object with the ${fields.length === 1 && !more ? "field" : "fields"} ${fields.join(", ")}${more ? ", …" : ""}`,
+  json: (name) => name,
+
+  value: "a value",
+  fieldName: "a field name in double quotes",
+  commaOr: (close) => `"," or "${close}"`,
+  end: "the end of the text",
+
+  clusterDescription: "a scenario (an object with a servers field)",
+  field: (example) => `a field and its value, such as ${example}`,
+  columnNames: (example) => `a header row, such as ${example}`,
+  tableRow: "a table row with as many cells as the header row",
+  integer: (min, max) => `an integer from ${min} to ${max}`,
+  sid: (min, max) => `a server id (an integer from ${min} to ${max})`,
+  sidOrNull: (min, max) => `a server id (an integer from ${min} to ${max}) or null`,
+  serverCount: (min, max) => `a number of servers from ${min} to ${max}`,
+  transactions: (min, max) => `a number of transactions (an integer from ${min} to ${max})`,
+  milliseconds: (min, max) => `a time in milliseconds (an integer from ${min} to ${max})`,
+  ticks: (min, max) => `a number of ticks (an integer from ${min} to ${max})`,
+  probability: "a probability from 0 to 1",
+  latency: "milliseconds, or [min, max]",
+  latencyRange: "[min, max] in milliseconds",
+  zxid: 'a zxid (an integer, "0x…" or "epoch:counter")',
+  text: "text",
+  title: "text, or { en: …, zh-CN: …, zh-TW: … }",
+  englishTitle: "the English text",
+  oneOf: (words) => `${words.slice(0, -1).join(", ")} or ${words.at(-1)}`,
+  either: (one, other) => `${one} or ${other}`,
+  server: (example) => `a server such as ${example}`,
+  step: (example) => `a step such as ${example}`,
+  objectSuchAs: (example) => `an object such as ${example}`,
+  links: (example) => `a list of links such as ${example}`,
+  sidPair: (example) => `a list of exactly two server ids such as ${example}`,
+  servers: "a list of servers",
+  serversOrCount: "a list of servers, or a number of servers",
+  steps: (example) => `a list of steps such as ${example}`,
+  sidList: (example) => `a list of server ids such as ${example}`,
+  partitionName: (example) => `a name of letters, digits, ".", "_" and "-", such as ${example}`,
+  partitionNames: (example) => `a list of partition names such as ${example}`,
+  partitions: (example) => `a number of partitions, or a list such as ${example}`,
+  zxidList: (example) => `a list of zxids such as ${example}`,
+  sidLists: (example) => `a list of lists of server ids such as ${example}`,
+  anySid: "a server id",
+  anySidOrNull: "a server id or null",
+
+  anyInteger: "an integer",
+  countOrSids: "a number of servers, or server ids such as 1,2,4",
+  zxidForAll: "one zxid for all servers, or one per server such as 8,8,7",
+  epochForAll: "one epoch for all servers, or one per server such as 1,1,2",
+  startOrder: "a start order such as 1,2,3 (one after another) or 1+2,3 (S1 and S2 together, then S3)",
+  moment: "a time such as 09:54, or 2026-11-22T09:54:13",
+  electionNumber: "an election number (1 or higher)",
+  sids: (example) => `server ids such as ${example}`,
+  sides: (example) => `the server ids on each side of the partition, such as ${example}`,
+  change: (example) => `a change such as ${example}, 5.up (S5 is up) or start=3,1,2 (the start order)`,
+  setting: "an option and its value, such as timing.tickTime=500",
+  latencyFlag: "milliseconds such as 1, or a range such as 1-20",
+  rounds: "a round number (1 or higher), or a range such as 1-2",
+  zone: "a time zone such as Asia/Shanghai or +08:00",
+  serverAddress: "an address such as zk1:2181, [::1]:2181 or http://zk1:8080",
+  seconds: (min, max) => `a number of seconds from ${min} to ${max}`,
+  fileName: "a file name",
+
+  hexZxid: 'a lower-case hexadecimal zxid ("0x…") of at most 64 bits',
+  fromZero: "a number of 0 or more",
+
+  /** For the error codes that have no message of their own here. */
+  system: (text) => text,
+  ENOENT: "no such file or directory",
+  EISDIR: "this path is a directory; expected a file",
+  EACCES: "permission denied",
+  EPERM: "not permitted",
+  ENOSPC: "no space left on device",
+  ENOTDIR: "a part of the path is not a directory",
+  EROFS: "the file system is read-only",
+  EMFILE: "too many open files",
+  EIO: "input or output error",
+  ENAMETOOLONG: "the name is too long",
+  ELOOP: "too many symbolic links",
+  EDQUOT: "disk quota exceeded",
+  EFBIG: "the file is too large",
+};
 
 const formatPart = (phrase: MessagePart) => formatByCode(phrases, phrase);
 const sidsText = (sids: SidSummary) =>

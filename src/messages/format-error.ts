@@ -1,5 +1,5 @@
 import type { ErrorCode } from "../errors/error-codes.ts";
-import { type ErrorMessages, formatByCode } from "./error-message-types.ts";
+import { type ErrorMessages, formatByCode } from "./error-catalog.ts";
 import { texts as en } from "./errors.en.ts";
 
 /** Formats an error code as a message, in English unless another catalogue is given. */

@@ -1,6 +1,6 @@
 import { formatSpan } from "./format-numbers.ts";
 import { capitalize, list } from "./grammar.en.ts";
-import { type LinkName, parseNetworkLinks, type SlowLinks } from "./network-link-names.ts";
+import { type LinkName, parseNetworkLinks, type SlowLinks } from "./scenario-steps.ts";
 
 export function formatLink({ from, to, both }: LinkName): string {
   if (both && from !== undefined && to !== undefined) return `between S${from} and S${to}`;

@@ -1,6 +1,6 @@
 import { formatSpan } from "./format-numbers.ts";
 import { list } from "./grammar.zh-CN.ts";
-import { type LinkName, parseNetworkLinks, type SlowLinks } from "./network-link-names.ts";
+import { type LinkName, parseNetworkLinks, type SlowLinks } from "./scenario-steps.ts";
 
 export function linkText({ from, to, both }: LinkName): string {
   if (both && from !== undefined && to !== undefined) return `S${from} 与 S${to} 之间`;

@@ -7,7 +7,7 @@ import {
   type SyncTimeout,
   splitOutages,
   sumOutages,
-} from "./outage-message-types.ts";
+} from "./outages.ts";
 
 const parts: OutagePhaseMessages = {
   noticed: (ms, patience) => `${ms} ms until the failure was noticed${patience && ` (${patience})`}`,

@@ -1,13 +1,13 @@
 import type { Outage } from "../trace/trackers/outages.ts";
 import { padAfterChinese, servers } from "./grammar.zh-CN.ts";
+import type { OutageMessages } from "./outages.en.ts";
 import {
   formatOutagePhases,
   type OutagePhaseMessages,
   type RevivedOutages,
   splitOutages,
   sumOutages,
-} from "./outage-message-types.ts";
-import type { OutageMessages } from "./outages.en.ts";
+} from "./outages.ts";
 
 const parts: OutagePhaseMessages = {
   noticed: (ms, patience) => `${ms} ms 后才发现${patience && `（${patience}）`}`,

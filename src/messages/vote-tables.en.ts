@@ -1,12 +1,5 @@
 import type { Support } from "../trace/cluster/quorum.ts";
 import type { ServerState, StateReason, StepAction } from "../trace/format/events.ts";
-import {
-  type CrashPointMessages,
-  extractNumbers,
-  formatCrashPoint,
-  formatStepCommand,
-  parseWriteStep,
-} from "./describe-scenario-steps.ts";
 import type { Span } from "./format-numbers.ts";
 import { formatServerRanges } from "./format-server-lists.ts";
 import {
@@ -21,7 +14,14 @@ import {
   spellOutCount,
 } from "./grammar.en.ts";
 import { formatLinks } from "./links.en.ts";
-import { parseLinkNames } from "./network-link-names.ts";
+import {
+  type CrashPointMessages,
+  extractNumbers,
+  formatCrashPoint,
+  formatStepCommand,
+  parseLinkNames,
+  parseWriteStep,
+} from "./scenario-steps.ts";
 
 export type ServersByState = readonly { readonly state: ServerState; readonly sids: readonly number[] }[];
 

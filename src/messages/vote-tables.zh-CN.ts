@@ -1,10 +1,15 @@
 import type { Support } from "../trace/cluster/quorum.ts";
 import type { ServerState, StateReason, StepAction } from "../trace/format/events.ts";
-import { extractNumbers, formatCrashPoint, formatStepCommand, parseWriteStep } from "./describe-scenario-steps.ts";
 import { formatSpan } from "./format-numbers.ts";
 import { formatNeededSupport, formatSupport, servers } from "./grammar.zh-CN.ts";
 import { linksText } from "./links.zh-CN.ts";
-import { parseLinkNames } from "./network-link-names.ts";
+import {
+  extractNumbers,
+  formatCrashPoint,
+  formatStepCommand,
+  parseLinkNames,
+  parseWriteStep,
+} from "./scenario-steps.ts";
 import type { NamedVote, TableCatalog } from "./vote-tables.en.ts";
 
 function votedText(voted: Support, { need }: Support): string {

@@ -2,9 +2,10 @@
  * The buttons that let the user change the cluster in the current scene, for example by crashing a server. Only
  * possible actions are offered.
  */
-import type { Scene } from "../render/animation/animation-types.ts";
-import type { PageMessages } from "../render/animation/html-page-data.ts";
+
+import type { Scene } from "../render/animation.ts";
 import { isLinked } from "../render/election-table/network-faults.ts";
+import type { PageMessages } from "../render/html/messages.en.ts";
 import { actionsFor, type InsertedStep } from "./scenario-edits/edit-types.ts";
 
 /** A network fault that the user is creating on the web page, and for which more servers must be clicked. */

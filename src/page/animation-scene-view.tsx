@@ -1,7 +1,7 @@
 /** Shows one scene of the animation: its caption, the cluster, the election table and the buttons. */
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Animation, Scene } from "../render/animation/animation-types.ts";
-import type { PageMessages } from "../render/animation/html-page-data.ts";
+import type { Animation, Scene } from "../render/animation.ts";
+import type { PageMessages } from "../render/html/messages.en.ts";
 import { ActionBar, canPick, type PendingSelection, sidOf, toInsertedStep } from "./action-bar.tsx";
 import { ClusterView } from "./cluster/cluster-view.tsx";
 import { VoteMeter } from "./cluster/vote-progress-bars.tsx";

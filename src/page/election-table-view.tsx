@@ -3,11 +3,11 @@
  * of the picture.
  */
 import { useLayoutEffect, useMemo } from "preact/hooks";
-import type { Animation } from "../render/animation/animation-types.ts";
-import { drawElectionTable } from "../render/animation/draw-election-table.ts";
-import type { PageMessages } from "../render/animation/html-page-data.ts";
-import { labelWithCount } from "../render/election-table/table-types.ts";
+import type { Animation } from "../render/animation.ts";
+import { labelWithCount } from "../render/election-table/table.ts";
+import type { PageMessages } from "../render/html/messages.en.ts";
 import { useSize } from "./cluster/use-element-size.ts";
+import { drawElectionTable } from "./election-table.ts";
 
 /** The maximum number of table cells to draw. Older rows are omitted, to keep long animations fast. */
 const maxCells = 200;

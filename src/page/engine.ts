@@ -3,7 +3,7 @@
 import { texts as electionTable } from "../messages/election-table.en.ts";
 import { texts as traditionalElectionTable } from "../messages/election-table.zh-CN.ts" with { script: "traditional" };
 import { texts as simplifiedElectionTable } from "../messages/election-table.zh-CN.ts";
-import type { Animation } from "../render/animation/animation-types.ts";
+import type { Animation } from "../render/animation.ts";
 import { titleOf } from "../render/headings.ts";
 import { symbolsFor } from "../render/style.ts";
 import { encodeLine } from "../trace/format/encode-as-ndjson.ts";

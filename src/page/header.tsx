@@ -1,5 +1,7 @@
 /** The page header: the title, the selectors for the scenario, the step and the language, and the share button. */
-import type { PageData, PageMessages } from "../render/animation/html-page-data.ts";
+
+import type { PageMessages } from "../render/html/messages.en.ts";
+import type { PageData } from "../render/html/page-data.ts";
 import type { StepEntry } from "./table-of-contents.tsx";
 
 interface Props {

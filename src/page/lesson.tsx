@@ -1,6 +1,7 @@
 /** The two screens of a lesson on the HTML page: an introduction before the animation, and a quiz after it. */
 import { useState } from "preact/hooks";
-import type { PageLesson, PageMessages, PageQuestion } from "../render/animation/html-page-data.ts";
+import type { PageMessages } from "../render/html/messages.en.ts";
+import type { PageLesson, PageQuestion } from "../render/html/page-data.ts";
 import { HtmlElectionTable } from "./election-table-view.tsx";
 import { useKeys } from "./hooks.ts";
 

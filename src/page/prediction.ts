@@ -1,5 +1,5 @@
-import type { Animation, Scene } from "../render/animation/animation-types.ts";
-import type { PageMessages } from "../render/animation/html-page-data.ts";
+import type { Animation, Scene } from "../render/animation.ts";
+import type { PageMessages } from "../render/html/messages.en.ts";
 
 /** A multiple-choice question that asks the user to predict what happens next in the election animation. */
 export interface Question {

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
-import type { PageData } from "../render/animation/html-page-data.ts";
+import type { PageData } from "../render/html/page-data.ts";
 import { Stage } from "./animation-scene-view.tsx";
 import type { Engine, Run } from "./engine.ts";
 import { Header } from "./header.tsx";

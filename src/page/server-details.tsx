@@ -1,7 +1,7 @@
 /** The panel below the election table, which shows how two votes compare and details of the selected server. */
 import { useState } from "preact/hooks";
-import type { Animation, Scene } from "../render/animation/animation-types.ts";
-import type { PageMessages } from "../render/animation/html-page-data.ts";
+import type { Animation, Scene } from "../render/animation.ts";
+import type { PageMessages } from "../render/html/messages.en.ts";
 
 interface Props {
   readonly animation: Animation;

@@ -1,6 +1,6 @@
 /** The Share dialog. It offers a link, a command and files with which someone else can repeat the simulation. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { PageMessages } from "../render/animation/html-page-data.ts";
+import type { PageMessages } from "../render/html/messages.en.ts";
 import { saveText, toSafeFileName } from "./download-file.ts";
 import type { Run } from "./engine.ts";
 import { savePng } from "./save-png.ts";

@@ -1,5 +1,5 @@
-import type { Scene } from "../render/animation/animation-types.ts";
-import type { PageMessages } from "../render/animation/html-page-data.ts";
+import type { Scene } from "../render/animation.ts";
+import type { PageMessages } from "../render/html/messages.en.ts";
 
 /** One line in an animation's table of contents: a step's label and the index of the step's first scene. */
 export interface StepEntry {

@@ -1,12 +1,10 @@
 import type { ElectionTableMessages } from "../messages/election-table.en.ts";
-import { electionTableMessagesOf, protocolElectionTableMessagesOf } from "../messages/translations.ts";
+import { electionTableMessagesOf } from "../messages/translations.ts";
 import type { Block } from "../render/document.ts";
 import { collapseSteps, maxSlideRows } from "../render/election-table/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../render/election-table/network-faults.ts";
-import type { ElectionTableRow } from "../render/election-table/table-types.ts";
-import { buildElectionTableHeading } from "../render/election-table-heading.ts";
-import { titleOf } from "../render/headings.ts";
-import { buildFailedExpectationBlocks } from "../render/report-leader-mismatch.ts";
+import type { ElectionTableRow } from "../render/election-table/table.ts";
+import { buildElectionTableHeading, buildFailedExpectationBlocks, titleOf } from "../render/headings.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../trace/format/protocol-events.ts";
 import type { Span } from "../trace/leaderships.ts";
@@ -21,6 +19,7 @@ import {
   type ElectionTableExtension,
   type StepRows,
 } from "./step-rows.ts";
+import { protocolElectionTableMessagesOf } from "./translations.ts";
 
 /** The election table of every protocol except ZooKeeper's own. If `step` is given, the trace must have that step. */
 export function renderProtocolElectionTable<E extends OwnEvent>(

@@ -1,11 +1,10 @@
 import { addFileToError, TraceError } from "../errors/input-error.ts";
 import type { ExplanationMessages } from "../messages/headings.en.ts";
 import type { Language } from "../messages/languages.ts";
-import type { ProtocolMessages } from "../messages/protocols.en.ts";
-import { explanationMessagesOf, protocolMessagesOf, type TableMessages } from "../messages/translations.ts";
+import { explanationMessagesOf, type TableMessages } from "../messages/translations.ts";
 import type { Block } from "../render/document.ts";
+import { renderBlocks } from "../render/print.ts";
 import type { Style } from "../render/style.ts";
-import { renderBlocks } from "../render/text-or-markdown.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
@@ -20,6 +19,7 @@ import {
 import { sidsOf, sortUnique } from "../trace/lists.ts";
 import { viewOf } from "../trace/trace-view.ts";
 import { renderExplanationJson } from "./explain-json.ts";
+import type { ProtocolMessages } from "./messages.en.ts";
 import type {
   Fact,
   FactMessages,
@@ -29,6 +29,7 @@ import type {
   Statement,
 } from "./presenter.ts";
 import { checkStep, type ExplainOptions, type ExplainResult, type ProtocolService, type Source } from "./service.ts";
+import { protocolMessagesOf } from "./translations.ts";
 
 /**
  * `inputLines` has each event's line number in the input file. `cutAfter` is the last usable line of a truncated trace.

@@ -1,6 +1,5 @@
 import type { Summary } from "../compare/results.ts";
 import type { Language } from "../messages/languages.ts";
-import { protocolMessagesOf } from "../messages/translations.ts";
 import type { Block } from "../render/document.ts";
 import type { ArrowLabel } from "../render/mermaid.ts";
 import type { Symbols } from "../render/style.ts";
@@ -8,6 +7,7 @@ import type { Message, Protocol, UntimedEvent } from "../simulation/protocol-run
 import type { MessageEvent, OwnEvent, ProtocolEvent, ProtocolTrace } from "../trace/format/protocol-events.ts";
 import type { LineSchema } from "../trace/format/schema.ts";
 import type { Segment } from "../trace/trace-view.ts";
+import { protocolMessagesOf } from "./translations.ts";
 
 /**
  * One sentence of an explanation, as data that can be printed in any language. `kind` selects the message, and the

@@ -1,15 +1,13 @@
 import { languages } from "../messages/languages.ts";
-import type { ProtocolMessages } from "../messages/protocols.en.ts";
-import { electionTableMessagesOf, protocolMessagesOf, type TableMessages } from "../messages/translations.ts";
-import type { Animation } from "../render/animation/animation-types.ts";
-import { animateElectionTable } from "../render/animation/from-table.ts";
+import { electionTableMessagesOf, type TableMessages } from "../messages/translations.ts";
+import { animateElectionTable } from "../render/animate-table.ts";
+import type { Animation } from "../render/animation.ts";
 import type { Block } from "../render/document.ts";
 import { buildClusterTitleBlock, buildHeadingBlock, titleOf } from "../render/headings.ts";
 import { blocksToMermaid, type DiagramMessage } from "../render/mermaid.ts";
-import { isPicture, printElectionTable } from "../render/picture/picture-formats.ts";
+import { isPicture, printElectionTable, renderBlocks } from "../render/print.ts";
 import { groupByState } from "../render/servers-by-state.ts";
 import { type Style, type Symbols, symbolsFor } from "../render/style.ts";
-import { renderBlocks } from "../render/text-or-markdown.ts";
 import { sanitize, stripControlCharacters } from "../text/strip-control-characters.ts";
 import { expectedLeader } from "../trace/cluster/servers.ts";
 import { toJson } from "../trace/format/encode-as-ndjson.ts";
@@ -24,8 +22,10 @@ import {
 } from "../trace/format/protocol-events.ts";
 import { lineOf, type Segment, viewOf } from "../trace/trace-view.ts";
 import { eventsToCsv } from "./csv.ts";
+import type { ProtocolMessages } from "./messages.en.ts";
 import type { ProtocolModule } from "./presenter.ts";
 import { checkStep, type TableOptions, type TracePrinter } from "./service.ts";
+import { protocolMessagesOf } from "./translations.ts";
 
 export function createTracePrinter(
   presenter: ProtocolModule["presenter"],

@@ -1,7 +1,7 @@
 import type { Run } from "../compare/results.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { Language } from "../messages/languages.ts";
-import type { PictureFormat } from "../render/picture/picture-formats.ts";
+import type { PictureFormat } from "../render/print.ts";
 import type { Style } from "../render/style.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import type { Description } from "../scenario/model/description.ts";

@@ -1,13 +1,13 @@
 import type { ElectionTableMessages } from "../messages/election-table.en.ts";
-import type { ProtocolElectionTableMessages } from "../messages/protocol-table.en.ts";
 import type { Block } from "../render/document.ts";
-import type { CellShape, ElectionTableCell, ElectionTableRow } from "../render/election-table/table-types.ts";
+import type { CellShape, ElectionTableCell, ElectionTableRow } from "../render/election-table/table.ts";
 import type { StepAction } from "../trace/format/events.ts";
 import type { AnyEvent, OwnEvent, ProtocolEvent } from "../trace/format/protocol-events.ts";
 import { sidsOf } from "../trace/lists.ts";
 import type { Segment, TraceView } from "../trace/trace-view.ts";
 import { parseSidList } from "../trace/trackers/leadership-tracker.ts";
 import type { ServerStatus } from "../trace/trackers/server-status.ts";
+import type { ProtocolElectionTableMessages } from "./election-table.en.ts";
 
 /** What one protocol adds to the election table. All strings are already in the user's language. */
 export interface ElectionTableExtension<E extends OwnEvent> {

@@ -1,5 +1,5 @@
-import type { HeaderJoiner } from "./election-table/merge-equal-columns.ts";
-import type { ElectionTable } from "./election-table/table-types.ts";
+import type { HeaderJoiner } from "./election-table/columns.ts";
+import type { ElectionTable } from "./election-table/table.ts";
 
 /**
  * `won` marks a success such as an adopted vote, `lost` a failure, and `agreed` a vote that matches the receiver's own.

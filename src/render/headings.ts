@@ -1,7 +1,10 @@
+import type { ElectionTableMessages } from "../messages/election-table.en.ts";
 import type { TableMessages } from "../messages/translations.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
 import { supportOf } from "../trace/cluster/quorum.ts";
+import { expectedLeader } from "../trace/cluster/servers.ts";
 import type { Header, StepAction, TraceCluster } from "../trace/format/events.ts";
+import type { WholeTrace } from "../trace/trace-view.ts";
 import type { Block } from "./document.ts";
 import type { Symbols } from "./style.ts";
 
@@ -57,4 +60,36 @@ export function buildHeadingBlock(
   if (!step) return { kind: "heading", text: messages.later(start) };
   const note = start > 0 ? messages.at(start) : undefined;
   return { kind: "heading", text: sanitize(messages.step(number, of, step.action)), ...(note && { note }) };
+}
+
+interface Heading {
+  /** The scenario's title, or what caused the election. */
+  readonly subject: string | undefined;
+  readonly outcome: string;
+  readonly legend: readonly string[];
+}
+
+export function buildElectionTableHeading(
+  { subject, outcome, legend }: Heading,
+  header: Header,
+  words: ElectionTableMessages,
+): Block[] {
+  const network = describeNetwork(header, words);
+  return [
+    { kind: "line", text: words.headline(subject, outcome), tone: "strong" },
+    ...[...legend, ...(network === "" ? [] : [network])].map((text): Block => ({ kind: "line", text })),
+  ];
+}
+
+/** A note on slow and cut links, and on delays that `check` chose. Returns "" if there are none. */
+export function describeNetwork({ cluster, check }: Header, words: ElectionTableMessages): string {
+  const links = words.network(cluster["network"]);
+  return check ? words.sentences([words.chosenDelays, links]).trim() : links;
+}
+
+export function buildFailedExpectationBlocks(
+  { header, result }: Pick<WholeTrace, "header" | "result">,
+  expected: (leader: number | null) => string,
+): Block[] {
+  return result?.expect === "failed" ? [{ kind: "line", text: expected(expectedLeader(header)), tone: "bad" }] : [];
 }

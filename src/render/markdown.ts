@@ -1,5 +1,6 @@
 import type { Block, Cell, Table } from "./document.ts";
-import { electionTableToMarkdown } from "./election-table-markdown.ts";
+import { dropShortOnlyRows, type HeaderJoiner, mergeEqualColumns } from "./election-table/columns.ts";
+import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "./election-table/table.ts";
 
 export function blocksToMarkdown(blocks: readonly Block[]): string {
   const parts = blocks.map((block, at) => {
@@ -56,4 +57,30 @@ function escapeMarkdown(text: string): string {
     .replace(/&/g, "&amp;")
     .replace(/</g, "&lt;")
     .replace(/>/g, "&gt;");
+}
+
+/** With more columns, identical ones are merged. */
+const maxColumns = 12;
+
+function electionTableToMarkdown(
+  electionTable: ElectionTable,
+  join: HeaderJoiner,
+  escapeText: (text: string) => string,
+): string {
+  const { columns, counts, rows } =
+    electionTable.columns.length > maxColumns
+      ? mergeEqualColumns(dropShortOnlyRows(electionTable), join, false)
+      : dropShortOnlyRows(electionTable);
+  const head = ["", ...columns, ...(counts === undefined ? [] : [counts])];
+  const line = (cells: readonly string[]) => `| ${cells.join(" | ")} |`;
+  const rowText = ({ label, within, cells, count }: ElectionTableRow) => {
+    const first = `${within ? "&nbsp;&nbsp;" : ""}${escapeText(label)}`;
+    const texts = cells.length === 0 ? columns.map(() => "") : cells.map((cell) => cellText(cell, escapeText));
+    return line([first, ...texts, ...(counts === undefined ? [] : [escapeText(count ?? "")])]);
+  };
+  return [line(head.map(escapeText)), line(head.map(() => "---")), ...rows.map(rowText)].join("\n");
+}
+
+function cellText({ text, changed, tone }: ElectionTableCell, asText: (text: string) => string): string {
+  return changed || tone === "leads" ? `**${asText(text)}**` : asText(text);
 }

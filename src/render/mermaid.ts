@@ -4,13 +4,13 @@ import type { ElectionTableMessages } from "../messages/election-table.en.ts";
 import type { Party } from "../trace/format/protocol-events.ts";
 import { groupBy } from "../trace/lists.ts";
 import type { Block } from "./document.ts";
-import { dropShortOnlyRows, findEqualColumns, mergeEqualColumns } from "./election-table/merge-equal-columns.ts";
+import { dropShortOnlyRows, findEqualColumns, mergeEqualColumns } from "./election-table/columns.ts";
 import {
   type ElectionTable,
   type ElectionTableCell,
   type ElectionTableRow,
   labelWithCount,
-} from "./election-table/table-types.ts";
+} from "./election-table/table.ts";
 import { widthOf, wrap } from "./text-width.ts";
 
 /** A `reply` is dashed, and a `lost` message ends in a cross. */

@@ -1,5 +1,6 @@
-import type { ChalkInstance } from "chalk";
-import type { TableMessages } from "../messages/translations.ts";
+import { Chalk, type ChalkInstance } from "chalk";
+import type { Language } from "../messages/languages.ts";
+import { type TableMessages, tableMessagesOf } from "../messages/translations.ts";
 
 export interface Style {
   readonly messages: TableMessages;
@@ -48,4 +49,8 @@ const asciiBox = {
 /** An empty object selects the box-drawing characters of cli-table3. */
 export function borderCharactersFor(ascii: boolean): Record<string, string> {
   return ascii ? asciiBox : {};
+}
+
+export function plainStyle(language: Language = "en", width = 80, ascii = false): Style {
+  return { messages: tableMessagesOf(language), width, ascii, chalk: new Chalk({ level: 0 }) };
 }

@@ -1,6 +1,6 @@
 import CliTable from "cli-table3";
 import type { Block, Cell, CellLine, Table } from "./document.ts";
-import { electionTableToText } from "./election-table-text.ts";
+import { electionTableToText } from "./election-table/text.ts";
 import { borderCharactersFor, type Style } from "./style.ts";
 import { minCellWidth, widthOf, wrap, wrapCell } from "./text-width.ts";
 

@@ -1,4 +1,4 @@
-import { compareMessagesOf } from "../messages/translations.ts";
+import { compareMessagesOf } from "../compare/translations.ts";
 import type { ProtocolService } from "../protocols/service.ts";
 import { createMeasuredRuns } from "./api/simulate-for-protocol-comparison.ts";
 import { createTracePrinter } from "./api/trace-printer.ts";

@@ -36,7 +36,7 @@ test.each([
   ["node_modules/yaml/", ["importers"]],
   ["virtual:page", ["page-files"]],
   ["src/protocols/raft/algorithm/handle-server-event.ts", ["protocols"]],
-  ["src/messages/help.zh-CN.ts", ["zh-CN", "zh-TW"]],
+  ["src/cli/usage/help.zh-CN.ts", ["zh-CN", "zh-TW"]],
   ["src/zookeeper/views/explain-short/messages.zh-CN.ts", ["zh-CN", "zh-TW"]],
   ["src/protocols/raft/messages.zh-CN.ts", ["zh-CN", "zh-TW"]],
 ])("%s is only in the bundles %j", (path, bundles) => {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import type { Difference } from "../../src/compare/differences.ts";
 import { findDifferences } from "../../src/compare/find-differences.ts";
+import { formatDifference } from "../../src/compare/report.ts";
 import type { Row } from "../../src/compare/results.ts";
+import { compareMessagesOf } from "../../src/compare/translations.ts";
 import { languages } from "../../src/messages/languages.ts";
-import { compareMessagesOf } from "../../src/messages/translations.ts";
-import { formatDifference } from "../../src/render/compare/comparison-report.ts";
 import { row } from "./rows.ts";
 
 const cluster = {

@@ -2,11 +2,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { ErrorCode, MessagePart, UnknownNameKind } from "../../src/errors/error-codes.ts";
-import { formatByCode, type MessagePartCatalog } from "../../src/messages/error-message-types.ts";
-import { phrases } from "../../src/messages/error-parts.en.ts";
-import { phrasesZhCN as phrasesZhTW } from "../../src/messages/error-parts.zh-CN.ts" with { script: "traditional" };
-import { phrasesZhCN } from "../../src/messages/error-parts.zh-CN.ts";
-import { texts as en } from "../../src/messages/errors.en.ts";
+import { formatByCode, type MessagePartCatalog } from "../../src/messages/error-catalog.ts";
+import { texts as en, phrases } from "../../src/messages/errors.en.ts";
+import { phrasesZhCN as phrasesZhTW } from "../../src/messages/errors.zh-CN.ts" with { script: "traditional" };
+import { phrasesZhCN } from "../../src/messages/errors.zh-CN.ts";
 import { formatErrorCode } from "../../src/messages/format-error.ts";
 import type { Language } from "../../src/messages/languages.ts";
 import { errorMessagesOf } from "../../src/messages/translations.ts";
@@ -365,8 +364,7 @@ test("every error message belongs to an error that the program can raise", () =>
   const files = readdirSync(root, { recursive: true, encoding: "utf8" });
   const finders = files.filter(
     (file) =>
-      file.endsWith(".ts") &&
-      !/^(?:locales\b|diagnose.report.(?:en|zh-CN)\b|errors.error-codes\.ts)/.test(file),
+      file.endsWith(".ts") && !/^(?:locales\b|diagnose.report.(?:en|zh-CN)\b|errors.error-codes\.ts)/.test(file),
   );
   const source = finders.map((file) => readFileSync(join(root, file), "utf8")).join("\n");
   const keys = [...Object.keys(en), ...Object.keys(phrases).filter((key) => !/^E[A-Z]+$/.test(key))];

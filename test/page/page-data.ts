@@ -1,5 +1,5 @@
 import { gunzipSync } from "node:zlib";
-import type { PageData } from "../../src/render/animation/html-page-data.ts";
+import type { PageData } from "../../src/render/html/page-data.ts";
 
 /** Returns the data that is embedded in an HTML page, whether or not it is compressed. */
 export function readPageData(html: string): PageData {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { pageMessagesOf } from "../../src/messages/translations.ts";
 import { createSceneQuestion } from "../../src/page/prediction.ts";
+import { pageMessagesOf } from "../../src/render/html/translations.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../cli/fake-io.ts";
 import { readPageData } from "./page-data.ts";

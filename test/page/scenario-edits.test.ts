@@ -8,7 +8,7 @@ import {
   formatChanges,
   parseChanges,
 } from "../../src/page/scenario-edits/edit-types.ts";
-import type { Scene } from "../../src/render/animation/animation-types.ts";
+import type { Scene } from "../../src/render/animation.ts";
 import { run } from "../cli/fake-io.ts";
 import { type JsonLine, runOnPage, traceOf, zooKeeperScenarios } from "./engine.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Scene } from "../../src/render/animation/animation-types.ts";
+import type { Scene } from "../../src/render/animation.ts";
 import { run } from "../cli/fake-io.ts";
 import { type JsonLine, runOnPage, traceOf, zooKeeperScenarios } from "./engine.ts";
 import { readPageData } from "./page-data.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { splitIntoCaptions } from "../../src/render/animation/captions.ts";
+import { splitIntoCaptions } from "../../src/render/animation.ts";
 
 const words = (count: number, punctuation: string) => `${Array(count).fill("word").join(" ")}${punctuation}`;
 

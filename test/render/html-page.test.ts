@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { PageData } from "../../src/render/animation/html-page-data.ts";
+import type { PageData } from "../../src/render/html/page-data.ts";
 import { run } from "../cli/fake-io.ts";
 import { readPageData } from "../page/page-data.ts";
 

@@ -1,7 +1,7 @@
 import type { MessagePart } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { BrokenArchiveError } from "../../formats/archives/byte-stream.ts";
-import { phrases } from "../../messages/error-parts.en.ts";
+import { phrases } from "../../messages/errors.en.ts";
 
 /** Converts a node:fs error or a BrokenArchiveError to an InputError that names the file. Rethrows any other error. */
 export function fileError(file: string, error: unknown): InputError {

@@ -14,7 +14,7 @@ import {
   electionsToMarkdown,
   electionsToText,
   electionToTextRow,
-} from "../../render/logs/election-list.ts";
+} from "../../render/election-list.ts";
 import type { TraceLine } from "../../trace/format/events.ts";
 import { ReplayCounters } from "../../zookeeper/replay/count-replayed-votes.ts";
 import { ElectionFinder, type ElectionListener } from "../../zookeeper/replay/find-elections.ts";

@@ -3,11 +3,11 @@
  * browser.
  */
 import { type Language, languages } from "../../messages/languages.ts";
-import type { PageLesson, PageQuestion } from "../../render/animation/html-page-data.ts";
 import type { Block } from "../../render/document.ts";
-import { dropShortOnlyRows } from "../../render/election-table/merge-equal-columns.ts";
-import { loadPageRenderer } from "../../render/html-page.ts";
-import { plainStyle } from "../../render/plain-style.ts";
+import { dropShortOnlyRows } from "../../render/election-table/columns.ts";
+import type { PageLesson, PageQuestion } from "../../render/html/page-data.ts";
+import { loadPageRenderer } from "../../render/html/render-page.ts";
+import { plainStyle } from "../../render/style.ts";
 import { builtinDescription, builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { QuizFormatter } from "./format-quiz.ts";
 import type { QuizQuestion } from "./generate-quiz.ts";

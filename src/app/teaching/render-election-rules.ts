@@ -1,8 +1,8 @@
 import { omitTypeAndVersion } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
 import type { Block } from "../../render/document.ts";
+import { renderBlocks } from "../../render/print.ts";
 import type { Style } from "../../render/style.ts";
-import { renderBlocks } from "../../render/text-or-markdown.ts";
 import { buildRulesData, renderRulesPage, renderTermRules } from "../../teaching/rules/election-rules-overview.ts";
 import { lookUpPage } from "../../teaching/rules/faq/look-up-answer.ts";
 import type { Counted, RelatedEntry } from "../../teaching/rules/faq/render-answer.ts";

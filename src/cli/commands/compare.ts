@@ -21,10 +21,10 @@ import {
   type ProtocolOptions,
 } from "../../app/protocols/parse-scenario.ts";
 import { comparableProtocolNames, parseProtocolNames, resolveProtocolName } from "../../app/protocols/registry.ts";
+import { compareMessagesOf } from "../../compare/translations.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
-import { compareMessagesOf } from "../../messages/translations.ts";
 import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { findScenarioNotices } from "../../scenario/warnings/index.ts";

@@ -3,8 +3,8 @@ import type { Io } from "../../app/files/io.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Language } from "../../messages/languages.ts";
-import { helpTopicsOf } from "../../messages/translations.ts";
 import { langOption, resolveLanguage } from "../options/language-option.ts";
+import { helpTopicsOf } from "../translations.ts";
 
 /** Commander's own help command would answer a typo with the whole help text. */
 export function helpCommand(program: Command, io: Io): Command {

@@ -12,7 +12,7 @@ import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
 import type { Block } from "../../render/document.ts";
-import { renderBlocks } from "../../render/text-or-markdown.ts";
+import { renderBlocks } from "../../render/print.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";

@@ -10,7 +10,7 @@ import { createWhatIfQuestion, tryChange, type WhatIfQuestion } from "../../app/
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Block } from "../../render/document.ts";
-import { renderBlocks } from "../../render/text-or-markdown.ts";
+import { renderBlocks } from "../../render/print.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";

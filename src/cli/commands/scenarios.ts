@@ -5,7 +5,6 @@ import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
-import { noticeMessagesOf } from "../../messages/translations.ts";
 import { localizeText } from "../../render/headings.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { serializeCluster } from "../../scenario/normalize/to-json.ts";
@@ -14,6 +13,7 @@ import { langOption } from "../options/language-option.ts";
 import { formatParser, outputOption } from "../options/output-options.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
+import { noticeMessagesOf } from "../translations.ts";
 import { scenarioGroups } from "../usage/scenario-groups.ts";
 
 const formats = ["text", "json", "document", "html"] as const;

@@ -4,12 +4,12 @@ import { loadJsonSchema, schemaNames } from "../../app/json-schemas.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Language } from "../../messages/languages.ts";
-import { helpMessagesOf } from "../../messages/translations.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { langOption } from "../options/language-option.ts";
 import { outputOption } from "../options/output-options.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
+import { helpMessagesOf } from "../translations.ts";
 
 interface Options {
   json?: true;

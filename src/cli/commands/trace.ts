@@ -15,7 +15,6 @@ import { mountLogArchives, openLogFiles } from "../../app/logs/open-log-files.ts
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
-import { noticeMessagesOf } from "../../messages/translations.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import type { Format, TraceOutputOptions } from "../options/output-options.ts";
 import { addTraceOutputOptions, isStdout, optionValueError, traceOutputFormats } from "../options/output-options.ts";
@@ -24,6 +23,7 @@ import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/
 import { exitCode } from "../terminal/report-error.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";
 import { type Output, writeOutput } from "../terminal/write-output.ts";
+import { noticeMessagesOf } from "../translations.ts";
 
 interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
   /** `document` is JSON with `type` and `version` fields, and applies only to `--list` and `--replay`. */

@@ -7,7 +7,7 @@ import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
 import { tableMessagesOf } from "../../messages/translations.ts";
-import { pictureFormats } from "../../render/picture/picture-formats.ts";
+import { pictureFormats } from "../../render/print.ts";
 import type { Style } from "../../render/style.ts";
 import { normalizeSidList, toAsciiPunctuation } from "../../scenario/flags/parse-flags.ts";
 import { langOption } from "./language-option.ts";

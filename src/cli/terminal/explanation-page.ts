@@ -3,7 +3,7 @@ import { type ExplainResult, explain, type Source } from "../../app/explain.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import { collectTrace } from "../../app/simulate.ts";
 import { languages } from "../../messages/languages.ts";
-import { plainStyle } from "../../render/plain-style.ts";
+import { plainStyle } from "../../render/style.ts";
 import type { CommandContext } from "../context.ts";
 import { createPagePrinter } from "./trace-printer.ts";
 

@@ -2,10 +2,7 @@
  * Suggests the next command below the output of `simulate` and `explain`: only on a terminal, and only as many as fit.
  */
 
-import type { Example } from "../../messages/help.en.ts";
 import type { Language } from "../../messages/languages.ts";
-import type { NoticeMessages } from "../../messages/notes.en.ts";
-import { noticeMessagesOf } from "../../messages/translations.ts";
 import { heightOf } from "../../render/text-width.ts";
 import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
 import { flagsFromCluster } from "../../scenario/flags/from-scenario.ts";
@@ -14,7 +11,10 @@ import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { AnyResult } from "../../trace/format/protocol-events.ts";
 import type { CommandContext } from "../context.ts";
 import { isStdout } from "../options/output-options.ts";
+import { noticeMessagesOf } from "../translations.ts";
+import type { Example } from "../usage/help.en.ts";
 import { formatExamples } from "../usage/help-format.ts";
+import type { NoticeMessages } from "./notes.en.ts";
 
 export interface ElectionEnding {
   readonly leader: number | null;

@@ -1,12 +1,14 @@
 import type { Notice } from "../../app/input/caller.ts";
+import { compareMessagesOf } from "../../compare/translations.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatProblem } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { formatErrorCode } from "../../messages/format-error.ts";
 import type { Language } from "../../messages/languages.ts";
-import { compareMessagesOf, errorMessagesOf, noticeMessagesOf } from "../../messages/translations.ts";
+import { errorMessagesOf } from "../../messages/translations.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { shortZxid } from "../../zxid.ts";
+import { noticeMessagesOf } from "../translations.ts";
 
 export function formatLocatedError({ fault, ...place }: LocatedError, language: Language): string {
   return formatProblem({ ...place, message: formatErrorCode(fault, errorMessagesOf(language)) });

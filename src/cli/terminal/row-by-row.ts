@@ -1,6 +1,6 @@
 import type { Io } from "../../app/files/io.ts";
 import type { Language } from "../../messages/languages.ts";
-import { noticeMessagesOf } from "../../messages/translations.ts";
+import { noticeMessagesOf } from "../translations.ts";
 import { Screen } from "./screen.ts";
 
 interface TableParts {

@@ -1,7 +1,7 @@
 import type { Io } from "../../app/files/io.ts";
 import type { Language } from "../../messages/languages.ts";
-import { noticeMessagesOf } from "../../messages/translations.ts";
 import { heightOf } from "../../render/text-width.ts";
+import { noticeMessagesOf } from "../translations.ts";
 
 /** A prompt takes two lines: an empty one, and the one on which the user types. */
 const promptHeight = 2;

@@ -1,8 +1,8 @@
 import { createTables, type ProtocolService } from "../../app/explain.ts";
 import { InputError } from "../../errors/input-error.ts";
-import type { PageData } from "../../render/animation/html-page-data.ts";
-import { loadPageRenderer } from "../../render/html-page.ts";
-import { plainStyle } from "../../render/plain-style.ts";
+import type { PageData } from "../../render/html/page-data.ts";
+import { loadPageRenderer } from "../../render/html/render-page.ts";
+import { plainStyle } from "../../render/style.ts";
 import { encodeLine, toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header } from "../../trace/format/events.ts";
 import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/protocol-events.ts";

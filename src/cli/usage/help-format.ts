@@ -1,8 +1,8 @@
 import { type Command, Help, type HelpConfiguration, type Option } from "commander";
-import type { CommandHelp, Example, HelpMessages } from "../../messages/help.en.ts";
 import type { Language } from "../../messages/languages.ts";
-import { helpMessagesOf, helpTopicsOf } from "../../messages/translations.ts";
 import { widthOf, wrap } from "../../render/text-width.ts";
+import { helpMessagesOf, helpTopicsOf } from "../translations.ts";
+import type { CommandHelp, Example, HelpMessages } from "./help.en.ts";
 
 /** The groups of commands in the help, by their key in `titles`. The other commands come last. */
 const commandGroups = {

@@ -1,6 +1,6 @@
 import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
+import { renderBlocks } from "../../render/print.ts";
 import type { Style } from "../../render/style.ts";
-import { renderBlocks } from "../../render/text-or-markdown.ts";
 import type { Diagnosis, EnsembleDiagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import { renderGithubAnnotations } from "./github-annotations.ts";

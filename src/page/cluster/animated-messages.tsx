@@ -3,10 +3,10 @@
  * that line.
  */
 import { useMemo } from "preact/hooks";
-import type { Fate, Scene } from "../../render/animation/animation-types.ts";
-import type { PageMessages } from "../../render/animation/html-page-data.ts";
+import type { Fate, Scene } from "../../render/animation.ts";
+import type { PageMessages } from "../../render/html/messages.en.ts";
 import { type Colour, paintAttributes } from "../../render/picture/colours.ts";
-import { crossPath } from "../../render/picture/draw-network-faults.ts";
+import { crossPath } from "../../render/picture/faults.ts";
 import {
   along,
   type ClusterLayout,

@@ -3,12 +3,12 @@
  * also works as a still image.
  */
 import { useMemo } from "preact/hooks";
-import { type Animation, maxLinkedServers, type Scene } from "../../render/animation/animation-types.ts";
-import type { PageMessages } from "../../render/animation/html-page-data.ts";
+import { type Animation, maxLinkedServers, type Scene } from "../../render/animation.ts";
 import { isLinked } from "../../render/election-table/network-faults.ts";
-import type { CutLink } from "../../render/election-table/table-types.ts";
+import type { CutLink } from "../../render/election-table/table.ts";
+import type { PageMessages } from "../../render/html/messages.en.ts";
 import { paintAttributes } from "../../render/picture/colours.ts";
-import { crossPath, zigzagPath } from "../../render/picture/draw-network-faults.ts";
+import { crossPath, zigzagPath } from "../../render/picture/faults.ts";
 import { arrowheadPath, FlightLegend, Flights, linePath } from "./animated-messages.tsx";
 import { ServerNode } from "./server-node.tsx";
 import { along, type ClusterLayout, layOutCluster, lineBetween } from "./server-positions.ts";

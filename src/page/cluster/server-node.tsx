@@ -1,8 +1,8 @@
-import { chooseCellText } from "../../render/animation/draw-election-table.ts";
-import type { ElectionTableCell } from "../../render/election-table/table-types.ts";
+import type { ElectionTableCell } from "../../render/election-table/table.ts";
+import { shapeOf } from "../../render/picture/cells.ts";
 import { type Colour, paintAttributes } from "../../render/picture/colours.ts";
-import { shapeOf } from "../../render/picture/draw-table-cells.ts";
-import { drawCentredText, fitText } from "../../render/picture/draw-text.ts";
+import { drawCentredText, fitText } from "../../render/picture/svg.ts";
+import { chooseCellText } from "../election-table.ts";
 import { type ClusterLayout, zxidLabelBox } from "./server-positions.ts";
 
 interface Props {

@@ -1,6 +1,6 @@
 /** Places the servers of the cluster drawing, and the labels of the messages between them. Sizes are in px. */
-import { type Flight, maxLinkedServers } from "../../render/animation/animation-types.ts";
-import type { CutLink } from "../../render/election-table/table-types.ts";
+import { type Flight, maxLinkedServers } from "../../render/animation.ts";
+import type { CutLink } from "../../render/election-table/table.ts";
 import { emWidth } from "../../render/picture/svg.ts";
 
 export interface Point {

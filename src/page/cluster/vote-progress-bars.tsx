@@ -1,5 +1,5 @@
-import type { Scene, Tally } from "../../render/animation/animation-types.ts";
-import type { PageMessages } from "../../render/animation/html-page-data.ts";
+import type { Scene, Tally } from "../../render/animation.ts";
+import type { PageMessages } from "../../render/html/messages.en.ts";
 
 interface Props {
   readonly tallies: readonly Tally[];

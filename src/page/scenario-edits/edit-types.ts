@@ -1,5 +1,5 @@
 /** Defines the changes that a user can make to a scenario on the page, and how they are written in the URL. */
-import type { Moment, Scene } from "../../render/animation/animation-types.ts";
+import type { Moment, Scene } from "../../render/animation.ts";
 import type { Presence } from "../../trace/trackers/server-status.ts";
 
 const serverActions = ["start", "fail", "restart", "pause", "resume"] as const;

@@ -2,7 +2,7 @@ import type { AnyEvent } from "../../trace/format/protocol-events.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import type { TraceView } from "../../trace/trace-view.ts";
 import { NetworkSplit } from "../../trace/trackers/reachability.ts";
-import type { CutLink, ElectionTable, ElectionTableCell, NetworkState } from "./table-types.ts";
+import type { CutLink, ElectionTable, ElectionTableCell, NetworkState } from "./table.ts";
 
 /** The partitions and cut links at the time of a row, or undefined if there are none. */
 export type NetworkLookup = (cells: readonly ElectionTableCell[]) => NetworkState | undefined;

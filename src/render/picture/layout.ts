@@ -1,5 +1,5 @@
-import type { ElectionTable } from "../election-table/table-types.ts";
-import { findNewCuts, heightOfCuts } from "./draw-network-faults.ts";
+import type { ElectionTable } from "../election-table/table.ts";
+import { findNewCuts, heightOfCuts } from "./faults.ts";
 
 /** All sizes are in px. */
 export const width = 1280;

@@ -2,7 +2,7 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/service.ts";
 import type { Block } from "../../render/document.ts";
-import { renderBlocks } from "../../render/text-or-markdown.ts";
+import { renderBlocks } from "../../render/print.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
 import { formatWhatIfCommand } from "../../text/shell-quote.ts";
 import { explainMessagesOf, whatIfMessagesOf } from "../views/translations.ts";

@@ -2,7 +2,7 @@ import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { TableOptions, TracePrinter } from "../../protocols/service.ts";
 import { checkStep } from "../../protocols/service.ts";
 import { titleOf } from "../../render/headings.ts";
-import { isPicture, type PrintOptions, printElectionTable } from "../../render/picture/picture-formats.ts";
+import { isPicture, type PrintOptions, printElectionTable } from "../../render/print.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { type ElectionTableOptions, renderElectionTable } from "../views/election-table/index.ts";

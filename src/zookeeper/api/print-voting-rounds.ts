@@ -1,7 +1,7 @@
 import type { TableOptions, TracePrinter } from "../../protocols/service.ts";
 import { checkStep } from "../../protocols/service.ts";
+import { renderBlocks } from "../../render/print.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
-import { renderBlocks } from "../../render/text-or-markdown.ts";
 import type { ResultEvent, TraceLine } from "../../trace/format/events.ts";
 import { RoundLogBuilder } from "../rounds/history.ts";
 import { type RoundSelection, renderMessageTables } from "../views/message-tables/render-message-tables.ts";

@@ -1,8 +1,8 @@
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/service.ts";
 import { checkStep } from "../../protocols/service.ts";
+import { renderBlocks } from "../../render/print.ts";
 import { symbolsFor } from "../../render/style.ts";
-import { renderBlocks } from "../../render/text-or-markdown.ts";
 import type { Explanation } from "../explain/explanation.ts";
 import { roundOf } from "../explain/filter-explanation.ts";
 import { sourceTourMessagesOf } from "../source-tour/translations.ts";

@@ -2,7 +2,7 @@
 
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../../render/document.ts";
-import type { ElectionTableRow } from "../../render/election-table/table-types.ts";
+import type { ElectionTableRow } from "../../render/election-table/table.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
 import { widthOf } from "../../render/text-width.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
+import { helpMessagesOf } from "../../../src/cli/translations.ts";
 import { optionNamesByCommand } from "../../../src/cli/usage/suggest.ts";
 import { languages } from "../../../src/messages/languages.ts";
-import { helpMessagesOf } from "../../../src/messages/translations.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { run, runAndGetErrors } from "../fake-io.ts";
 

@@ -1,5 +1,5 @@
 import type { Block } from "../../../src/render/document.ts";
-import type { ElectionTable } from "../../../src/render/election-table/table-types.ts";
+import type { ElectionTable } from "../../../src/render/election-table/table.ts";
 import type { ProtocolTrace } from "../../../src/trace/format/protocol-events.ts";
 
 /** A server's state at the end of a run, as the last row of the election table must show it. */

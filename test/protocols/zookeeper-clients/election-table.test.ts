@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario.ts";
 import { protocols } from "../../../src/app/protocols/registry.ts";
 import type { ProtocolModule } from "../../../src/protocols/presenter.ts";
-import type { ElectionTable } from "../../../src/render/election-table/table-types.ts";
+import type { ElectionTable } from "../../../src/render/election-table/table.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { flagExample } from "../../../src/messages/example-simulate-command.ts";
+import { flagExample } from "../../../src/messages/error-catalog.ts";
 import { readDescription } from "../../../src/scenario/importers/read-scenario-text.ts";
 import { findNotice } from "../../../src/scenario/model/description.ts";
 import { run } from "../../cli/fake-io.ts";

@@ -2,7 +2,7 @@
  * Checks an election table against the raw events of its trace. It reads the cells, counts and labels as English text.
  * It shares no code with the views or the timeline, and imports only types.
  */
-import type { ElectionTableRow } from "../../../src/render/election-table/table-types.ts";
+import type { ElectionTableRow } from "../../../src/render/election-table/table.ts";
 import type { Header, ResultEvent, ServerState, TraceEvent, Vote } from "../../../src/trace/format/events.ts";
 import type { FooterStatement, OutcomeStatement } from "../../../src/zookeeper/views/election-table/summary.ts";
 import type { VoteChangeReason } from "../../../src/zookeeper/views/election-table/vote-change-reasons.ts";

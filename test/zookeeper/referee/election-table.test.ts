@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { ElectionTableCell } from "../../../src/render/election-table/table-types.ts";
+import type { ElectionTableCell } from "../../../src/render/election-table/table.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../explain/build-trace.ts";

@@ -1,7 +1,7 @@
 import type { Language } from "../../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../../messages/translations.ts";
 import type { Block } from "../../../render/document.ts";
-import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "../../../render/election-table/table-types.ts";
+import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "../../../render/election-table/table.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { sidsOf } from "../../../trace/lists.ts";
 import { type Segment, viewOf } from "../../../trace/trace-view.ts";

@@ -1,5 +1,5 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
-import type { Scene, Tally } from "../../../render/animation/animation-types.ts";
+import type { Scene, Tally } from "../../../render/animation.ts";
 import type { NetworkLookup } from "../../../render/election-table/network-faults.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { CaptionStatement } from "../../explain/short/animation-caption-types.ts";

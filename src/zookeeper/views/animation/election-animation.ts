@@ -1,9 +1,9 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
-import type { Animation, Moment, Scene } from "../../../render/animation/animation-types.ts";
-import { splitIntoCaptions } from "../../../render/animation/captions.ts";
-import { dropShortOnlyRows } from "../../../render/election-table/merge-equal-columns.ts";
+import type { Animation, Moment, Scene } from "../../../render/animation.ts";
+import { splitIntoCaptions } from "../../../render/animation.ts";
+import { dropShortOnlyRows } from "../../../render/election-table/columns.ts";
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
-import { buildFailedExpectationBlocks } from "../../../render/report-leader-mismatch.ts";
+import { buildFailedExpectationBlocks } from "../../../render/headings.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";

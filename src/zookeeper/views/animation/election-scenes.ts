@@ -1,4 +1,4 @@
-import type { ComparedField } from "../../../render/animation/animation-types.ts";
+import type { ComparedField } from "../../../render/animation.ts";
 import { isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";

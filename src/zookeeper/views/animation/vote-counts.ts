@@ -1,4 +1,4 @@
-import type { KnownVote } from "../../../render/animation/animation-types.ts";
+import type { KnownVote } from "../../../render/animation.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { formatElectionTableVote } from "../common/notation.ts";
 import type { Frame } from "../election-table/build-rows.ts";

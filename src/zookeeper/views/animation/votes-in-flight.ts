@@ -1,6 +1,6 @@
-import { type Fate, type Flight, maxLinkedServers } from "../../../render/animation/animation-types.ts";
+import { type Fate, type Flight, maxLinkedServers } from "../../../render/animation.ts";
 import { isLinked } from "../../../render/election-table/network-faults.ts";
-import type { NetworkState } from "../../../render/election-table/table-types.ts";
+import type { NetworkState } from "../../../render/election-table/table.ts";
 import { sameVote } from "../../../trace/cluster/compare-votes.ts";
 import type { ReceiveEvent, SendEvent, Vote, VoteEvent } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/leaderships.ts";

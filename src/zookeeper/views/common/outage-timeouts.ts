@@ -1,4 +1,4 @@
-import type { SyncTimeout } from "../../../messages/outage-message-types.ts";
+import type { SyncTimeout } from "../../../messages/outages.ts";
 import type { Timing } from "../../../scenario/model/cluster.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";

@@ -1,6 +1,6 @@
 /** A row of the election table (`Frame`) shows all servers at one moment. The rows of one step form a `Chapter`. */
 
-import type { CandidateCount } from "../../../messages/vote-count-types.ts";
+import type { CandidateCount } from "../../../messages/vote-counts.ts";
 import type { StateReason, StepAction, Vote } from "../../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";

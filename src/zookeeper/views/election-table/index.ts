@@ -2,8 +2,7 @@ import type { ElectionTableMessages } from "../../../messages/election-table.en.
 import type { Block } from "../../../render/document.ts";
 import { maxSlideRows } from "../../../render/election-table/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
-import { buildElectionTableHeading } from "../../../render/election-table-heading.ts";
-import { buildFailedExpectationBlocks } from "../../../render/report-leader-mismatch.ts";
+import { buildElectionTableHeading, buildFailedExpectationBlocks } from "../../../render/headings.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { excerptStep } from "../../../trace/excerpt.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";

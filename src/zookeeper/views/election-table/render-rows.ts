@@ -4,7 +4,7 @@ import type {
   ElectionTable,
   ElectionTableCell,
   ElectionTableRow,
-} from "../../../render/election-table/table-types.ts";
+} from "../../../render/election-table/table.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";

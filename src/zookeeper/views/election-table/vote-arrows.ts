@@ -1,5 +1,5 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
-import type { AdoptedVote, ElectedBy } from "../../../render/election-table/table-types.ts";
+import type { AdoptedVote, ElectedBy } from "../../../render/election-table/table.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { type ElectionTableNotation, formatElectionTableZxid } from "../common/notation.ts";
 import type { Frame, VoteChange } from "./build-rows.ts";

@@ -1,4 +1,4 @@
-import type { CandidateCount } from "../../../messages/vote-count-types.ts";
+import type { CandidateCount } from "../../../messages/vote-counts.ts";
 import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";

@@ -1,4 +1,4 @@
-import { extractNumbers } from "../../../messages/describe-scenario-steps.ts";
+import { extractNumbers } from "../../../messages/scenario-steps.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import { groupBy, minOf, sidsOf } from "../../../trace/lists.ts";

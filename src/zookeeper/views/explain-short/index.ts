@@ -1,6 +1,6 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Block } from "../../../render/document.ts";
-import { describeNetwork } from "../../../render/election-table-heading.ts";
+import { describeNetwork } from "../../../render/headings.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Conclusion } from "../../explain/election-result-tracker.ts";

@@ -1,4 +1,3 @@
-import { parseWriteStep } from "../../../messages/describe-scenario-steps.ts";
 import { formatSpan, formatThousands } from "../../../messages/format-numbers.ts";
 import {
   capitalize,
@@ -11,8 +10,9 @@ import {
   shortServers,
 } from "../../../messages/grammar.en.ts";
 import { texts as frame } from "../../../messages/headings.en.ts";
-import type { SyncTimeout } from "../../../messages/outage-message-types.ts";
 import { texts as service } from "../../../messages/outages.en.ts";
+import type { SyncTimeout } from "../../../messages/outages.ts";
+import { parseWriteStep } from "../../../messages/scenario-steps.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { StepClaim, VoteRule } from "../../explain/short/item-types.ts";

@@ -1,4 +1,3 @@
-import { parseWriteStep } from "../../../messages/describe-scenario-steps.ts";
 import { formatSpan, formatThousands } from "../../../messages/format-numbers.ts";
 import {
   duration,
@@ -9,6 +8,7 @@ import {
 } from "../../../messages/grammar.zh-CN.ts";
 import { texts as frame } from "../../../messages/headings.zh-CN.ts";
 import { texts as service } from "../../../messages/outages.zh-CN.ts";
+import { parseWriteStep } from "../../../messages/scenario-steps.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import { formatLabelledPairs, votedFor } from "../votes.zh-CN.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";

@@ -1,4 +1,4 @@
-import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
+import type { ElectionTableCell } from "../../../../render/election-table/table.ts";
 import { maxOf, minOf } from "../../../../trace/lists.ts";
 import type { ProtocolRow } from "../../../step-rows.ts";
 import type { RaftElectionTableMessages } from "../../election-table.en.ts";

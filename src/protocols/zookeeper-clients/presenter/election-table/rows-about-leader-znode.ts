@@ -1,4 +1,4 @@
-import type { ElectionTableCell } from "../../../../render/election-table/table-types.ts";
+import type { ElectionTableCell } from "../../../../render/election-table/table.ts";
 import type { AnyEvent } from "../../../../trace/format/protocol-events.ts";
 import type { Range, TraceView } from "../../../../trace/trace-view.ts";
 import type { ProtocolRow } from "../../../step-rows.ts";

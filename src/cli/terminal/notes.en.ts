@@ -1,0 +1,99 @@
+import { anyServer, list, pluralForm, servers } from "../../messages/grammar.en.ts";
+
+/** "2:8" for server 2 is read as `epoch:counter`, but the user may have meant `sid:zxid`. */
+interface ZxidPair {
+  readonly text: string;
+  readonly sid: string;
+  readonly counter: string;
+}
+
+export const texts = {
+  /** Captions of the commands that are suggested below an election. */
+  next: {
+    why: (leader: number | null, rival: number | undefined) =>
+      leader === null
+        ? "why there is no leader"
+        : `why S${leader}${rival === undefined ? "" : `, and why not S${rival}`}`,
+    messages: (votes: boolean) => `every ${votes ? "vote" : "message"} that was sent`,
+    fromFlags: "the same run, using options",
+    whyNot: (sid: number) => `what would make S${sid} win`,
+    whatIf: (sid: number) => `the result if S${sid} were up`,
+    full: "every comparison",
+    term: "look up a term, such as recvset",
+    picture: "show the votes as a table",
+  },
+  play: (row: number, total: number) => `Row ${row} of ${total} (Enter: next row; a number: go to that row; q: stop) `,
+  continue: "(Enter: continue, q: stop) ",
+  afterTrace: `
+  zk-elect explain …       explain the result
+  zk-elect trace … --list  list all elections in the logs
+  zk-elect diagnose …      find problems and their fixes
+  zk-elect trace … --json  print the trace for other programs
+`,
+  ignored: (protocols: readonly string[], what: readonly string[]) =>
+    `note: ${list(protocols)} ${pluralForm(protocols, "ignores", "ignore")} ${list(what)} in your input`,
+  unsimulated: (settings: readonly string[]) =>
+    `note: ${list(settings)} ${pluralForm(settings, "is", "are")} ignored: ${pluralForm(settings, "this feature is", "these features are")} not simulated`,
+  /** The names are already quoted. */
+  unread: (columns: readonly string[]) =>
+    `note: the ${pluralForm(columns, "column or field", "columns or fields")} ${list(columns)} ${pluralForm(columns, "is", "are")} ignored`,
+  readAs: (command: string) => `note: your text was understood as: ${command}`,
+  votesAs: (vote: string, order: string) =>
+    `note: the vote ${vote} is read as ${order}. If that is wrong, copy ${order} to a new line above the votes, and correct the order`,
+  lettered: (names: readonly string[], sids: readonly string[]) =>
+    `note: your ${pluralForm(names, "server", "servers")} ${list(names)} ${pluralForm(names, "is", "are")} called ${list(sids.map((sid) => `S${sid}`))} here; if votes tie, the server with the highest number (sid) wins`,
+  scenarioGroups: {
+    start: "Start here:",
+    winner: "Who wins, and how many votes it takes:",
+    failures: "The leader fails or is cut off:",
+    timing: "Timing changes the result:",
+    writes: "Writes and synchronization:",
+  },
+  assumedZxid: (sids: readonly number[], zxid: string) => {
+    const names = list(sids.map((sid) => `S${sid}`));
+    return `note: the last write (zxid) of ${names} is not given; assuming ${zxid}, the highest zxid among the other servers`;
+  },
+  /** QuorumPeerConfig makes this check. */
+  observersAlone: (sid: number) =>
+    `note: a real S${sid} would not start: ZooKeeper rejects a configuration that has observers but only one participant, unless standaloneEnabled=false`,
+  aheadOfLeader: (sids: readonly number[], leader: number, by: "epoch" | "zxid") =>
+    `note: ${list(sids.map((sid) => `S${sid}`))} ${pluralForm(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}. This cannot happen in a real ensemble, because followers get all their data from the leader`,
+  leftOut: (sids: readonly number[], total: number) =>
+    `note: the ${sids.length} servers in the table are assumed to be the whole ensemble. If the ensemble has ${total} servers and the others are down, add --servers ${total} --start ${sids.join("+")}`,
+  serverOfExample: (sids: readonly number[]) =>
+    `note: --server ${sids.join(",")} does not define an ensemble: it selects ${list(sids.map((sid) => `S${sid}`))} in the default example. To define your own ensemble, use --servers`,
+  noEffect: (option: string, mode: string) => `note: ${option} has no effect with ${mode}`,
+  needsTerminal: (option: string) => `note: ${option} has no effect unless both input and output are a terminal`,
+  silentPipe: (seconds: number) =>
+    `note: standard input is ignored, because no data arrived within ${seconds} s; to wait longer, pass - as the file name`,
+  bareHex: (zxid: string) =>
+    `note: the zxid ${zxid} is read as decimal; if it is hexadecimal, as in the names of transaction log files, write 0x${zxid}`,
+  failWithoutLeader:
+    "note: no leader was given, so the servers elect one before --fail takes effect. After this first election, all servers have the same zxid. To skip the first election, name the initial leader with --leader",
+  alreadyFailed: (sids: readonly number[], all: readonly number[]) =>
+    `note: no leader was given, so the failure comes before any election, as with --down ${sids.join(",")}. To elect a leader first, add --start ${all.join("+")}`,
+  startsTogether: (sids: readonly number[]) =>
+    `note: a single start step starts the servers together; to start them in turn, use one step per server or --start ${sids.join(",")}`,
+  pods: {
+    inOrder: (sids: readonly number[]) =>
+      `note: the pods start one after another (podManagementPolicy: OrderedReady). The simulation assumes that a pod becomes ready even if the ensemble has no leader yet. To start the pods together, use --start ${sids.join("+")}`,
+    firstAlone: (sids: readonly number[]) =>
+      `note: only S${sids[0]} starts, because the other pods wait until it is ready (podManagementPolicy: OrderedReady). S${sids[0]} never becomes ready: its readiness probe requires a leader, and a leader needs a quorum. To start the pods together, set podManagementPolicy: Parallel. To simulate that setting, use --start ${sids.join("+")}`,
+    joining: (sids: readonly number[]) =>
+      `note: the Kubernetes operator starts S${sids[0]} as a one-server ensemble, and then the other servers join. To start all servers together, use --start ${sids.join("+")}`,
+  },
+  off: (sids: readonly number[]) =>
+    `note: ${servers(sids)} ${pluralForm(sids, "is", "are")} in the list of servers, but the file starts no container for ${pluralForm(sids, "it", "them")}`,
+  elsewhere: (sids: readonly number[], others: readonly number[]) =>
+    `note: the file has no container for ${anyServer(sids)}, so zk-elect assumes that ${servers(sids)} ${pluralForm(sids, "runs", "run")} elsewhere. To start only the other servers, use --start ${others.join("+")}`,
+  sidsAsEpochs: ({ text, sid, counter }: ZxidPair, counters: readonly string[]) =>
+    `note: the zxid ${text} is read as epoch ${sid}, counter ${counter}. If you meant that S${sid} has zxid ${counter}, leave out the server ids, and list the zxids in server order: --zxid ${counters.join(",")}`,
+  gap: (sid: number, line: number) =>
+    `note: lines are missing from the trace before line ${line}, including a change on S${sid}; the output may be wrong`,
+  votesMissing: (votes: number, total: number) =>
+    `note: lines are missing from the trace, so the output may be wrong. The trace shows only ${votes} of the ${total} votes that were received`,
+  runAgain: (line: number) =>
+    `the trace is cut off after line ${line}, so the scenario in the trace's header is simulated again`,
+};
+
+export type NoticeMessages = typeof texts;

@@ -1,0 +1,77 @@
+import { list, servers, serversInOrder } from "../../messages/grammar.zh-CN.ts";
+import type { NoticeMessages } from "./notes.en.ts";
+
+export const texts: NoticeMessages = {
+  next: {
+    why: (leader, rival) => {
+      if (leader === null) return "为什么没有选出 Leader";
+      return rival === undefined ? `为什么是 S${leader}` : `为什么是 S${leader}，而不是 S${rival}`;
+    },
+    messages: (votes) => (votes ? "发送过的每一张选票" : "发送过的每一条消息"),
+    fromFlags: "用选项写出同一个例子，便于修改",
+    whyNot: (sid) => `S${sid} 怎样才能当选`,
+    whatIf: (sid) => `假如 S${sid} 在线`,
+    term: "查询术语，例如 recvset",
+    full: "每一次比较",
+    picture: "同一次选举，画成表",
+  },
+  play: (row, of) => `第 ${row}/${of} 行（回车：下一行，数字：跳到该行，q：结束）`,
+  continue: "（回车：继续，q：结束）",
+  afterTrace: `
+  zk-elect explain …       用文字说明为什么
+  zk-elect trace … --list  日志里的所有选举
+  zk-elect diagnose …      哪里有问题，如何解决
+  zk-elect trace … --json  供其他程序读取的 trace
+`,
+  readAs: (command) => `注意：输入的文字被理解为：${command}`,
+  votesAs: (vote, order) =>
+    `注意：选票 ${vote} 按 ${order} 读取；如果不对，请在选票上方加一行，在括号中按正确的顺序写出这些名称`,
+  unread: (columns) => `注意：没有使用 ${columns.join("、")}`,
+  lettered: (names, sids) =>
+    `注意：${list(names)} 在这里是 ${list(sids.map((sid) => `S${sid}`))}；其他条件相同时，编号（sid）最大的胜出`,
+  unsimulated: (settings) =>
+    `注意：忽略 ${list(settings)}：它${settings.length > 1 ? "们" : ""}开启的功能不在模拟范围内`,
+  ignored: (protocols, what) => `注意：${list(protocols)} 会忽略 ${list(what)}`,
+  scenarioGroups: {
+    start: "从这里开始：",
+    winner: "谁当选，需要几票：",
+    failures: "Leader 宕机或失联：",
+    timing: "时机改变结果：",
+    writes: "写入与同步：",
+  },
+  observersAlone: (sid) =>
+    `注意：真实的 S${sid} 按此配置无法启动：只有一个参与者时不能配置观察者，除非 standaloneEnabled=false`,
+  assumedZxid: (sids, zxid) => `注意：没有给出 ${serversInOrder(sids)} 最后的 zxid；按其他服务器中最大的 ${zxid} 处理`,
+  aheadOfLeader: (sids, leader, by) =>
+    `注意：${serversInOrder(sids)} 的${by === "epoch" ? " epoch " : "写入"}比 Leader S${leader} 还新；正常运行的集群不会这样，因为跟随者的数据都来自 Leader`,
+  leftOut: (sids, of) =>
+    `注意：表中有 ${sids.length} 台服务器，按整个集群处理；如果集群共有 ${of} 台，其余已宕机，请加上 --servers ${of} --start ${sids.join("+")}`,
+  noEffect: (option, mode) => `注意：与 ${mode} 同时使用时，${option} 不起作用`,
+  needsTerminal: (option) => `注意：只有输入和输出都是终端时，${option} 才起作用`,
+  serverOfExample: (sids) =>
+    `注意：--server ${sids.join(",")} 不是定义集群，而是选择默认示例中的 ${serversInOrder(sids)}；要定义自己的集群，请用 --servers`,
+  silentPipe: (seconds) => `注意：标准输入 ${seconds} 秒内没有数据，已忽略；要一直等待，请把文件名写成 -`,
+  bareHex: (zxid) => `注意：zxid ${zxid} 按十进制读取；如果是十六进制（例如来自事务日志的文件名），请写成 0x${zxid}`,
+  failWithoutLeader:
+    "注意：没有指定 Leader，所以在 --fail 生效之前会先选出一个，之后所有服务器的 zxid 都相同；要跳过这次选举，请用 --leader 指定初始 Leader",
+  alreadyFailed: (sids, all) =>
+    `注意：没有指定 Leader，所以宕机发生在选举之前，相当于 --down ${sids.join(",")}；要先选出 Leader，请加上 --start ${all.join("+")}`,
+  startsTogether: (sids) =>
+    `注意：同一个 start 步骤中的服务器会同时启动；要依次启动，请每台写一个步骤，或用 --start ${sids.join(",")}`,
+  pods: {
+    inOrder: (sids) =>
+      `注意：Pod 依次启动（podManagementPolicy: OrderedReady），并假定没有 Leader 时也能就绪；要同时启动，请用 --start ${sids.join("+")}`,
+    firstAlone: (sids) =>
+      `注意：只有 S${sids[0]} 启动：其余 Pod 要等它就绪（podManagementPolicy: OrderedReady），而它永远不会就绪：就绪探针要求已有 Leader，选出 Leader 又需要过半。要让 Pod 同时启动，请设置 podManagementPolicy: Parallel；要模拟这个设置，请用 --start ${sids.join("+")}`,
+    joining: (sids) =>
+      `注意：Operator 先让 S${sids[0]} 单独组成集群，其余再加入；要同时启动，请用 --start ${sids.join("+")}`,
+  },
+  off: (sids) => `注意：${servers(sids)} 在服务器列表里，但文件没有启动对应的容器`,
+  elsewhere: (sids, others) =>
+    `注意：文件里没有 ${servers(sids)} 的容器，因此假定在别处运行；要只启动其余服务器，请用 --start ${others.join("+")}`,
+  sidsAsEpochs: ({ text, sid, counter }, counters) =>
+    `注意：${text} 表示 epoch ${sid} 的第 ${counter} 次写入；如果想说 S${sid} 的 zxid 是 ${counter}，请按服务器的顺序只写 zxid：--zxid ${counters.join(",")}`,
+  gap: (sid, line) => `注意：trace 在第 ${line} 行之前缺少几行（S${sid} 的变化）；以下内容可能有误`,
+  votesMissing: (votes, of) => `注意：trace 缺少几行，收到的 ${of} 张选票只剩 ${votes} 张；以下内容可能有误`,
+  runAgain: (line) => `trace 在第 ${line} 行之后中断；因此按文件头记录的场景重新模拟`,
+};

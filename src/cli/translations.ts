@@ -1,0 +1,11 @@
+import { createMessageLookup } from "../messages/languages.ts";
+import * as notesEn from "./terminal/notes.en.ts";
+import * as notesZh from "./terminal/notes.zh-CN.ts";
+import * as helpEn from "./usage/help.en.ts";
+import * as helpZh from "./usage/help.zh-CN.ts";
+import * as topicsEn from "./usage/help-topics.en.ts";
+import * as topicsZh from "./usage/help-topics.zh-CN.ts";
+
+export const helpMessagesOf = createMessageLookup({ en: helpEn, "zh-CN": helpZh });
+export const helpTopicsOf = createMessageLookup({ en: topicsEn, "zh-CN": topicsZh });
+export const noticeMessagesOf = createMessageLookup({ en: notesEn, "zh-CN": notesZh });

@@ -1,0 +1,23 @@
+import type { ErrorCode, MessagePart } from "../errors/error-codes.ts";
+
+/** A message in no language yet. */
+type CodedMessage = readonly [kind: string, ...data: unknown[]];
+
+/** Maps each code to its text, or to a function of its arguments. */
+export type MessagesByCode<Union extends CodedMessage> = {
+  readonly [Each in Union as Each[0]]: Each extends readonly [string]
+    ? string
+    : Each extends readonly [string, ...infer Data]
+      ? (...data: Data) => string
+      : never;
+};
+
+export type ErrorMessages = MessagesByCode<ErrorCode>;
+export type MessagePartCatalog = MessagesByCode<MessagePart>;
+
+export function formatByCode<Union extends CodedMessage>(texts: MessagesByCode<Union>, [kind, ...data]: Union): string {
+  const text = texts[kind as keyof typeof texts] as string | ((...data: readonly unknown[]) => string);
+  return typeof text === "string" ? text : text(...data);
+}
+
+export const flagExample = "zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5";

@@ -1,0 +1,88 @@
+import type { Outage } from "../trace/trackers/outages.ts";
+import { formatThousands } from "./format-numbers.ts";
+import { extractNumbers } from "./scenario-steps.ts";
+
+/** The timeout after which followers abandon a silent leader: syncLimit ticks of tickTime ms. */
+export interface SyncTimeout {
+  readonly syncLimit: number;
+  readonly tickTime: number;
+}
+
+/** Each function takes the phase's duration in ms, already formatted. */
+export interface OutagePhaseMessages {
+  readonly noticed: (ms: string, patience: string) => string;
+  readonly tooFew: (ms: string) => string;
+  readonly vain: (ms: string) => string;
+  readonly votes: (ms: string) => string;
+  readonly wait: (ms: string) => string;
+  readonly serving: (ms: string, leader: number) => string;
+}
+
+/** Outages that lasted until a scenario step brought servers back or repaired the network. */
+export interface RevivedOutages {
+  /** The servers whose return ended the outage. Empty if there were several outages. */
+  readonly sids: readonly number[];
+  /** No outage ended because the network was repaired. */
+  readonly endedByServers: boolean;
+  /** How long the outage continued after that step. For several outages, the longest such time. */
+  readonly ms: string;
+  readonly times: number;
+  readonly areAllEqual: boolean;
+}
+
+export function splitOutages(outages: readonly Outage[]) {
+  return { timed: outages.filter(({ revival }) => !revival), revived: summarizeRevivedOutages(outages) };
+}
+
+function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | undefined {
+  const all = outages.flatMap(({ revival }) => revival ?? []);
+  const [first, second] = all;
+  if (!first) return undefined;
+  const broughtBack = all.map(({ action: { start, restart, resume } }) => extractNumbers(start ?? restart ?? resume));
+  return {
+    sids: second ? [] : broughtBack.flat(),
+    endedByServers: broughtBack.every((sids) => sids.length > 0),
+    ms: formatThousands(Math.max(...all.map(({ ms }) => ms))),
+    times: all.length,
+    areAllEqual: all.every(({ ms }) => ms === first.ms),
+  };
+}
+
+export interface OutageTotal {
+  /** The length of one outage if all were equally long, and otherwise their sum. */
+  readonly ms: string;
+  readonly times: number;
+  readonly areAllEqual: boolean;
+  /** A timeout shows when a failure was noticed, but not when it began. */
+  readonly isLowerBound: boolean;
+}
+
+export function sumOutages(outages: readonly Outage[]): OutageTotal {
+  const [first = 0, ...others] = outages.map(({ ms }) => ms);
+  const areAllEqual = others.every((ms) => ms === first);
+  return {
+    ms: formatThousands(areAllEqual ? first : others.reduce((sum, ms) => sum + ms, first)),
+    times: outages.length,
+    areAllEqual,
+    isLowerBound: outages.some(
+      ({ reason, noticedMs }) => noticedMs === 0 && (reason === "leader-silent" || reason === "quorum-lost"),
+    ),
+  };
+}
+
+export function formatOutagePhases(
+  outage: Outage,
+  timeout: SyncTimeout | undefined,
+  messages: OutagePhaseMessages,
+): string[] {
+  const limit = timeout ? `syncLimit ${timeout.syncLimit} × tickTime ${timeout.tickTime}` : "";
+  const parts: [number, (ms: string) => string][] = [
+    [outage.noticedMs, (ms) => messages.noticed(ms, limit)],
+    [outage.tooFewMs, messages.tooFew],
+    [outage.vainMs, messages.vain],
+    [outage.votesMs, messages.votes],
+    [outage.waitMs, messages.wait],
+    [outage.servingMs, (ms) => messages.serving(ms, outage.leader)],
+  ];
+  return parts.flatMap(([ms, text]) => (ms > 0 ? [text(formatThousands(ms))] : []));
+}

@@ -1,0 +1,124 @@
+import type { Animation } from "../render/animation.ts";
+import { type ElectionTableCell, type ElectionTableRow, labelWithCount } from "../render/election-table/table.ts";
+import { drawElectionArrows, drawVoteArrows } from "../render/picture/arrows.ts";
+import { drawCell, drawLifelines, drawRowLabel } from "../render/picture/cells.ts";
+import { drawCuts, drawPartition, findNewCuts, heightOfCuts } from "../render/picture/faults.ts";
+import type { Layout, RowPosition } from "../render/picture/layout.ts";
+import { drawCentredText, drawText, emWidth, fitText, svgElement, wrapToEmWidth } from "../render/picture/svg.ts";
+
+/** The headings are separate from the rows, so that they stay visible while the rows scroll. */
+export interface ElectionTableDrawing {
+  readonly width: number;
+  readonly headings: { readonly markup: string; readonly height: number };
+  readonly rows: { readonly markup: string; readonly height: number };
+}
+
+/** All sizes in this file are in px. */
+const rowHeight = 33;
+const gaps = { plain: 10, taken: 46, elected: 54 };
+const labels = { width: 150, size: 13, lineHeight: 16 };
+/** With narrower columns, a row's label goes above the row. */
+const minColumnWidthForSideLabels = 88;
+/** With narrower columns, only one arrow per row has a label such as `zxid 8 > 7`. */
+const minColumnWidthForComparisons = 62;
+/** A table that is too wide scrolls sideways. */
+const minColumnWidth = 36;
+const minFontSize = 10;
+
+/** Abbreviates just enough to fit in `width`. If nothing fits, returns the shortest form. */
+export function chooseCellText({ text, tight, short, shortest, shape }: ElectionTableCell, width: number): string {
+  const forms = [text, tight, short, shortest].filter((form) => form !== undefined);
+  // A state such as "FOLLOWING S5" may wrap onto two lines. A vote must stay on one line.
+  const linesOf = (form: string) => (shape === "follows" ? form.split(" ") : [form]);
+  return (
+    forms.find((form) => linesOf(form).every((line) => emWidth(line, shape === "leads") * minFontSize <= width)) ??
+    forms.at(-1) ??
+    text
+  );
+}
+
+/** `rows` are the visible rows, and `available` is the width of the panel. */
+export function drawElectionTable(
+  animation: Animation,
+  rows: readonly ElectionTableRow[],
+  available: number,
+): ElectionTableDrawing {
+  const count = animation.columns.length;
+  const minWidth = requiredColumnWidth(animation);
+  const left = (available - labels.width) / count >= Math.max(minColumnWidthForSideLabels, minWidth) ? labels.width : 0;
+  const columnWidth = Math.max(minWidth, (available - left) / count);
+  const width = left + columnWidth * count;
+  const lanes = {
+    lane: (column: number) => left + columnWidth * (column + 0.5),
+    cellWidth: Math.min(134, columnWidth - (columnWidth < minColumnWidthForComparisons ? 4 : 12)),
+  };
+  let y = 0;
+  const markup = rows.map((row, at) => {
+    const above = rows[at - 1];
+    const cuts = findNewCuts(row, above);
+    const arrows = above && row.elected ? gaps.elected : above && row.taken ? gaps.taken : gaps.plain;
+    const gap = arrows + heightOfCuts(cuts);
+    const isBeside = left > 0 && row.cells.length > 0;
+    const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.within);
+    // Arrows end above this row's label, so that they do not cross the text.
+    const start: RowPosition = { top: y + gap, bottom: y + gap, gap };
+    const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
+    const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };
+    const layout: Layout = { ...lanes, rows: [], height: 0 };
+    y = place.bottom;
+    const parts = [
+      ...drawPartition(row, { top: isBeside && above?.network ? top - gap + 3 : top - 3, bottom: y + 3 }, lanes),
+      ...(above ? [...drawLifelines(above, row, start, layout), ...drawArrows(row, start, layout)] : []),
+      ...drawCuts(cuts, { top: start.top - gap, bottom: start.top }, lanes),
+      ...row.cells.flatMap((cell, column) => {
+        const text = chooseCellText(cell, lanes.cellWidth - 8);
+        return drawCell({ ...cell, text }, column, { place, layout, isLastRow: false });
+      }),
+      ...(isBeside
+        ? drawRowLabel(row, top + rowHeight / 2, { left: 0, maxWidth: left - 10, height: rowHeight + 8, size: 16 })
+        : lines.map((line, number) => drawLabelLine(row, line, start.top + (number + 1) * labels.lineHeight - 2))),
+    ];
+    return svgElement("g", {}, ...parts);
+  });
+  const headings = animation.columns.map((name, column) => {
+    const fit = fitText(name, { width: columnWidth - 4, height: 26, maxFontSize: 17, isBold: true });
+    return drawCentredText(fit, { x: lanes.lane(column), y: 15, weight: 700 });
+  });
+  return {
+    width,
+    headings: { markup: headings.join(""), height: 28 },
+    rows: { markup: markup.join(""), height: y + 8 },
+  };
+}
+
+function drawLabelLine({ within }: ElectionTableRow, line: string, y: number): string {
+  return drawText(line, { x: 0, y, size: labels.size, ...(within ? { colour: "quiet" } : { weight: 700 }) });
+}
+
+function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPosition, layout: Layout): string[] {
+  const width = layout.lane(1) - layout.lane(0);
+  const isNarrow = width < minColumnWidthForComparisons;
+  const closest = taken.findLast((vote) => vote.closest);
+  const shown = isNarrow ? taken.map((vote) => (vote === closest ? vote : { ...vote, why: "" })) : taken;
+  // The only label of a narrow row has no neighbours, so it may be wider than its column.
+  const widenedLayout = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? 56 : 0) };
+  // In a narrow table, the row label already shows the vote count.
+  const count = width < minColumnWidthForSideLabels ? "" : (elected?.count ?? "");
+  return [
+    ...drawVoteArrows(shown, place, widenedLayout),
+    ...(elected ? drawElectionArrows({ ...elected, count, wait: [] }, place, layout, 0) : []),
+  ];
+}
+
+const requiredColumnWidthCache = new WeakMap<Animation, number>();
+
+/** The width that the cells need when they are abbreviated as far as possible. */
+function requiredColumnWidth(animation: Animation): number {
+  const known = requiredColumnWidthCache.get(animation);
+  if (known !== undefined) return known;
+  const texts = new Set(animation.rows.flatMap(({ cells }) => cells.map((cell) => chooseCellText(cell, 0))));
+  const widths = [...texts].map((text) => fitText(text, { width: 1, height: 9, maxFontSize: 9, isBold: false }));
+  const needed = widths.reduce((most, { size }) => Math.max(most, 9 / size + 10), minColumnWidth);
+  requiredColumnWidthCache.set(animation, Math.min(needed, 112));
+  return Math.min(needed, 112);
+}

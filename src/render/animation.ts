@@ -1,0 +1,121 @@
+/** Each scene shows the servers and the election table at one moment. */
+import type { Presence } from "../trace/trackers/server-status.ts";
+import type { ElectionTableCell, ElectionTableRow, NetworkState } from "./election-table/table.ts";
+
+export interface Animation {
+  /** The heading before the result is revealed: the scenario's title, or what caused the election. */
+  readonly subject?: string | undefined;
+  /** The heading with the result. */
+  readonly title: string;
+  /** What a vote is and how many are needed. It does not name the winner. */
+  readonly rule: string;
+  /** One per server, plus one for ZooKeeper if the protocol uses it. */
+  readonly columns: readonly string[];
+  readonly rows: readonly ElectionTableRow[];
+  readonly scenes: readonly Scene[];
+}
+
+export interface Scene {
+  readonly caption: string;
+  readonly cells: readonly ElectionTableCell[];
+  /** The number of visible rows of the election table. */
+  readonly rowCount: number;
+  /** The label of the scenario step that starts here. The user can jump to such scenes. */
+  readonly begins?: string;
+  /** Nothing more happens after this scene, so the heading may reveal the winner. */
+  readonly isOver?: true;
+  readonly network?: NetworkState | undefined;
+  readonly flights?: readonly Flight[];
+  /** Column indexes. */
+  readonly follows?: readonly (readonly [follower: number, leader: number])[];
+  readonly tallies?: readonly Tally[];
+  /** Set while a server waits for a better vote. `text` is the length of the wait, such as "200 ms". */
+  readonly wait?: { readonly column: number; readonly text: string };
+  readonly focus?: Focus;
+  /** How two votes compare, field by field, in the order that the election checks them. */
+  readonly compared?: readonly ComparedField[];
+  /** For each column, the votes that the server has counted, including its own. */
+  readonly known?: readonly (readonly KnownVote[])[];
+  /** The place in ZooKeeper's source that does what this scene shows. */
+  readonly source?: string;
+  /** Each server's last zxid as text, or "" to hide it. Set only for simulations of ZooKeeper's own election. */
+  readonly writes?: readonly string[];
+  readonly presence?: readonly Presence[];
+  readonly moment?: Moment;
+}
+
+/** A point in a simulated run at which the user can insert a step. */
+export interface Moment {
+  /** The number of steps that have started. */
+  readonly steps: number;
+  /** How long the current step has been running. Absent if no step is in progress. */
+  readonly ms?: number | undefined;
+}
+
+/** The vote to highlight. The servers in `columns` adopt it, reject it, or elect a leader with it. */
+export interface Focus {
+  readonly kind: "taken" | "refused" | "counted";
+  readonly columns: readonly number[];
+  readonly vote: string;
+}
+
+/** `sent`: still travelling. `counted`: the receiver has the same vote. `reply`: it says who already leads. */
+export type Fate = "sent" | "adopted" | "rejected" | "counted" | "reply" | "lost";
+
+/** A message on its way. `from` and `to` are column indexes. */
+export interface Flight {
+  readonly from: number;
+  readonly to: number;
+  readonly fate: Fate;
+  readonly text: string;
+  /** Used if `text` does not fit. */
+  readonly short?: string;
+}
+
+/** A candidate's votes, or its groups in a hierarchical quorum. */
+export interface Tally {
+  /** Absent if several candidates with one vote each share the entry. */
+  readonly candidate?: string;
+  /** Such as "3 of 5 votes". */
+  readonly text: string;
+  readonly have: number;
+  readonly need: number;
+  readonly of: number;
+  readonly isEnough: boolean;
+}
+
+/** `agrees`: the vote matches the server's own. */
+export interface KnownVote {
+  readonly from: string;
+  readonly text: string;
+  readonly agrees?: boolean;
+}
+
+export interface ComparedField {
+  readonly field: string;
+  /** Such as `8 > 7`. */
+  readonly text: string;
+  /** `idle`: an earlier field has already decided. */
+  readonly kind: "equal" | "decides" | "idle";
+}
+
+/** With more servers, links and messages make the picture unreadable. */
+export const maxLinkedServers = 12;
+
+const maxLength = { words: 25, characters: 40 };
+
+/** Splits only at punctuation, so a long sentence can exceed `maxLength`. */
+export function splitIntoCaptions(note: string): string[] {
+  const captions: string[] = [];
+  for (const part of note.match(/.+?(?:[.;:?!](?=\s)\s*|[。；：？！]|$)/gsu) ?? []) {
+    const longer = (captions.at(-1) ?? "") + part;
+    if (captions.length > 0 && isShort(longer)) captions[captions.length - 1] = longer;
+    else captions.push(part);
+  }
+  return captions.map((caption) => caption.trim());
+}
+
+function isShort(caption: string): boolean {
+  const characters = caption.match(/\p{Script=Han}/gu)?.length ?? 0;
+  return characters <= maxLength.characters && caption.trim().split(/\s+/).length <= maxLength.words;
+}

@@ -1,0 +1,180 @@
+import { maxOf } from "../../trace/lists.ts";
+import type { Style } from "../style.ts";
+import { widestWord, widthOf, wrap, wrapCell, wrapLabel } from "../text-width.ts";
+import { dropShortOnlyRows, type HeaderJoiner, mergeEqualColumns, shortenCells, sliceColumns } from "./columns.ts";
+import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "./table.ts";
+
+type TextStyle = Pick<Style, "chalk" | "width">;
+
+/** Longer labels are wrapped, so that they do not push the cells far to the right. */
+const maxLabelWidth = 30;
+const minLabelWidth = 12;
+/** Before a cell: one space, plus room for the `*` that marks a change. */
+const margin = 2;
+
+interface TableLayout {
+  readonly electionTable: ElectionTable;
+  readonly gap: 1 | 2;
+  /** Explains the abbreviations in the cells. */
+  readonly legend?: string | undefined;
+  readonly maxHeadWidth?: number;
+}
+
+/** To fit the terminal, tries smaller gaps, abbreviated cells and merged columns, and last splits the table. */
+export function electionTableToText(electionTable: ElectionTable, join: HeaderJoiner, style: TextStyle): string[] {
+  const withoutExtraRows = dropShortOnlyRows(electionTable);
+  const { tight, narrow, short, shortest } = electionTable.legends ?? {};
+  const adjacentMerged = mergeEqualColumns(electionTable, join, true);
+  const allMerged = mergeEqualColumns(electionTable, join, false);
+  const mergedWithoutExtraRows = mergeEqualColumns(withoutExtraRows, join, false);
+  // First try the layouts that show each vote in full, as `(1, 8)` or `(1,8)`.
+  const complete = [
+    ...withGapVariants(withoutExtraRows),
+    ...withGapVariants(shortenCells(withoutExtraRows, "tight"), tight),
+  ];
+  const best = drawShortestLayout(complete, style);
+  if (best) return best;
+  const candidates: TableLayout[] = [
+    ...(narrow === undefined ? [] : withGapVariants(shortenCells(withoutExtraRows, "narrow"), narrow)),
+    ...withGapVariants(shortenCells(electionTable, "short"), short),
+    { electionTable: adjacentMerged, gap: margin },
+    { electionTable: shortenCells(adjacentMerged, "short"), gap: margin, legend: short },
+    { electionTable: allMerged, gap: margin },
+    ...(narrow === undefined
+      ? []
+      : [{ electionTable: shortenCells(allMerged, "narrow"), gap: margin, legend: narrow } as const]),
+    { electionTable: shortenCells(allMerged, "short"), gap: margin, legend: short },
+    ...withGapVariants(shortenCells(electionTable, "shortest"), shortest),
+    { electionTable: mergedWithoutExtraRows, gap: margin },
+    ...(narrow === undefined ? [] : withGapVariants(shortenCells(mergedWithoutExtraRows, "narrow"), narrow)),
+    { electionTable: shortenCells(mergedWithoutExtraRows, "short"), gap: margin, legend: short },
+  ];
+  const fitting = candidates.find((candidate) => requiredWidth(candidate) <= style.width);
+  if (fitting) return drawLayout(fitting, style);
+  const wide = candidates.at(-1)?.electionTable ?? electionTable;
+  // The heading of a merged column lists many servers, and can be wider than the terminal.
+  const maxHeadWidth = Math.max(minLabelWidth, style.width - requiredLabelWidth(wide) - margin - countWidth(wide));
+  const part = (from: number, to: number): TableLayout => ({
+    electionTable: sliceColumns(wide, from, to),
+    gap: margin,
+    maxHeadWidth,
+  });
+  const parts: string[][] = [];
+  for (let from = 0; from < wide.columns.length; ) {
+    let to = from + 1;
+    while (to < wide.columns.length && requiredWidth(part(from, to + 1)) <= style.width) to++;
+    parts.push(from > 0 ? [""] : [], drawLayout(part(from, to), style));
+    from = to;
+  }
+  return parts.flat();
+}
+
+/**
+ * Draws the fitting layout with the fewest lines. The first one has the most readable cells, so abbreviated cells win
+ * only if they save more than two lines.
+ */
+function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle): string[] | undefined {
+  let best: { readonly lines: string[]; readonly cost: number } | undefined;
+  for (const candidate of candidates.filter((one) => requiredWidth(one) <= style.width)) {
+    const drawn = drawLayout(candidate, style);
+    const cost = drawn.length + (candidate.electionTable === candidates[0]?.electionTable ? 0 : 2);
+    if (!best || cost < best.cost) best = { lines: drawn, cost };
+  }
+  return best?.lines;
+}
+
+/** Offers a gap of one space only if neighbouring cells would not run together. */
+function withGapVariants(electionTable: ElectionTable, legend?: string): TableLayout[] {
+  const widths = columnWidths({ electionTable, gap: margin });
+  const hasRoom = electionTable.rows.every(({ cells }) =>
+    cells.every(({ text, tight, changed }, at) => {
+      // The `*` of a changed vote is in the gap, so it needs spare room in the cell to its left.
+      const isApart = at === 0 || !changed || widthOf(cells[at - 1]?.text ?? "") < (widths[at - 1] ?? 0);
+      return isApart && (tight !== undefined || !text.includes(" "));
+    }),
+  );
+  return [{ electionTable, gap: margin, legend }, ...(hasRoom ? [{ electionTable, gap: 1, legend } as const] : [])];
+}
+
+function headLines({ electionTable, maxHeadWidth }: TableLayout): string[][] {
+  return electionTable.columns.map((head) => (maxHeadWidth === undefined ? [head] : wrapCell(head, maxHeadWidth)));
+}
+
+function columnWidths(candidate: TableLayout): number[] {
+  return headLines(candidate).map((head, column) =>
+    maxOf([...head, ...candidate.electionTable.rows.map(({ cells }) => cells[column]?.text ?? "")].map(widthOf)),
+  );
+}
+
+function countWidth({ counts, rows }: ElectionTable, gap = margin): number {
+  if (counts === undefined) return 0;
+  return gap + maxOf([counts, ...rows.map(({ count }) => count ?? "")].map(widthOf));
+}
+
+/** The width of everything except the labels. */
+function bodyWidth(candidate: TableLayout): number {
+  const { electionTable, gap } = candidate;
+  return columnWidths(candidate).reduce((sum, width) => sum + width + gap, 0) + countWidth(electionTable, gap);
+}
+
+function requiredWidth(candidate: TableLayout): number {
+  return requiredLabelWidth(candidate.electionTable) + bodyWidth(candidate);
+}
+
+function requiredLabelWidth(electionTable: ElectionTable): number {
+  const { rows } = electionTable;
+  const words = rows.flatMap((row) => (row.cells.length > 0 ? [indentOf(row).length + widestWord(row.label)] : []));
+  const least = Math.min(Math.max(minLabelWidth, maxOf(words)), maxLabelWidth);
+  return Math.min(labelWidth(electionTable), least);
+}
+
+function labelWidth({ rows }: ElectionTable): number {
+  const widths = rows.flatMap((row) => (row.cells.length > 0 ? [indentOf(row).length + widthOf(row.label)] : []));
+  return Math.min(maxLabelWidth, Math.max(0, maxOf(widths)));
+}
+
+function indentOf({ within }: ElectionTableRow): string {
+  return within ? "   " : " ";
+}
+
+function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string[] {
+  const { electionTable, gap, legend } = candidate;
+  const widths = columnWidths(candidate);
+  const labels = Math.min(
+    labelWidth(electionTable) + margin - gap,
+    Math.max(minLabelWidth, width - bodyWidth(candidate)),
+  );
+  const pad = (text: string, to: number) => text + " ".repeat(Math.max(0, to - widthOf(text)));
+  const spaces = " ".repeat(gap);
+  const heads = headLines(candidate);
+  const head = Array.from({ length: Math.max(1, ...heads.map(({ length }) => length)) }, (_, line) => {
+    const columns = heads.map((texts, column) => spaces + pad(texts[line] ?? "", widths[column] ?? 0));
+    const counts = electionTable.counts === undefined || line > 0 ? "" : spaces + electionTable.counts;
+    return chalk.dim(`${" ".repeat(labels)}${columns.join("")}${counts}`.trimEnd());
+  });
+  const body = electionTable.rows.flatMap((row) => {
+    const indent = indentOf(row);
+    if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
+    // With a gap of one space, the label could touch the `*` that marks a changed vote.
+    const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
+    // A label of more than two lines goes above the cells, at full width.
+    const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];
+    const [first = "", ...rest] = above.length > 0 ? [] : wrapped;
+    const cells = row.cells.map((cell, column) => {
+      const mark = cell.changed ? chalk.yellow.bold("*") : " ";
+      const space = " ".repeat(gap - 1);
+      return `${space}${mark}${colourCell(cell, chalk)}${" ".repeat(Math.max(0, (widths[column] ?? 0) - widthOf(cell.text)))}`;
+    });
+    const count = row.count === undefined ? "" : spaces + (row.decides ? chalk.green(row.count) : row.count);
+    const line = `${pad(indent + first, labels)}${cells.join("")}${count}`;
+    return [...above.map((text) => indent + text), line.trimEnd(), ...rest.map((more) => `${indent}${more}`)];
+  });
+  return [...(legend === undefined ? [] : wrap(legend, width)), ...head, ...body];
+}
+
+function colourCell({ text, tone, changed }: ElectionTableCell, chalk: Style["chalk"]): string {
+  if (changed) return chalk.yellow.bold(text);
+  if (tone === "leads") return chalk.green.bold(text);
+  if (tone === "gone") return chalk.red(text);
+  return tone === "same" ? chalk.dim(text) : text;
+}

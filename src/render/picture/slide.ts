@@ -1,0 +1,167 @@
+import type { Language } from "../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
+import type { Block } from "../document.ts";
+import { dropShortOnlyRows, mergeEqualColumns } from "../election-table/columns.ts";
+import type { CutLink, ElectionTable, ElectionTableRow } from "../election-table/table.ts";
+import { labelWithCount } from "../election-table/table.ts";
+import { drawElectionArrows, drawVoteArrows } from "./arrows.ts";
+import { drawCell, drawLifelines, drawRowLabel, shapeOf } from "./cells.ts";
+import { darkStyle, paintAttributes } from "./colours.ts";
+import { drawCuts, drawPartition, findNewCuts, heightOfCuts } from "./faults.ts";
+import { computeLayout, countWidth, type Layout, labelWidth, margin, maxSideLabelHeight, width } from "./layout.ts";
+import { drawCentredText, drawText, emWidth, escapeXml, fitText, svgElement, wrapToEmWidth } from "./svg.ts";
+
+/** With more columns, identical ones are merged. */
+const maxColumns = 9;
+
+export interface Slide {
+  readonly title: string;
+  readonly rule: string;
+  readonly electionTable: ElectionTable;
+  readonly why: string;
+}
+
+/** Takes the election table and the text before it. The first line of text becomes the title. */
+export function buildSlide(blocks: readonly Block[]): Slide | undefined {
+  const at = blocks.findIndex(({ kind }) => kind === "election-table");
+  const found = blocks[at];
+  if (found?.kind !== "election-table") return undefined;
+  const [title = "", rule = "", ...why] = blocks.slice(0, at).flatMap((block) => ("text" in block ? [block.text] : []));
+  const electionTable = dropShortOnlyRows(found.electionTable);
+  const shown =
+    electionTable.columns.length > maxColumns ? mergeEqualColumns(electionTable, found.join, false) : electionTable;
+  return { title: title.replace(/[.。]$/, ""), rule, electionTable: shown, why: why.join(" ") };
+}
+
+/** `command` produced the slide, and is shown at the bottom if it fits. */
+export function slideToSvg(slide: Slide, command: string | undefined, language: Language): string {
+  const electionTable =
+    slide.electionTable.columns.length > maxColumnsWithCounts
+      ? withoutCounts(slide.electionTable)
+      : slide.electionTable;
+  const rule = wrapToEmWidth(slide.rule, (width - 2 * margin) / 18, 2);
+  const title = titleLines(slide.title);
+  const size = Math.min(34, ...title.map((line) => (width - 2 * margin) / emWidth(line, true)));
+  const below = (title.length - 1) * 32;
+  const top = 150 + below + (rule.length - 1) * 22;
+  const why = wrapToEmWidth(slide.why, (width - 2 * margin) / 20, 3, true);
+  const cuts = findLastingCuts(electionTable);
+  const layout = computeLayout(electionTable, top, 84 + Math.max(0, why.length - 1) * 26 + heightOfCuts(cuts));
+  const { height } = layout;
+  const end = (layout.rows.at(-1)?.bottom ?? top) + 6;
+  const content = [
+    svgElement("title", {}, escapeXml(slide.title)),
+    svgElement("desc", {}, escapeXml(describeForScreenReader(slide))),
+    svgElement("style", {}, darkStyle()),
+    svgElement("rect", { width, height, ...paintAttributes("background") }),
+    ...title.map((line, at) => drawText(line, { x: margin, y: 56 + at * 32, size, weight: 800 })),
+    ...rule.map((line, at) => drawText(line, { x: margin, y: 86 + below + at * 22, size: 18, colour: "quiet" })),
+    ...drawColumnHeadings(electionTable, layout, top),
+    ...(electionTable.counts === undefined ? [] : [drawCount(electionTable.counts, top - 24, false)]),
+    ...electionTable.rows.flatMap((row, at) => drawRow(electionTable, row, at, layout)),
+    ...drawCuts(cuts, { top: end, bottom: end + heightOfCuts(cuts) }, layout),
+    ...why.map((line, at) =>
+      drawText(line, { x: margin, y: height - 40 - (why.length - 1 - at) * 26, size: 20, weight: 600 }),
+    ),
+    ...drawFooter(describeFills(electionTable, language), command ?? "", height - 14),
+  ];
+  const attributes = {
+    xmlns: "http://www.w3.org/2000/svg",
+    viewBox: `0 0 ${width} ${height}`,
+    ...{ width, height, role: "img", "xml:lang": language },
+    "font-family":
+      "system-ui, 'Segoe UI', 'DejaVu Sans', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif",
+  };
+  return `${svgElement("svg", attributes, ...content)}\n`;
+}
+
+/** The links that are still cut at the end. Returns none if the last row already draws them all. */
+function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
+  const [above, last] = [rows.at(-2), rows.at(-1)];
+  const cuts = last?.network?.cuts ?? [];
+  return last && above && findNewCuts(last, above).length === cuts.length ? [] : cuts;
+}
+
+/** A colour is explained only if the picture has both solid and outlined shapes in it. */
+function describeFills({ rows }: ElectionTable, language: Language): string {
+  const { filled, sentences } = electionTableMessagesOf(language);
+  const leads = ({ cells }: ElectionTableRow) => cells.some((cell) => shapeOf(cell) === "leads");
+  const hasBothLeaders = rows.slice(-1).some(leads) && rows.slice(0, -1).some(leads);
+  const hasBothComparisons = rows.some(({ taken }) => taken?.some(({ closest }) => !closest));
+  return sentences([...(hasBothLeaders ? [filled.leader] : []), ...(hasBothComparisons ? [filled.comparison] : [])]);
+}
+
+function drawFooter(legend: string, command: string, y: number): string[] {
+  const look = { y, size: 14, colour: "quiet" } as const;
+  const room = (width - 2 * margin) / look.size;
+  const shown = emWidth(command) <= room ? command : "";
+  return [
+    ...(legend !== "" && emWidth(legend + shown) + 2 <= room ? [drawText(legend, { ...look, x: margin })] : []),
+    ...(shown !== "" ? [drawText(shown, { ...look, x: width - margin, anchor: "end" })] : []),
+  ];
+}
+
+/** Wraps "scenario: result" onto at most two lines, keeping the result visible. */
+function titleLines(title: string): string[] {
+  // A slightly smaller font is better than a second line with one word.
+  if (emWidth(title, true) <= (width - 2 * margin) / 24) return [title];
+  const em = (width - 2 * margin) / 26;
+  const whole = wrapToEmWidth(title, em, 2, true);
+  const [, subject = "", outcome = ""] = /^(.*[:：?？!！])\s*([^:：?？!！]+)$/su.exec(title) ?? [];
+  if (!whole.at(-1)?.endsWith("…") || outcome === "") return whole;
+  return [...wrapToEmWidth(subject, em, 1, true), ...wrapToEmWidth(outcome, em, 1, true)];
+}
+
+function drawColumnHeadings({ columns }: ElectionTable, { lane, cellWidth }: Layout, top: number): string[] {
+  return columns.map((name, column) => {
+    const fit = fitText(name, { width: cellWidth + 10, height: 34, maxFontSize: 22, isBold: true });
+    return drawCentredText(fit, { x: lane(column), y: top - 13 - Math.max(fit.height, 22) / 2, weight: 700 });
+  });
+}
+
+/** With more columns, there is no room for the vote counts. */
+const maxColumnsWithCounts = 7;
+
+function withoutCounts({ counts: _, rows, ...electionTable }: ElectionTable): ElectionTable {
+  return { ...electionTable, rows: rows.map(({ count: _, ...row }) => row) };
+}
+
+function drawCount(text: string, y: number, decides: boolean): string {
+  const fit = fitText(text, { width: countWidth - 4, height: 26, maxFontSize: 18, isBold: true });
+  const look = decides ? ({ weight: 700, colour: "leader" } as const) : ({ weight: 500, colour: "quiet" } as const);
+  return drawCentredText(fit, { x: width - margin - countWidth / 2, y, ...look });
+}
+
+function drawRow(electionTable: ElectionTable, row: ElectionTableRow, at: number, layout: Layout): string[] {
+  const place = layout.rows[at];
+  if (!place) return [];
+  const last = electionTable.rows.length - 1;
+  const above = electionTable.rows[at - 1];
+  const middle = (place.top + place.bottom) / 2;
+  const gap = { top: place.top - place.gap, bottom: place.top };
+  return [
+    ...drawPartition(row, { top: above?.network ? gap.top + 4 : place.top - 4, bottom: place.bottom + 4 }, layout),
+    ...(above ? [...drawLifelines(above, row, place, layout), ...drawCuts(findNewCuts(row, above), gap, layout)] : []),
+    ...drawRowLabel(row, middle, {
+      left: margin,
+      maxWidth: row.cells.length === 0 ? width - 2 * margin : labelWidth - 14,
+      height: maxSideLabelHeight(layout.rows, at),
+      size: 20,
+    }),
+    ...(row.taken ? drawVoteArrows(row.taken, place, layout) : []),
+    ...(row.elected ? drawElectionArrows(row.elected, place, layout, margin) : []),
+    ...row.cells.flatMap((cell, column) => drawCell(cell, column, { place, layout, isLastRow: at === last })),
+    ...(row.count === undefined ? [] : [drawCount(row.count, middle, row.decides === true)]),
+  ];
+}
+
+function describeForScreenReader({ rule, why, electionTable }: Slide): string {
+  const rows = electionTable.rows.map((row) => {
+    const { cells } = row;
+    return [
+      labelWithCount(row),
+      ...cells.map(({ text: cell }, column) => `${electionTable.columns[column]} ${cell}`),
+    ].join("; ");
+  });
+  return [rule, ...rows, why].join(". ").replace(/([.。])\. /g, "$1 ");
+}

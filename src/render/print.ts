@@ -1,0 +1,32 @@
+import type { Block } from "./document.ts";
+import { blocksToMarkdown } from "./markdown.ts";
+import { buildSlide, slideToSvg } from "./picture/slide.ts";
+import type { Style } from "./style.ts";
+import { blocksToText } from "./terminal-text.ts";
+
+export const pictureFormats = ["svg", "mermaid"] as const;
+export type PictureFormat = (typeof pictureFormats)[number];
+
+export function isPicture(format: string): format is PictureFormat {
+  return (pictureFormats as readonly string[]).includes(format);
+}
+
+export interface PrintOptions {
+  readonly format: "table" | "markdown" | "svg";
+  /** The command that produces this output. SVG pictures show it at the bottom. */
+  readonly command?: string | undefined;
+}
+
+export function printElectionTable(blocks: readonly Block[], { format, command }: PrintOptions, style: Style): string {
+  if (format === "markdown") return blocksToMarkdown(blocks);
+  const slide = format === "svg" ? buildSlide(blocks) : undefined;
+  return slide ? slideToSvg(slide, command, style.messages.language) : blocksToText(blocks, style);
+}
+
+/**
+ * Renders output as Markdown if `format` is "markdown", and otherwise as terminal text. Only terminal text uses
+ * `style`.
+ */
+export function renderBlocks(blocks: readonly Block[], format: string, style: Style): string {
+  return format === "markdown" ? blocksToMarkdown(blocks) : blocksToText(blocks, style);
+}
