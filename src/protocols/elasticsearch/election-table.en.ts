@@ -2,7 +2,6 @@ import { duration, plural, pluralForm, shortServers } from "../../messages/gramm
 import type { ShortFactMessages } from "../presenter.ts";
 import type { ZenFact } from "./explain/explanation-types.ts";
 
-/** The reasons why the nodes `sids` stop following their master. `tries` is the number of unanswered pings. */
 const lostMasterReasons: Record<
   Extract<ZenFact, { kind: "lost" }>["why"],
   (tries: number, sids: readonly number[]) => string
@@ -22,7 +21,6 @@ export const steppedDown = {
   "told-to": () => "the other master told it to step down",
 };
 
-/** The English messages of Elasticsearch's election table. */
 export const texts = {
   seen: "seen",
   count: (have: number, of: number, check: string | undefined) =>
@@ -52,8 +50,7 @@ export const texts = {
     round({ sids, sees: visibleNodes, versions, chosen, why, need }, isNew) {
       if (why === "too-few") {
         if (!isNew("too few")) return undefined;
-        // `visibleNodes` lists the master-eligible nodes that the nodes in `sids` can see. An eligible node always sees
-        // itself. So if a node in `sids` is missing from `visibleNodes`, it is a data-only node.
+        // A master-eligible node always sees itself, so the others are data-only nodes.
         const dataOnly = sids.filter((sid) => !visibleNodes.includes(sid));
         const notCounted =
           dataOnly.length === 0

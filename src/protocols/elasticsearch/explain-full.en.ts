@@ -14,7 +14,6 @@ function side({ master, nodes: its }: Side): string {
   return others.length === 0 ? `S${master} (no followers)` : `S${master} (followed by ${shortServers(others)})`;
 }
 
-/** The messages that say why Elasticsearch nodes stopped following their master. */
 const lost: Record<Extract<ZenFact, { kind: "lost" }>["why"], (tries: number, sids: readonly number[]) => string> = {
   "master-crashed": () => "the connection to the master broke",
   "master-silent": (count) => `the master did not answer ${tries(count)}`,
@@ -152,7 +151,6 @@ const facts: FactMessages<ZenFact> = {
     "The simulation has no shards and stores no data. Real nodes refuse writes while there is no master (discovery.zen.no_master_block). In the simulation, node ids are server ids instead of random strings, and only the master sends regular pings. A master's crash starts an election at once, as a clean shutdown would. If two simulated masters discover each other, the one with the newer cluster state stays. Real Elasticsearch could keep the one with the older state, from version 1.4 until a fix in May 2018.",
 };
 
-/** Short texts for table cells that say why a node failed to join a master or to become master. */
 const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: number) => string> = {
   refused: () => "refused",
   "no-answer": () => "no answer",
@@ -161,7 +159,6 @@ const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: numb
   "failed-to-publish": () => "too few confirm",
 };
 
-/** The English messages of Elasticsearch's full explanation and tables. */
 export const texts = {
   facts,
   decides:
@@ -177,13 +174,7 @@ export const texts = {
     return why === "unreachable" ? `S${chosen}, no answer` : `S${chosen}`;
   },
   times: (count: number) => `${count} times`,
-  /**
-   * Describes what Elasticsearch nodes did after they searched for a master, such as "follow S1" or "ping again". The
-   * text is short because it fills a table cell.
-   *
-   * @param event the first trace event after the search, or undefined if there is none
-   * @param count how many nodes the text is about; it selects "follows" or "follow"
-   */
+  /** What `count` nodes did after a ping round, for a table cell. `event` is the first event after the round. */
   came: (event: ZenEvent | undefined, count: number): string => {
     const verb = (stem: string) => (count === 1 ? `${stem}s` : stem);
     if (event === undefined) return `${verb("keep")} pinging`;

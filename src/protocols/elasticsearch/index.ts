@@ -10,7 +10,6 @@ import { renderSection } from "./presenter/tables-per-scenario-step.ts";
 import { schemas } from "./schemas/trace-event-schemas.ts";
 import { fullMessagesOf } from "./translations.ts";
 
-/** Zen discovery, Elasticsearch's master election: its algorithm, tables and explanation. */
 export const elasticsearch = defineProtocolModule(zen, {
   schemas,
   columns: csvColumns,

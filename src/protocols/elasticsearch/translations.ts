@@ -6,7 +6,6 @@ import * as zhCN from "./messages.zh-CN.ts";
 
 export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
 
-/** Returns the messages of Elasticsearch's full explanation. Call `say(fact)` on the result to format one sentence. */
 export function fullMessagesOf(language: Language) {
   const { words } = messagesOf(language);
   return { ...words, say: (fact: ZenFact) => (words.facts as FactMessages<ZenFact>)[fact.kind](fact as never) };

@@ -5,7 +5,6 @@ import type { Answer, Entries, RaftFact } from "./explain/explanation-types.ts";
 export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
   first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 
-/** Returns a sentence that says how candidate `sid`'s log is older than the logs of the voters that refused it. */
 export function describeOlderLog(sid: number, { sids, end, candidate }: Answer): string {
   const voters = shortServers(sids);
   if (candidate.index === 0)
@@ -16,7 +15,6 @@ export function describeOlderLog(sid: number, { sids, end, candidate }: Answer):
     : `S${sid}'s log ends in term ${candidate.term}, but ${newerLogsEnd} in term ${end.term}.`;
 }
 
-/** The English messages of Raft's election table. */
 export const texts = {
   votes: "votes",
   count: (have: number, of: number, check: string | undefined) =>
@@ -34,7 +32,6 @@ export const texts = {
   would: "would",
   waits: "waits",
 
-  /** Returns the legend of Raft's election table, which says how many votes are needed. */
   needed: (voters: number, need: number, term: number) =>
     `${plural(voters, "server")}, so ${need} vote${pluralForm(need, " is", "s are")} needed. "LEADS t${term}" means leader in term ${term}.`,
   rule: "If a server hears from no leader within a random timeout, it becomes a candidate in a new term. Each server votes for the first candidate of a term, unless the candidate's log is older than the voter's log.",

@@ -5,7 +5,6 @@ import type { Answer, Entries } from "./explain/explanation-types.ts";
 export const entries = ({ first, last }: Pick<Entries, "first" | "last">) =>
   first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`;
 
-/** Explains why a candidate's log is older than those of the voters that refused it. */
 export function describeOlderLog({ sids, end, candidate }: Answer): string {
   if (candidate.index === 0) return `它的日志为空，而 ${servers(sids)} 的日志里已有条目`;
   return end.term === candidate.term

@@ -8,19 +8,11 @@ function range({ first, last }: Entries): string {
   return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 }
 
-/**
- * Returns a sentence such as "The entries are not committed until step 3." `later` is the scenario step that commits
- * them, if any.
- */
 function describeUncommitted(count: number, later: number | undefined): string {
   const subject = pluralForm(count, "The entry is", "The entries are");
   return later === undefined ? `${subject} not committed.` : `${subject} not committed until step ${later}.`;
 }
 
-/**
- * Describes one answer to a Raft vote request, naming all voters that gave it. Examples: "S1 agrees" and "S2 refuses
- * because it has already voted for S3".
- */
 function refusal({ sids, why, end, term, votedFor, leader }: Answer): string {
   const isPlural = sids.length > 1;
   const [sid] = sids;
@@ -43,21 +35,18 @@ function refusal({ sids, why, end, term, votedFor, leader }: Answer): string {
   }
 }
 
-/** Returns one sentence per group of voters that refused a candidate. Each sentence starts with a space. */
+/** Each sentence starts with a space. */
 const refusals = (answers: readonly Answer[]) => answers.map((answer) => ` ${refusal(answer)}.`).join("");
 
-/** Describes where a log ends, such as "ends with entry 5 (written in term 2)". */
 const logEnd = (end: End) =>
   end.index === 0 ? "is empty" : `ends with entry ${end.index} (written in term ${end.term})`;
 
-/** Returns a sentence that compares the winner's log with the logs of the servers that voted for it. */
 function logComparison(leader: number, votes: readonly number[]): string {
   const others = votes.filter((sid) => sid !== leader);
   if (others.length === 0) return `S${leader} is the only voter.`;
   return `${shortServers(others)} could vote for S${leader}, because S${leader}'s log was at least as new as ${pluralForm(others, `S${others[0]}'s`, "theirs")}.`;
 }
 
-/** The English messages of Raft's full explanation. */
 export const words: FactMessages<RaftFact> = {
   leads: ({ leader, term, votes, of: total, ms, first, behind, split }) => {
     const timeout = `S${leader} ${first ? "was the first server to ask for votes. It did so" : "asked for votes"} when its election timeout expired, ${ms} ms into the step.`;
@@ -204,7 +193,6 @@ export const words: FactMessages<RaftFact> = {
     'Snapshots and membership changes are not simulated (§6 and §7 of the Raft paper). Two safeguards are also left out. The first is in the Raft paper (§6): a server ignores vote requests if it has heard from a leader within the minimum election timeout. The second is etcd\'s "check quorum": a leader steps down when it no longer hears from a majority.',
 };
 
-/** The English text for the tables that show Raft's votes and log replication in each scenario step. */
 export const tables = {
   term: (term: number) => `Term ${term}`,
   before: (term: number) => `Pre-vote for term ${term}`,
@@ -214,7 +202,6 @@ export const tables = {
   legend:
     "A log is shown as the (term, index) of its last entry; (0, 0) is an empty log. The log with the higher term is newer. If the terms are equal, the longer log is newer.",
   columns: { candidate: "candidate", log: "log", answers: "voters' answers", votes: "votes won" },
-  /** Formats voters and their answer to a Raft vote request, such as "S1,S2 voted yes". */
   said: (sids: string, answer: string) => `${sids} ${answer}`,
   yes: (pre: boolean): string => (pre ? "would vote yes" : "voted yes"),
   logBehind: (own: string, _candidateLog: string, many: boolean) =>
@@ -255,9 +242,7 @@ export const tables = {
       : "There is no leader.",
 };
 
-/** The Raft table messages that every language must provide. */
 export type RaftTableMessages = typeof tables;
 
-/** The rule that decides which server becomes the leader, as shown by `compare`. */
 export const decides =
   "the first server to time out, if its log is new enough to win a majority (as in etcd, Consul and Kafka's KRaft)";

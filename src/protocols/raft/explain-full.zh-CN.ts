@@ -11,10 +11,6 @@ function range({ first, last }: Entries): string {
   return first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`;
 }
 
-/**
- * Returns the Chinese for "not committed until step N", where N is `later`. If `later` is undefined, returns the
- * Chinese for "not committed".
- */
 function describeUncommitted(later: number | undefined): string {
   return later === undefined ? "没有提交" : `到第 ${later} 步才提交`;
 }
@@ -36,7 +32,6 @@ function refusal({ sids, why, end, term, votedFor, leader }: Answer): string {
   }
 }
 
-/** The simplified Chinese messages of Raft's full explanation. */
 export const words: FactMessages<RaftFact> = {
   leads: ({ leader, term, votes, of, ms, first, behind, split }) => {
     const others = votes.filter((sid) => sid !== leader);

@@ -26,5 +26,4 @@ export const presenter: Presenter<TimedRaftEvent, RaftFact> = {
   decides: (language) => messagesOf(language).decides,
 };
 
-/** The Raft protocol: its algorithm, and the code that prints and explains its traces. */
 export const raft = defineProtocolModule(protocol, presenter);

@@ -1,9 +1,7 @@
-/** Raft's messages in English. */
 import { texts as electionTable } from "./election-table.en.ts";
 import { decides, tables, words } from "./explain-full.en.ts";
 import { texts as short } from "./explain-short.en.ts";
 
 export const texts = { electionTable, decides, short, tables, words };
 
-/** The Raft messages that every language must provide. */
 export type RaftMessages = typeof texts;

@@ -1,5 +1,3 @@
-/** Raft's messages in simplified Chinese. */
-
 import { texts as electionTable } from "./election-table.zh-CN.ts";
 import { decides, tables, words } from "./explain-full.zh-CN.ts";
 import { texts as short } from "./explain-short.zh-CN.ts";

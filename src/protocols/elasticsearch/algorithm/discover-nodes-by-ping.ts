@@ -12,7 +12,6 @@ import {
 } from "./node-state.ts";
 import { answersBySid, type PingAnswer } from "./ping-responses.ts";
 
-/** Starts a ping round, in which this Elasticsearch node asks all other nodes for their master. */
 export function startPingRound(node: Node): ZenStep {
   const state: Node = {
     ...node,
@@ -30,9 +29,6 @@ export function startPingRound(node: Node): ZenStep {
   return chainSteps({ state, effects }, sendPings);
 }
 
-/**
- * Instructions for the simulator to cancel an Elasticsearch node's timers for finding, joining and following a master.
- */
 export const cancelAttemptTimers: readonly ZenEffect[] = [
   "round",
   "ask 2",
@@ -57,13 +53,11 @@ export function sendPings(node: Node): ZenStep {
   };
 }
 
-/** Replies to a ping with this node's master and cluster state version. */
 export function answerPing(node: Node, from: number, ping: { round: number; vain?: true }): ZenStep {
   const message = { kind: "ping-response", round: ping.round, master: masterOf(node), version: node.version } as const;
   return { state: node, effects: [{ kind: "send", to: from, message, ...(ping.vain && { heartbeat: true }) }] };
 }
 
-/** Records a ping reply. Replies to an earlier round are ignored. */
 export function onPingResponse(node: Node, answer: PingAnswer, round: number): ZenStep {
   if (node.role.kind !== "pinging" || round !== node.round) return withoutEffects(node);
   return withoutEffects(withRole(node, { kind: "pinging", answers: { newest: answer, earlier: node.role.answers } }));

@@ -1,7 +1,5 @@
-/** The trace events of Elasticsearch nodes. */
 import type { ActorState } from "../../../simulation/protocol-runner/protocol.ts";
 
-/** The reason for a node's state change. */
 export type Reason =
   | "start"
   | "restart"
@@ -74,7 +72,6 @@ export interface RetryEvent {
   readonly why: "refused" | "no-answer" | "crashed" | "too-few-joins" | "failed-to-publish";
 }
 
-/** A master committed a new cluster state. `nodes` lists the members of its cluster. */
 export interface NodesEvent {
   readonly type: "nodes";
   readonly sid: number;
@@ -113,7 +110,6 @@ export interface AnotherMasterEvent {
   readonly yields: number;
 }
 
-/** A master stepped down. */
 export interface SteppedDownEvent {
   readonly type: "stepped-down";
   readonly sid: number;

@@ -1,9 +1,6 @@
 /**
- * Simulates the pings with which an Elasticsearch master and its followers detect failures (NodesFaultDetection,
- * MasterFaultDetection).
- *
- * The master pings its followers regularly. Unlike a real follower, a simulated one pings its master only when that
- * master is silent.
+ * Failure detection (NodesFaultDetection, MasterFaultDetection). The master pings its followers regularly. Unlike a
+ * real follower, a simulated one pings its master only when that master is silent.
  */
 
 import { startPingRound } from "./discover-nodes-by-ping.ts";
@@ -27,10 +24,7 @@ import {
   stopFaultDetection,
 } from "./publish-cluster-state.ts";
 
-/**
- * Sends a health check from an Elasticsearch master to one of its nodes. Without an answer, it is sent again, as TCP
- * would do. So a single lost message does not cause a timeout.
- */
+/** An unanswered ping is sent again, as TCP would do, so a single lost message causes no timeout. */
 export function pingNode(node: Node, to: number): ZenStep {
   if (node.role.kind !== "master" || !members(node).includes(to)) return withoutEffects(node);
   const message = { kind: "node-ping", version: node.version, attempt: 1 } as const;
@@ -51,9 +45,6 @@ function retryPing({ version, options }: Node, to: number, attempt: number): Zen
   ];
 }
 
-/**
- * Handles a node's reply to the master's ping. The master restarts its timers for that node and forgets missed pings.
- */
 export function onNodeAlive(node: Node, from: number): ZenStep {
   const { role } = node;
   if (role.kind !== "master" || !members(node).includes(from)) return withoutEffects(node);
@@ -63,10 +54,6 @@ export function onNodeAlive(node: Node, from: number): ZenStep {
   return { state: { ...node, role: { ...role, unanswered } }, effects };
 }
 
-/**
- * Handles a node that did not answer the master's ping in time. The master pings again, or removes the node after the
- * last retry.
- */
 export function onNodeTimeout(node: Node, from: number): ZenStep {
   const { role } = node;
   if (role.kind !== "master" || !members(node).includes(from)) return withoutEffects(node);
@@ -77,15 +64,13 @@ export function onNodeTimeout(node: Node, from: number): ZenStep {
     const state: Node = { ...node, role: { ...role, unanswered: { ...role.unanswered, [from]: attempt } } };
     return { state, effects: [timeoutEvent, ...retryPing(node, from, attempt + 1)] };
   }
-  // The node has missed too many pings, so the master removes it and sends it a message about that. Real Elasticsearch
-  // sends no such message: the node gets a NodeDoesNotExistOnMasterException when it next pings the master.
+  // Real Elasticsearch sends no such message: the node gets a NodeDoesNotExistOnMasterException at its next ping.
   const message = { kind: "not-in-cluster" } as const;
   return chainSteps({ state: node, effects: [timeoutEvent, { kind: "send", to: from, message }] }, (state) =>
     evictNode(state, from, "silent"),
   );
 }
 
-/** Removes a node from the master's cluster and stops pinging it. */
 export function evictNode(node: Node, gone: number, why: "crashed" | "silent"): ZenStep {
   if (node.role.kind !== "master" || !members(node).includes(gone)) return withoutEffects(node);
   const { [gone]: _, ...unanswered } = node.role.unanswered;
@@ -96,7 +81,7 @@ export function evictNode(node: Node, gone: number, why: "crashed" | "silent"): 
   );
 }
 
-/** Handles a ping from a master. The node always replies, even if the sender is not its own master. */
+/** The node always replies, even if the sender is not its own master. */
 export function onPingFromMaster(node: Node, from: number, version: number, attempt: number): ZenStep {
   const answer: ZenEffect = {
     kind: "send",
@@ -115,12 +100,8 @@ export function onPingFromMaster(node: Node, from: number, version: number, atte
 }
 
 /**
- * Resolves the conflict when an Elasticsearch master is pinged by a second master (ZenDiscovery.handleAnotherMaster).
- *
- * The master with the lower cluster state version steps down. If the versions are equal, the master that sent the ping
- * steps down.
- *
- * The first few such pings are ignored, because they may be outdated (NodeFaultDetectionListener.onPingReceived).
+ * The master with the lower version steps down, or on a tie the sender (ZenDiscovery.handleAnotherMaster). The first
+ * few pings are ignored, because they may be outdated (NodeFaultDetectionListener.onPingReceived).
  */
 function onPingFromOtherMaster(node: Node, other: number, otherVersion: number): ZenStep {
   const { role, sid, version } = node;
@@ -141,14 +122,13 @@ function onPingFromOtherMaster(node: Node, other: number, otherVersion: number):
   }));
 }
 
-/** Makes a master step down because another master asked it to (RejoinClusterRequestHandler). */
+/** RejoinClusterRequestHandler */
 export function onRejoinRequest(node: Node): ZenStep {
   return node.role.kind === "master"
     ? stepDown(node, "told-to", countEligible(node, members(node)))
     : withoutEffects(node);
 }
 
-/** Pings this node's master, which has been silent for too long. After the last retry, looks for a new master. */
 export function onMasterTimeout(node: Node): ZenStep {
   const { role, sid } = node;
   if (role.kind !== "following") return withoutEffects(node);
@@ -169,7 +149,7 @@ export function onMasterTimeout(node: Node): ZenStep {
   };
 }
 
-/** Replies to a follower that asks whether its master is alive (MasterFaultDetection.MasterPingRequestHandler). */
+/** MasterFaultDetection.MasterPingRequestHandler */
 export function onPingFromNode(node: Node, from: number): ZenStep {
   const isMaster = node.role.kind === "master";
   const kind = !isMaster ? "not-master" : members(node).includes(from) ? "master-alive" : "not-in-cluster";
@@ -182,7 +162,7 @@ export function onMasterAlive(node: Node, from: number): ZenStep {
   return { state: { ...node, role: { ...role, unanswered: 0 } }, effects: resetMasterTimeout(node) };
 }
 
-/** Starts looking for a new master, if this node was following `master` (ZenDiscovery.handleMasterGone). */
+/** ZenDiscovery.handleMasterGone */
 export function onMasterGone(node: Node, master: number, reason: Reason): ZenStep {
   if (node.role.kind !== "following" || node.role.master !== master) return withoutEffects(node);
   return chainSteps(changeRole(node, { kind: "pinging", answers: null }, reason, master), startPingRound);

@@ -3,24 +3,18 @@ import { countEligible, isEligible, masterOf, type Node, stateOf } from "./node-
 import type { ZenOptions } from "./options.ts";
 import { rankCandidates } from "./rank-master-candidates.ts";
 
-/** Returns a node's final status, for the last line of the trace. */
 export function status(node: Node) {
   return { state: stateOf(node), leader: masterOf(node), version: node.version };
 }
 
-/** Returns how long the simulated cluster must be idle, in ms, before a scenario step ends. */
 export function quietMs({ options }: Ensemble<ZenOptions>): number {
   return options.faultDetection.interval + options.pingTimeout;
 }
 
 /**
- * Returns the result of an Elasticsearch election. A network partition can leave several masters.
- *
- * - `masters` lists all running masters.
- * - `leader` is the master that can reach the most followers. On a tie, the lowest id wins. A master counts only if it
- *   can reach a quorum (minimumMasterNodes, including itself).
- * - `eligible` lists the nodes that would be correct as `leader`. Every master with a quorum is listed. So is any node
- *   that would win if its side of the partition, lacking such a master, held an election now.
+ * A partition can leave several masters. `leader` is the one that reaches the most followers, or on a tie the lowest
+ * id, and it must reach a quorum. `eligible` has every master with a quorum, and each node that would win on a side
+ * without such a master.
  */
 export function outcome({ states, running, reachable }: ClusterView<Node>): Outcome {
   const up = [...states.values()].filter(({ sid }) => running(sid));

@@ -25,10 +25,7 @@ import {
   stepDown,
 } from "./publish-cluster-state.ts";
 
-/**
- * Handles one input of a node, such as a message or a timer. Client writes are ignored: in Elasticsearch they go to the
- * shards, not to the master.
- */
+/** Client writes are ignored: in Elasticsearch they go to the shards, not to the master. */
 export function step(node: Node, input: Input<ZenMessage>): ZenStep {
   switch (input.kind) {
     case "initial-leader":
@@ -61,10 +58,7 @@ function withLeader(node: Node, master: number, up: readonly number[]): ZenStep 
   return { state, effects: nodes.flatMap((sid) => (sid === master ? [] : startFaultDetection(node, sid))) };
 }
 
-/**
- * Makes an Elasticsearch master step down if its cluster has no quorum (minimumMasterNodes). This check is needed
- * because a scenario can name an initial master while most nodes are down.
- */
+/** A scenario can name an initial master while most nodes are down. */
 function stepDownIfTooFewNodes(node: Node): ZenStep {
   if (node.role.kind !== "master") return withoutEffects(node);
   const have = countEligible(node, members(node));
@@ -107,7 +101,7 @@ function receive(node: Node, from: Address, message: ZenMessage): ZenStep {
   }
 }
 
-/** Handles an expired timer. Some timer names include a number, such as the sid in `ping 3`. */
+/** Some timer names include a number, such as the sid in `ping 3`. */
 function onTimer(node: Node, timerName: string): ZenStep {
   const [name, sid] = timerName.split(" ");
   switch (name) {
@@ -134,7 +128,6 @@ function onTimer(node: Node, timerName: string): ZenStep {
   }
 }
 
-/** Handles a broken connection to node `gone` (Elasticsearch's "transport disconnected"). */
 function onDisconnected(node: Node, gone: number): ZenStep {
   const { role } = node;
   switch (role.kind) {

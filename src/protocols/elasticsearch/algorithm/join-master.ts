@@ -1,7 +1,4 @@
-/**
- * Simulates join requests, which are the votes in an Elasticsearch election. Each node sends one to the node that it
- * wants as master (ZenDiscovery.joinElectedMaster, NodeJoinController).
- */
+/** Join requests are the votes (ZenDiscovery.joinElectedMaster, NodeJoinController). */
 
 import { startPingRound } from "./discover-nodes-by-ping.ts";
 import type { RetryEvent } from "./events.ts";
@@ -32,10 +29,7 @@ export function requestJoin(node: Node, master: number, refusals = 0): ZenStep {
   };
 }
 
-/**
- * Retries a refused join request a few times, because the other node may be about to become master
- * (NotMasterException).
- */
+/** Retries a few times, because the other node may be about to become master (NotMasterException). */
 export function onJoinRefused(node: Node, from: number): ZenStep {
   if (node.role.kind !== "joining" || node.role.master !== from) return withoutEffects(node);
   const refusals = node.role.refusals + 1;
@@ -46,12 +40,10 @@ export function onJoinRefused(node: Node, from: number): ZenStep {
   };
 }
 
-/** Resends a refused join request after the retry delay (ZenDiscovery.joinElectedMaster). */
 export function retryJoin(node: Node): ZenStep {
   return node.role.kind === "joining" ? requestJoin(node, node.role.master, node.role.refusals) : withoutEffects(node);
 }
 
-/** Abandons the attempt to join the chosen master and starts a new ping round. */
 export function restartPinging(node: Node, why: RetryEvent["why"]): ZenStep {
   if (node.role.kind !== "joining") return withoutEffects(node);
   const event = { type: "again", sid: node.sid, chosen: node.role.master, why } as const;
@@ -61,10 +53,7 @@ export function restartPinging(node: Node, why: RetryEvent["why"]): ZenStep {
   );
 }
 
-/**
- * Makes the node a candidate for master. It waits for join requests from other nodes, which act as votes. Requests that
- * have already arrived count too.
- */
+/** The node waits for join requests. Those that have already arrived count too. */
 export function electSelf(node: Node): ZenStep {
   const ms = Math.floor(node.options.joinTimeout / 2);
   const waiting: Node = { ...node, role: { kind: "elected" } };
@@ -73,13 +62,6 @@ export function electSelf(node: Node): ZenStep {
   );
 }
 
-/**
- * Handles a request to join this node's cluster. If this node:
- * - is master, it adds the sender to the cluster
- * - wants to become master, it counts the request as a vote
- * - is still looking for a master, it keeps the request for later
- * - has chosen another master, it refuses the request
- */
 export function onJoinRequest(node: Node, from: number): ZenStep {
   const joins = node.joins.includes(from) ? node.joins : [...node.joins, from];
   switch (node.role.kind) {
@@ -96,10 +78,7 @@ export function onJoinRequest(node: Node, from: number): ZenStep {
   }
 }
 
-/**
- * Counts the votes (join requests) for an Elasticsearch node that wants to become master. With a quorum, the node
- * announces itself by publishing a cluster state (NodeJoinController.checkPendingJoinsAndElectIfNeeded).
- */
+/** With a quorum, the node publishes a cluster state (NodeJoinController.checkPendingJoinsAndElectIfNeeded). */
 function countJoins(node: Node, from: readonly number[]): ZenStep {
   const nodes = [node.sid, ...node.joins].sort((a, b) => a - b);
   const have = countEligible(node, nodes);
@@ -112,14 +91,12 @@ function countJoins(node: Node, from: readonly number[]): ZenStep {
   return have < need ? counted : chainSteps(counted, (state) => publish(state, nodes));
 }
 
-/** Gives up trying to become master, because too few votes (join requests) arrived in time. */
 export function onJoinTimeout(node: Node): ZenStep {
   return node.role.kind === "elected" && node.publication === null
     ? abandonElection(node, "too-few-joins")
     : withoutEffects(node);
 }
 
-/** Removes the vote of node `gone`, which disconnected while this node was trying to become master. */
 export function onJoinerGone(node: Node, gone: number): ZenStep {
   const joins = node.joins.filter((sid) => sid !== gone);
   const next = { ...node, joins };

@@ -16,8 +16,7 @@ export function findMaster(node: Node): ZenStep {
     seen.filter(({ sid }) => isEligible(node, sid)),
     order,
   );
-  // Collect the masters that the ping replies name. Ignore replies that name this node: it is searching for a master
-  // itself, so they are out of date.
+  // Replies that name this node are out of date, because it is searching for a master itself.
   const reportedMasters = pingAnswers.flatMap(({ master }) => (master === null || master === node.sid ? [] : [master]));
   const masters = [...new Set(reportedMasters)].sort((a, b) => a - b);
   const choice = chooseMaster(masters, pingAnswers, candidates, need);
@@ -37,7 +36,7 @@ function actOnChoice(node: Node, { why, chosen }: ReturnType<typeof chooseMaster
   return chainSteps(refuseJoins(node), (state) => requestJoin(state, chosen));
 }
 
-/** Counts how many ping rounds in a row had the same result, to detect a node that is stuck. */
+/** Counts the rounds in a row with the same result, to detect a node that is stuck. */
 function recordRoundResult(node: Node, { sees, versions, masters, chosen }: PingRoundEvent): Node {
   const result = JSON.stringify([sees, node.options.order === "version" && versions, masters, chosen]);
   const times = node.lastRound.result === result ? node.lastRound.times + 1 : 1;

@@ -4,10 +4,10 @@ export interface PingAnswer {
   readonly version: number;
 }
 
-/** The answers to a node's pings, newest first. It is a linked list, so that adding an answer copies nothing. */
+/** Newest first. It is a linked list, so that adding an answer copies nothing. */
 export type Answers = { readonly newest: PingAnswer; readonly earlier: Answers } | null;
 
-/** Returns the latest ping reply from each Elasticsearch node, keyed by the sender's sid. */
+/** The latest answer of each node. */
 export function answersBySid(answers: Answers): Map<number, PingAnswer> {
   const bySid = new Map<number, PingAnswer>();
   for (let rest = answers; rest; rest = rest.earlier) {

@@ -17,7 +17,7 @@ export const zen: Protocol<Node, ZenMessage, ZenEvent, ZenOptions> = {
   crash,
   status,
   quietMs,
-  // The minimum number of messages in one election: every node pings every other node and gets an answer.
+  // Every node pings every other node and gets an answer.
   minElectionInputs: (nodes) => 2 * nodes * (nodes - 1),
   outcome,
 };

@@ -1,4 +1,4 @@
-/** How a master sends a new cluster state to its nodes (PublishClusterStateAction), and what happens if that fails. */
+/** How a master sends a new cluster state to its nodes (PublishClusterStateAction). */
 
 import { cancelAttemptTimers, startPingRound } from "./discover-nodes-by-ping.ts";
 import type { SteppedDownEvent } from "./events.ts";
@@ -17,7 +17,7 @@ import {
 } from "./node-state.ts";
 import { commitTimeoutMs } from "./options.ts";
 
-/** Publishes a new cluster state that lists `nodes`. It replaces any earlier state that is not yet committed. */
+/** Replaces any earlier state that is not yet committed. */
 export function publish(node: Node, nodes: readonly number[]): ZenStep {
   const version = (node.publication ?? node).version + 1;
   const effects: ZenEffect[] = [
@@ -28,7 +28,6 @@ export function publish(node: Node, nodes: readonly number[]): ZenStep {
   return chainSteps({ state: { ...node, publication }, effects }, (state) => commitIfEnough(state, publication));
 }
 
-/** Records that a node has acknowledged the new cluster state. With enough acknowledgements, the master commits it. */
 export function onPublishAck(node: Node, from: number, version: number): ZenStep {
   const { publication } = node;
   if (publication?.version === version) {
@@ -38,10 +37,7 @@ export function onPublishAck(node: Node, from: number, version: number): ZenStep
   return { state: node, effects: [{ kind: "send", to: from, message: { kind: "commit", version } }] };
 }
 
-/**
- * Records that a node has refused the new cluster state, usually because it follows another master. Publishing fails if
- * too few master-eligible nodes remain.
- */
+/** A node usually refuses because it follows another master. */
 export function onPublishRefused(node: Node, from: number, version: number): ZenStep {
   if (node.publication?.version !== version) return withoutEffects(node);
   const publication = { ...node.publication, refused: [...node.publication.refused, from] };
@@ -50,10 +46,6 @@ export function onPublishRefused(node: Node, from: number, version: number): Zen
   return countEligible(node, left) < node.options.minimumMasterNodes ? onPublishFailed(next) : withoutEffects(next);
 }
 
-/**
- * Handles a new cluster state that too few nodes accepted. A master steps down. A node that was trying to become master
- * gives up.
- */
 export function onPublishFailed(node: Node): ZenStep {
   if (node.publication === null) return withoutEffects(node);
   const have = countEligible(node, node.publication.acked);
@@ -82,10 +74,7 @@ function becomeMaster(node: Node): ZenStep {
   };
 }
 
-/**
- * Returns the timers with which the master monitors node `sid` (NodesFaultDetection). One sends the next ping; the
- * other fires if that ping gets no reply.
- */
+/** One timer sends the next ping, and the other fires if that ping gets no reply (NodesFaultDetection). */
 export function startFaultDetection({ options }: Node, sid: number): ZenEffect[] {
   const { interval, timeout } = options.faultDetection;
   return [
@@ -98,10 +87,7 @@ export function stopFaultDetection(sids: readonly number[]): ZenEffect[] {
   return sids.flatMap((sid) => [`ping ${sid}`, `silent ${sid}`].map((name) => ({ kind: "cancel", name }) as const));
 }
 
-/**
- * Makes an Elasticsearch master step down (ZenDiscovery.rejoin). In the simulation, the master notifies its followers
- * immediately. Real followers find out only when they next ping it.
- */
+/** ZenDiscovery.rejoin. Here the followers are told at once. Real ones find out only at their next ping. */
 export function stepDown(node: Node, why: SteppedDownEvent["why"], have: number): ZenStep {
   const { sid, options } = node;
   const { state, effects } = changeRole(node, { kind: "pinging", answers: null }, "stepped-down");
@@ -114,25 +100,18 @@ export function stepDown(node: Node, why: SteppedDownEvent["why"], have: number)
   );
 }
 
-/** Gives up trying to become master. The node refuses the pending join requests and starts pinging again. */
 export function abandonElection(node: Node, why: "too-few-joins" | "failed-to-publish"): ZenStep {
   const event = { type: "again", sid: node.sid, chosen: node.sid, why } as const;
   const retryEvent: ZenEffect = { kind: "event", event, ...(isRepeatingRounds(node) && { redundant: true as const }) };
   return chainSteps(refuseJoins(node), (state) => chainSteps({ state, effects: [retryEvent] }, startPingRound));
 }
 
-/** Refuses all pending join requests (NodeJoinController.stopElectionContext). */
+/** NodeJoinController.stopElectionContext */
 export function refuseJoins(node: Node): ZenStep {
   return { state: { ...node, joins: [] }, effects: sendToOthers(node, node.joins, { kind: "join-refused" }) };
 }
 
-/**
- * Decides whether an Elasticsearch node accepts a cluster state that node `from` has sent
- * (ZenDiscovery.validateStateIsFromCurrentMaster).
- *
- * A node without a master always accepts. Any other node accepts only from its own master, and only if the version is
- * at least as new as its own.
- */
+/** ZenDiscovery.validateStateIsFromCurrentMaster */
 export function onStatePublished(node: Node, from: number, version: number, nodes: readonly number[]): ZenStep {
   const master = masterOf(node);
   const accepts = master === null || (master === from && version >= node.version);
@@ -141,7 +120,6 @@ export function onStatePublished(node: Node, from: number, version: number, node
   return { state, effects: [{ kind: "send", to: from, message: { kind, version } }] };
 }
 
-/** Handles a master's commit message. The node applies the new cluster state and follows that master. */
 export function onStateCommitted(node: Node, from: number, version: number): ZenStep {
   const { pending } = node;
   if (pending?.from !== from || pending.version !== version || node.role.kind === "master") return withoutEffects(node);
@@ -160,16 +138,13 @@ export function onStateCommitted(node: Node, from: number, version: number): Zen
   };
 }
 
-/** Restarts the timer that detects a silent master (MasterFaultDetection). */
+/** MasterFaultDetection */
 export function resetMasterTimeout({ options }: Node): ZenEffect[] {
   const { interval, timeout } = options.faultDetection;
   return [{ kind: "timer", name: "master", ms: interval + timeout, awaited: true }];
 }
 
-/**
- * Makes a master publish a cluster state without node `gone`. If too few master-eligible nodes remain, the master steps
- * down instead (NodeRemovalClusterStateTaskExecutor).
- */
+/** NodeRemovalClusterStateTaskExecutor */
 export function removeNode(node: Node, gone: number): ZenStep {
   const nodes = members(node).filter((sid) => sid !== gone);
   const have = countEligible(node, nodes);

@@ -1,5 +1,3 @@
-/** Turns the Elasticsearch events of one scenario step into sentences for the explanation. */
-
 import type { ProtocolTrace } from "../../../trace/format/protocol-events.ts";
 import type { Occurrence } from "../../../trace/leaderships.ts";
 import { type Range, viewOf } from "../../../trace/trace-view.ts";
@@ -11,7 +9,7 @@ export type ZenTrace = ProtocolTrace<ZenEvent & { readonly t: number }>;
 export type ZenStatement = Statement<ZenFact>;
 type TimedZenEvent = ZenEvent & { readonly t: number };
 
-/** Lists the nodes' events in a range of the trace, without messages and the simulation's own events. */
+/** The nodes' events, without messages and the simulation's own events. */
 export function listZenEvents(
   trace: ZenTrace,
   { from, to }: Range = { from: 0, to: trace.events.length },
@@ -26,7 +24,7 @@ export function listZenEvents(
   return nodeEvents;
 }
 
-/** Builds the statements that explain a range of Elasticsearch trace events, merging similar ones. */
+/** Similar statements are merged, such as the same event on two nodes. */
 export function collectFacts(trace: ZenTrace, { from, to }: Range): ZenStatement[] {
   const statements: ZenStatement[] = [];
   const start = trace.events[from]?.t ?? 0;
@@ -95,13 +93,11 @@ function stateFact(
     case "not-in-cluster":
       return master === undefined ? undefined : { kind: "lost", sids: [sid], master, why: reason, ...context };
     default:
-      // No sentence is needed for this state change. For example, a master that steps down is already explained by its
-      // `stepped-down` event.
+      // A master that steps down is already explained by its `stepped-down` event.
       return undefined;
   }
 }
 
-/** Adds a sentence to the explanation. Similar sentences are merged, such as the same event on two nodes. */
 function addOrMerge(statements: ZenStatement[], fact: ZenFact, line: number): void {
   const at = statements.findLastIndex((earlier) => mergeKey(earlier.fact) === mergeKey(fact));
   const earlier = statements[at];
@@ -109,7 +105,6 @@ function addOrMerge(statements: ZenStatement[], fact: ZenFact, line: number): vo
   else statements.push({ fact, lines: [line] });
 }
 
-/** Returns a grouping key, so that similar Elasticsearch events share one sentence of the explanation. */
 function mergeKey(fact: ZenFact): string {
   return JSON.stringify({ ...fact, sids: null, nodes: null, times: null, afterMs: null });
 }

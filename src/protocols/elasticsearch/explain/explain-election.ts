@@ -6,10 +6,6 @@ import { collectFacts, listZenEvents, type ZenStatement, type ZenTrace } from ".
 import type { NotMaster, ZenFact } from "./explanation-types.ts";
 import { findMasterOverlaps, mastersWithFollowersAt } from "./two-masters-at-once.ts";
 
-/**
- * Builds the explanation of an Elasticsearch trace: which node is master and why, and what happened in each scenario
- * step.
- */
 export function explain(trace: ZenTrace): ProtocolExplanation<ZenFact> {
   return {
     answer: answerOf(trace),
@@ -22,21 +18,15 @@ export function countEligibleNodes({ header }: ZenTrace): number {
   return header.cluster.servers.filter(({ role }) => role !== "observer").length;
 }
 
-/**
- * Returns the quorum size that a trace uses (Elasticsearch's minimumMasterNodes setting). The default is a majority of
- * the master-eligible nodes.
- */
 export function minimumMasterNodesOf(trace: ZenTrace): number {
   const { event } = listZenEvents(trace).findLast(({ event: { type } }) => type === "pinged") ?? {};
   if (event?.type === "pinged") return event.need;
-  // A node records minimumMasterNodes in a "pinged" event. This trace has no such event, so read the value from the
-  // scenario in the trace's header.
+  // Without a `pinged` event, only the scenario in the header has the value.
   const options = trace.header.cluster["elasticsearch"];
   const given = typeof options === "object" && options && "minimumMasterNodes" in options && options.minimumMasterNodes;
   return typeof given === "number" ? given : majority(countEligibleNodes(trace));
 }
 
-/** Finds how `master` won its last election: which candidates it saw, and how many votes it got (`have`). */
 function electionOf(trace: ZenTrace, master: number) {
   const own = listZenEvents(trace).filter(({ event }) => "sid" in event && event.sid === master);
   const won = own.findLastIndex(({ event }) => event.type === "state" && event.reason === "elected");
@@ -115,7 +105,6 @@ function overlapPart(trace: ZenTrace): Part<ZenFact>[] {
   return statements.length > 0 ? [{ heading: { kind: "overlaps" }, told: statements }] : [];
 }
 
-/** Builds the explanation's section "Why not the others", if the trace ends with exactly one elected master. */
 function explainWhyOthersLost(trace: ZenTrace): Part<ZenFact>[] {
   const [side, another] = mastersWithFollowersAt(trace, trace.events.length);
   const election = side && electionOf(trace, side.master);

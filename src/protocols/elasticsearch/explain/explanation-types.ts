@@ -1,4 +1,3 @@
-/** Types for the facts that explain an Elasticsearch election. Each language turns these facts into sentences. */
 import type { NodeRemovedEvent, PingRoundEvent, RetryEvent, SteppedDownEvent } from "../algorithm/events.ts";
 
 /** A master and the nodes that follow it. `nodes` includes the master. */

@@ -3,12 +3,7 @@ import { measureTimeWithoutService } from "../../../compare/time-without-service
 import { listZenEvents, type ZenTrace } from "./events-to-explanation-entries.ts";
 import { minimumMasterNodesOf } from "./explain-election.ts";
 
-/**
- * Summarizes an Elasticsearch trace for the `zk-elect compare` command.
- *
- * A node searches for a master in rounds of pings. The number of attempts in an election is the highest number of
- * rounds that any node needed.
- */
+/** An election counts as many attempts as the most ping rounds that any node needed. */
 export function summarize(trace: ZenTrace): Summary {
   let count = 0;
   let rounds = new Map<number, number>();
@@ -23,7 +18,7 @@ export function summarize(trace: ZenTrace): Summary {
   return { watches: null, attempts: { count, unit: "round" }, write: "outside", ...measureOutages(trace) };
 }
 
-/** Measures the time without a usable master. A master is usable while it reaches enough master-eligible nodes. */
+/** A master can serve while it reaches enough master-eligible nodes. */
 function measureOutages(trace: ZenTrace) {
   const need = minimumMasterNodesOf(trace);
   const eligible = new Set(trace.header.cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [] : [sid])));

@@ -1,19 +1,17 @@
-/** Tracks which master each node follows during a trace. */
 import { sortUnique } from "../../../trace/lists.ts";
 import { oncePerTrace, viewOf } from "../../../trace/trace-view.ts";
 import type { ZenTrace } from "./events-to-explanation-entries.ts";
 import type { Side } from "./explanation-types.ts";
 
-/** A period in which two or more nodes were master at once. */
 export interface Overlap {
   readonly masters: readonly number[];
   readonly from: number;
-  /** The end time in ms, or null if there are still several masters at the end of the trace. */
+  /** Null if there are still several masters at the end of the trace. */
   readonly to: number | null;
   readonly lines: readonly number[];
 }
 
-/** Tracks which master each node follows during the trace. A master follows itself. */
+/** Which master each node follows. A master follows itself. */
 const mastersOf = oncePerTrace((trace: ZenTrace) => {
   const view = viewOf(trace);
   const { leader } = trace.header.cluster;
@@ -29,7 +27,7 @@ const mastersOf = oncePerTrace((trace: ZenTrace) => {
   });
 });
 
-/** Returns each master with the nodes that follow it, just before the trace event at index `to`. */
+/** Just before the event at index `to`. */
 export function mastersWithFollowersAt(trace: ZenTrace, to: number): Side[] {
   const masters = [...mastersOf(trace).at(to)];
   const leaders = viewOf(trace).leadersAt(to);
@@ -39,7 +37,7 @@ export function mastersWithFollowersAt(trace: ZenTrace, to: number): Side[] {
   }));
 }
 
-/** Finds the periods with several masters. A new period starts whenever the set of masters changes. */
+/** A new period starts whenever the set of masters changes. */
 export function findMasterOverlaps(trace: ZenTrace): Overlap[] {
   return viewOf(trace).overlaps.map(({ leaderships, began, ended }) => ({
     masters: sortUnique(leaderships.map(({ sid }) => sid)),

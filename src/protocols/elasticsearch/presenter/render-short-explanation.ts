@@ -5,7 +5,6 @@ import { explain } from "../explain/explain-election.ts";
 import type { ZenFact } from "../explain/explanation-types.ts";
 import { fullMessagesOf, messagesOf } from "../translations.ts";
 
-/** Elasticsearch's short explanation: which candidate ranked first, and why the other nodes are not master. */
 export const shortExplanation: NonNullable<Presenter<ZenEvent & { readonly t: number }, ZenFact>["short"]> = {
   words: (language) => messagesOf(language).short,
   others(trace, language): ServerGroupFact[] {

@@ -1,7 +1,6 @@
 import type { ArrowLabel } from "../../../render/mermaid.ts";
 import type { MessageEvent } from "../../../trace/format/protocol-events.ts";
 
-/** Returns a message's label in the sequence diagram. Only the election's pings and join messages get one. */
 export function labelMessage({ kind }: MessageEvent): ArrowLabel | undefined {
   if (kind === "ping" || kind === "join" || kind === "rejoin") return { text: kind };
   return kind === "join-refused" ? { text: kind, kind: "reply" } : undefined;

@@ -17,9 +17,6 @@ import type { RoundFact, ZenFact } from "../explain/explanation-types.ts";
 import { mastersWithFollowersAt } from "../explain/two-masters-at-once.ts";
 import { fullMessagesOf, type ZenFactFormatter } from "../translations.ts";
 
-/**
- * Renders one scenario step: the events that caused the election, a table of ping rounds, and the resulting masters.
- */
 export function renderSection(
   section: Section<ZenEvent & { readonly t: number }>,
   trace: ZenTrace,
@@ -49,16 +46,12 @@ export function renderSection(
 
 const introductoryKinds: ReadonlySet<ZenFact["kind"]> = new Set(["lost", "removed", "stepped-down", "another-master"]);
 
-/**
- * Formats an Elasticsearch node's candidates for master, for a table cell. Cluster state versions are shown only if
- * they affected the ranking, as in `S2 (v5),S1 (v4)`.
- */
+/** Versions are shown only if they affected the ranking, as in `S2 (v5),S1 (v4)`. */
 function formatCandidates({ sees, versions }: RoundFact, trace: ZenTrace): string {
   if (!isDecidedByStateVersion(trace, versions)) return serverCell(sees);
   return sees.map((sid, at) => `S${sid} (v${versions[at]})`).join(",");
 }
 
-/** Builds the table cell that shows what each node did after a ping round, such as "follows S1". */
 function outcomeCell(
   trace: ZenTrace,
   { sids, times }: RoundFact,

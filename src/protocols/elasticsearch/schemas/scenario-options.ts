@@ -1,4 +1,3 @@
-/** Elasticsearch's scenario options, and the scenario fields that it ignores. */
 import * as v from "valibot";
 import { InputError } from "../../../errors/input-error.ts";
 import type { Cluster } from "../../../scenario/model/cluster.ts";
@@ -7,7 +6,7 @@ import { type ProtocolExtension, zookeeperOnlyFields } from "../../../scenario/m
 import { expectedMessage, integer, objectSchema, optional } from "../../../scenario/schema/valibot-helpers.ts";
 import { defaultOrder, majority, type ZenOptions } from "../algorithm/options.ts";
 
-/** A duration of at least 1 ms. With 0, timers would fire forever without time advancing. */
+/** With 0, timers would fire forever without time advancing. */
 const ms = integer(1, maxMs, "milliseconds");
 
 const faultDetection = objectSchema(["objectSuchAs", "{ interval: 1000, timeout: 30000, retries: 3 }"], {
@@ -42,11 +41,6 @@ export const elasticsearchExtension: ProtocolExtension<ZenOptions> = {
   ignores: ["epoch", "log", ...zookeeperOnlyFields, "write", "wipe"],
 };
 
-/**
- * Fills in the defaults of Elasticsearch's options.
- *
- * @throws InputError if the scenario starts with a master but has too few master-eligible nodes to elect one
- */
 function optionsOf(data: v.InferOutput<typeof schema>, { servers, leader }: Cluster): ZenOptions {
   const { order = defaultOrder, pingTimeout = 3_000, joinTimeout = Math.min(20 * pingTimeout, maxMs) } = data;
   const eligible = servers.filter(({ role }) => role === "participant").length;

@@ -1,4 +1,3 @@
-/** Schemas of Elasticsearch's trace events. */
 import * as v from "valibot";
 import { count, sid, sids, time as t } from "../../../trace/format/common-field-schemas.ts";
 import { stateEventSchema } from "../../../trace/format/schema.ts";

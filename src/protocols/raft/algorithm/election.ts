@@ -6,7 +6,6 @@ import type { VoteRequest, VoteResult } from "./network-messages.ts";
 import { becomeLeader } from "./replication.ts";
 import type { EffectCollector } from "./server-output-builder.ts";
 
-/** Starts an election or a pre-vote (a trial election), because the server has not heard from a leader in time. */
 export function onElectionTimeout(collector: EffectCollector): void {
   const { electionCount, unanswered, config } = collector.server;
   collector.set({ electionCount: electionCount + 1, unanswered: unanswered + 1 });
@@ -14,9 +13,7 @@ export function onElectionTimeout(collector: EffectCollector): void {
   else campaign(collector, "timeout");
 }
 
-/**
- * Asks the voters whether they would vote for this server. The server starts a new term only if a majority says yes.
- */
+/** The server starts a new term only if a majority would vote for it. */
 function startPreVote(collector: EffectCollector): void {
   const { sid, currentTerm } = collector.server;
   collector.become("pre-candidate", "timeout", { leader: null, leaderAlive: false, votes: [sid], answered: [sid] });
@@ -24,7 +21,6 @@ function startPreVote(collector: EffectCollector): void {
   if (collector.server.config.majority === 1) campaign(collector, "pre-vote");
 }
 
-/** Starts a new term, votes for this server and requests the other votes. */
 function campaign(collector: EffectCollector, cause: "timeout" | "pre-vote"): void {
   const { sid, currentTerm, config } = collector.server;
   const term = currentTerm + 1;
@@ -48,7 +44,7 @@ function requestVotes(
     if (voter !== sid) collector.send(voter, { kind, term, lastLogTerm, lastLogIndex });
 }
 
-/** Answers a vote request. A server grants one vote per term, to the first candidate whose log is up to date. */
+/** A server grants one vote per term, to the first candidate whose log is up to date. */
 export function onVoteRequest(collector: EffectCollector, from: number, request: VoteRequest): void {
   const pre = request.kind === "PreVote";
   if (!pre) learnTerm(collector, from, request);
@@ -94,11 +90,9 @@ function emitBallot(collector: EffectCollector, candidate: number, request: Vote
   collector.emitEvent(ballot);
 }
 
-/** Handles a voter's answer. Answers from an earlier election are ignored. */
 export function onVoteResult(collector: EffectCollector, from: number, result: VoteResult): void {
   const pre = result.kind === "PreVoteResult";
-  // A reply with a higher term normally makes a Raft candidate step down. A "yes" in a trial election (pre-vote) is the
-  // exception: its term is ignored.
+  // A higher term makes a candidate step down, except in the "yes" of a pre-vote.
   if (!(pre && result.voteGranted)) learnTerm(collector, from, result);
   const { server } = collector;
   const { role, currentTerm, config } = server;
@@ -115,10 +109,7 @@ function withSid(sids: readonly number[], sid: number): readonly number[] {
   return sids.includes(sid) ? sids : [...sids, sid];
 }
 
-/**
- * Checks a message's term. If it is higher than the server's own, the server adopts it and becomes a follower (Raft
- * paper §5.1).
- */
+/** A server that sees a higher term adopts it and becomes a follower (§5.1). */
 export function learnTerm(
   collector: EffectCollector,
   from: number,
@@ -131,7 +122,6 @@ export function learnTerm(
   stepDown(collector, "higher-term");
 }
 
-/** Makes the server a follower that does not know a leader yet. */
 export function stepDown(collector: EffectCollector, reason: "higher-term" | "leader"): void {
   const led = collector.server.role === "leader";
   collector.become("follower", reason, {

@@ -2,7 +2,6 @@ import type { ClusterView, Ensemble, Outcome } from "../../../simulation/protoco
 import { endOf, isUpToDate, lengthOf } from "./log.ts";
 import { isVoter, type RaftOptions, type Server, stateOf } from "./server-state.ts";
 
-/** Returns a server's final status, for the last line of the trace. */
 export function status(server: Server) {
   const { term: lastTerm, index: lastIndex } = endOf(server.log);
   const { leader, currentTerm: term, commitIndex: committed } = server;
@@ -10,10 +9,8 @@ export function status(server: Server) {
 }
 
 /**
- * Returns the result of a Raft run.
- *
- * - `leader`: the leader that a majority follows and can reach. If there are several, the one with the highest term.
- * - `eligible`: the servers that could win an election now.
+ * `leader` is followed by a majority that it can reach. Of several, it has the highest term. `eligible` lists the
+ * servers that could win an election now.
  */
 export function outcome(view: ClusterView<Server>, _: Ensemble<RaftOptions>): Outcome {
   const all = [...view.states.values()];
@@ -38,12 +35,7 @@ export function outcome(view: ClusterView<Server>, _: Ensemble<RaftOptions>): Ou
   };
 }
 
-/**
- * Whether the cluster is stable. That is the case if every running server:
- * - follows the same leader
- * - has committed all of the leader's log entries
- * - gets the leader's heartbeats in time
- */
+/** Whether every running server follows one leader, has committed its whole log, and gets its heartbeats in time. */
 export function isAtRest(view: ClusterView<Server>, { options }: Ensemble<RaftOptions>, latencyMs: number): boolean {
   if (options.heartbeat + latencyMs >= options.electionTimeout[0]) return false;
   const up = [...view.states.values()].filter(({ sid }) => view.running(sid));

@@ -1,4 +1,4 @@
-/** The follower's side of log replication: AppendEntries as in figure 2 of the Raft paper (§5.3). */
+/** The follower's side: AppendEntries as in figure 2 of the Raft paper (§5.3). */
 
 import { learnTerm, stepDown } from "./election.ts";
 import {
@@ -14,7 +14,6 @@ import {
 import type { AppendEntries } from "./network-messages.ts";
 import type { EffectCollector } from "./server-output-builder.ts";
 
-/** Handles entries or a heartbeat from a leader. */
 export function onAppendEntries(collector: EffectCollector, from: number, message: AppendEntries): void {
   learnTerm(collector, from, message);
   const { currentTerm, role } = collector.server;
@@ -49,10 +48,7 @@ function answer(
   collector.send(to, { kind: "AppendEntriesResult", term: collector.server.currentTerm, ...result });
 }
 
-/**
- * Accepts a server as the leader of the current term. A candidate steps down (Raft paper §5.2), and the election
- * timeout restarts.
- */
+/** A candidate steps down (§5.2), and the election timeout restarts. */
 function acceptLeader(collector: EffectCollector, leader: number): void {
   if (collector.server.role !== "follower") stepDown(collector, "leader");
   const { options } = collector.server.config;
@@ -63,10 +59,7 @@ function acceptLeader(collector: EffectCollector, leader: number): void {
   if (options.preVote) collector.setTimer("lease", options.electionTimeout[0]);
 }
 
-/**
- * Adds the leader's entries to the follower's log. If the logs conflict, the follower first discards its own entries
- * from the conflict onwards.
- */
+/** If the logs conflict, the follower first discards its own entries from the conflict onwards. */
 function mergeEntries(collector: EffectCollector, leader: number, prevLogIndex: number, entries: Log): void {
   const { sid, log, currentTerm: term } = collector.server;
   const own = entriesAfter(log, prevLogIndex);

@@ -15,7 +15,7 @@ import {
 import { EffectCollector } from "./server-output-builder.ts";
 import type { Server } from "./server-state.ts";
 
-/** Handles one input of a Raft server and returns its new state and effects (figure 2 of the paper). */
+/** Figure 2 of the paper. */
 export function step(server: Server, input: Input<RaftMessage>): Step<Server, RaftMessage, RaftEvent> {
   const collector = new EffectCollector(server, input.kind === "message" && input.message.vain === true);
   handle(collector, input);

@@ -3,10 +3,7 @@ import { commonPrefixLength, emptyLog, type Log, lengthOf } from "./log.ts";
 import type { EffectCollector } from "./server-output-builder.ts";
 import type { Config, Progress } from "./server-state.ts";
 
-/**
- * Initializes a Raft server for a scenario that starts with a leader already in place. If the server is a voter, it is
- * recorded as having voted for `leader`.
- */
+/** For a scenario that starts with a leader. A voter is recorded as having voted for it. */
 export function startWithLeader(collector: EffectCollector, leader: number, up: readonly number[]): void {
   const { sid, config, log } = collector.server;
   const term = initialTerm(config, leader, up);

@@ -3,12 +3,10 @@ import { counterOf, epochOf } from "../../../zxid.ts";
 import { append, commonPrefixLength, emptyLog, endOf, isUpToDate, type Log, lengthOf } from "./log.ts";
 import { type Config, createDownServer, type Disk, type RaftOptions, type Server } from "./server-state.ts";
 
-/** Creates the initial state of every server. All servers are down, and their disk contents come from the scenario. */
 export function createInitialServers({ servers, options }: Ensemble<RaftOptions>): ReadonlyMap<number, Server> {
   const transactionsByEpoch = countTransactionsByEpoch(servers);
   const logs = new Map(servers.map((server) => [server.sid, logOf(server, transactionsByEpoch)]));
-  // Find the highest term in any server's log. No server may start in a lower term. Otherwise it could win a term that
-  // has already had a leader.
+  // No server may start below the highest term in any log, or it could win a term that has already had a leader.
   const newest = Math.max(...[...logs.values()].map((log) => endOf(log).term));
   const diskOf = ({ sid, epoch }: ConfiguredServer): Disk => ({
     term: Math.max(epoch, newest),
@@ -22,14 +20,14 @@ export function createInitialServers({ servers, options }: Ensemble<RaftOptions>
   return new Map([...disks].map(([sid, disk]) => [sid, createDownServer(sid, config, disk)]));
 }
 
-/** Converts a server's zxids to a Raft log. Each zxid becomes an entry whose term is the zxid's epoch. */
+/** Each zxid becomes an entry whose term is the zxid's epoch. */
 function logOf({ zxid, log }: ConfiguredServer, transactionsByEpoch: ReadonlyMap<number, number>): Log {
   return log
     ? append(historyUpTo(transactionsByEpoch, zxidBeforeLog(log)), entriesOf(log))
     : historyUpTo(transactionsByEpoch, zxid);
 }
 
-/** Estimates the number of transactions in each epoch from that epoch's highest zxid. */
+/** An estimate from each epoch's highest zxid. */
 function countTransactionsByEpoch(servers: readonly ConfiguredServer[]): ReadonlyMap<number, number> {
   const counters = new Map<number, number>();
   for (const { zxid, log } of servers) {
@@ -39,11 +37,7 @@ function countTransactionsByEpoch(servers: readonly ConfiguredServer[]): Readonl
   return new Map([...counters].sort(([a], [b]) => a - b));
 }
 
-/**
- * Builds a Raft log with one entry per transaction up to `zxid`. Each epoch becomes a term.
- *
- * @param counters the number of transactions in each epoch
- */
+/** `counters` has the number of transactions in each epoch. */
 function historyUpTo(counters: ReadonlyMap<number, number>, zxid: bigint): Log {
   let log: Log = emptyLog;
   for (const [term, counter] of counters) {
@@ -61,15 +55,11 @@ function entriesOf(zxids: readonly bigint[]): Log {
   );
 }
 
-/** Returns the zxid just before the first one in a scenario's `log` list, or 0 if the list is empty. */
 function zxidBeforeLog([first = 1n]: readonly bigint[]): bigint {
   return first - 1n;
 }
 
-/**
- * Returns how many Raft log entries count as committed at the start of a scenario. An entry counts if a majority has it
- * and no future leader could overwrite it (Raft paper §5.4.2).
- */
+/** An entry counts as committed if a majority has it and no future leader could overwrite it (§5.4.2). */
 export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
   const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
   const leaderLog = disks.get(leader)?.log ?? emptyLog;
@@ -81,11 +71,8 @@ export function initialCommitIndex({ disks, voters, majority }: Config, leader: 
 }
 
 /**
- * Chooses the Raft term for a scenario that starts with a leader in place. Normally this is the highest term among the
- * running servers.
- *
- * Another server may have entries from that term that the leader lacks. Then the term already had a different leader,
- * so the next term is used (Raft paper §5.2).
+ * The highest term among the running servers. If another server has entries from that term that the leader lacks, the
+ * term had a different leader, so the next term is used (§5.2).
  */
 export function initialTerm({ disks }: Config, leader: number, up: readonly number[]): number {
   const leaderLog = disks.get(leader)?.log ?? emptyLog;

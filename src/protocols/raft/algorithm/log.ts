@@ -39,7 +39,6 @@ export function termAt(log: Log, index: number): number {
   return -1;
 }
 
-/** Returns the entries up to and including `index`. */
 export function entriesUpTo(log: Log, index: number): Log {
   const kept: TermRun[] = [];
   let left = index;
@@ -71,7 +70,6 @@ export function append(log: Log, more: Log): Log {
   return all;
 }
 
-/** Returns the index up to which two logs are identical. */
 export function commonPrefixLength(a: Log, b: Log): number {
   let shared = 0;
   for (const [at, one] of a.entries()) {

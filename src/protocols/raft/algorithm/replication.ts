@@ -5,7 +5,6 @@ import type { AppendEntries, AppendEntriesResult } from "./network-messages.ts";
 import type { EffectCollector } from "./server-output-builder.ts";
 import type { Progress } from "./server-state.ts";
 
-/** Makes the server leader after it has won a majority of the votes. */
 export function becomeLeader(collector: EffectCollector): void {
   const { sid, currentTerm: term, log, votes } = collector.server;
   const next = lengthOf(log) + 1;
@@ -16,19 +15,14 @@ export function becomeLeader(collector: EffectCollector): void {
   collector.become("leader", "elected", { leader: sid, progress, heldEntries: null });
   collector.cancel("election");
   collector.setTimer("heartbeat", collector.server.config.options.heartbeat);
-  // Append an empty entry (Raft paper §8). A new leader can commit older entries only together with an entry of its own
-  // term (§5.4.2).
+  // A new leader can commit older entries only together with one of its own term (§5.4.2), so it adds an empty one
+  // (§8).
   appendOwn(collector, 1, true);
   for (const other of others(collector)) sendEntries(collector, other);
   advanceCommit(collector);
 }
 
-/**
- * Simulates client writes: a Raft leader appends `count` entries to its log and sends them to its followers.
- *
- * @param reach simulates partial replication: only these servers receive the entries now. The others have to wait until
- *   the next scenario step.
- */
+/** If `reach` is set, only those servers get the entries now, and the others in the next scenario step. */
 export function appendClientEntries(
   collector: EffectCollector,
   count: number,
@@ -43,10 +37,7 @@ export function appendClientEntries(
 }
 
 /**
- * Ends a simulated replication delay: the Raft leader sends its newest entries to the followers that were left out.
- *
- * The commit runs on a 0 ms timer, not here. The scenario may be about to pause the leader, and a paused leader must
- * not commit.
+ * The commit runs on a 0 ms timer, because the scenario may be about to pause the leader, which then must not commit.
  */
 export function releaseHeldEntries(collector: EffectCollector): void {
   if (collector.server.role !== "leader" || collector.server.heldEntries === null) return;
@@ -55,10 +46,6 @@ export function releaseHeldEntries(collector: EffectCollector): void {
   collector.setTimer("answers", 0);
 }
 
-/**
- * Lets a Raft leader commit entries after a simulated replication delay has ended. As usual, a majority must have the
- * entries.
- */
 export function commitReleasedEntries(collector: EffectCollector): void {
   if (collector.server.role === "leader") advanceCommit(collector);
 }
@@ -80,10 +67,7 @@ function sendToAll(collector: EffectCollector): void {
   for (const other of others(collector)) if (!progressOf(collector, other).probing) sendEntries(collector, other);
 }
 
-/**
- * Sends server `to` the entries that it lacks, except those that the scenario holds back. Connections are reliable, so
- * sent entries are assumed to arrive.
- */
+/** Except those that the scenario holds back. Connections are reliable, so sent entries are assumed to arrive. */
 function sendEntries(collector: EffectCollector, to: number): void {
   const progress = progressOf(collector, to);
   const { log, heldEntries } = collector.server;
@@ -94,7 +78,6 @@ function sendEntries(collector: EffectCollector, to: number): void {
   if (!progress.probing) setProgress(collector, to, { ...progress, next: last + 1 });
 }
 
-/** Sends an empty AppendEntries to every other server. The replies show which servers lack entries. */
 export function sendHeartbeats(collector: EffectCollector): void {
   if (collector.server.role !== "leader") return;
   for (const other of others(collector)) collector.sendHeartbeat(other, heartbeatTo(collector, other));
@@ -108,18 +91,12 @@ function heartbeatTo(collector: EffectCollector, to: number): AppendEntries {
   return { kind: "AppendEntries", term, prevLogIndex, prevLogTerm, entries: [], leaderCommit };
 }
 
-/**
- * Handles a follower's reply to AppendEntries. On success, records its progress. On a log mismatch, retries from an
- * earlier index.
- */
 export function onAppendEntriesResult(collector: EffectCollector, from: number, result: AppendEntriesResult): void {
   if (collector.server.role !== "leader" || result.term < collector.server.currentTerm) return;
   const { match, next, probing } = progressOf(collector, from);
   if (!result.success) {
-    // The Raft follower rejected an AppendEntries request. Ignore the rejection if it answers an old request:
-    // - While the leader searches for the last entry that both logs share (`probing`), only the reply to the latest
-    //   request counts. `match` cannot be used here, because a restarted follower may have lost entries.
-    // - Otherwise, the request is old if the follower has already confirmed entries up to `result.index`.
+    // Ignore the rejection of an old request. While probing, only the latest request counts: `match` is no guide then,
+    // because a restarted follower may have lost entries.
     const stale = probing ? result.index !== next - 1 : result.index <= match;
     if (stale || result.retry === undefined) return;
     const retry = Math.max(1, Math.min(result.retry, result.index));
@@ -139,17 +116,14 @@ export function onAppendEntriesResult(collector: EffectCollector, from: number, 
   if (reached > match) advanceCommit(collector);
 }
 
-/** Handles a follower's crash. Entries in transit are lost, so the leader will resend all unconfirmed entries. */
+/** Entries in transit are lost, so the leader will resend all unconfirmed entries. */
 export function onPeerDisconnected(collector: EffectCollector, from: number): void {
   if (collector.server.role !== "leader") return;
   const { match } = progressOf(collector, from);
   setProgress(collector, from, { match, next: match + 1, probing: true });
 }
 
-/**
- * Commits the log entries that a majority has. Entries from earlier terms are committed only together with an entry
- * from the current term (Raft paper §5.4.2).
- */
+/** Entries from earlier terms are committed only together with an entry from the current term (§5.4.2). */
 function advanceCommit(collector: EffectCollector): void {
   const { sid, config, log, heldEntries, commitIndex: was, currentTerm: term } = collector.server;
   const reached = config.voters.map((voter) => (voter === sid ? endOf(log).index : progressOf(collector, voter).match));

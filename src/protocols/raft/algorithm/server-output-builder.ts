@@ -5,14 +5,10 @@ import { isRetryingWithoutProgress, isVoter, type Role, type Server, stateOf } f
 
 type StateReason = Extract<RaftEvent, { type: "state" }>["reason"];
 
-/** Collects what a Raft server does while it handles one input: state changes, messages, timers and trace events. */
 export class EffectCollector {
   server: Server;
   readonly effects: Effect<RaftMessage, RaftEvent>[] = [];
-  /**
-   * True if this Raft server is handling a message caused by a candidate that is stuck in repeated elections. The
-   * simulation does not wait for the replies, because such traffic may never stop.
-   */
+  /** Whether the input comes from a stuck candidate. A step does not wait for the replies, which may never stop. */
   #redundant: boolean;
 
   constructor(server: Server, redundant: boolean) {
@@ -24,10 +20,7 @@ export class EffectCollector {
     this.server = { ...this.server, ...change };
   }
 
-  /**
-   * Changes the server's role. Emits a `state` event unless both roles have the same name in the trace. For example, a
-   * pre-candidate and a candidate are both LOOKING.
-   */
+  /** A pre-candidate and a candidate are both LOOKING, so a change between them emits no event. */
   become(role: Role, reason: StateReason, change: Partial<Server> = {}): void {
     const from = stateOf(this.server);
     this.set({ ...change, role });
@@ -47,7 +40,6 @@ export class EffectCollector {
     else this.effects.push({ kind: "send", to, message });
   }
 
-  /** Sends a message as a heartbeat. The simulation does not wait for heartbeats before it ends a scenario step. */
   sendHeartbeat(to: Address, message: RaftMessage): void {
     this.effects.push({ kind: "send", to, message, heartbeat: true });
   }
@@ -56,7 +48,7 @@ export class EffectCollector {
     return this.#redundant || isRetryingWithoutProgress(this.server);
   }
 
-  /** Restarts a voter's election timer with a new random timeout (Raft paper §5.2). */
+  /** With a new random timeout (§5.2). */
   resetElectionTimer(): void {
     if (isVoter(this.server)) this.setTimer("election", this.server.config.options.electionTimeout);
   }

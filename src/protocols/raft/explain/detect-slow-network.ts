@@ -5,10 +5,7 @@ import type { RaftTrace } from "./reconstruct-run-from-trace.ts";
 
 const network = v.looseObject({ latency: v.union([v.number(), v.tuple([v.number(), v.number()])]) });
 
-/**
- * Detects a network so slow that an election timeout can expire before the votes arrive. Raft needs messages to be much
- * faster than that timeout (Raft paper §5.6).
- */
+/** Raft needs messages to be much faster than the election timeout (Raft paper §5.6). */
 export function detectSlowNetwork({ cluster }: RaftTrace["header"]): Slow | undefined {
   const given = v.safeParse(network, cluster["network"]);
   const part = v.safeParse(raftExtension.schema, cluster["raft"] ?? {});

@@ -5,7 +5,6 @@ import { type RepeatedFailedTerms, roundsOf, sortBySid, votesOf } from "./voting
 
 type RaftStatement = Statement<RaftFact>;
 
-/** Reports the candidates in one scenario step and the votes that they received, term by term. */
 export function buildElectionFacts(step: Step, run: RaftRun): RaftStatement[] {
   const { shown, likewise, rest } = roundsOf(step, run);
   const rounds = (list: typeof shown) =>
@@ -43,7 +42,6 @@ function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: St
   };
 }
 
-/** Groups the voters that refused for the same reason. */
 export function groupRefusals(ballots: readonly RaftEventOf<"ballot">[]): Answer[] {
   const answers: Answer[] = [];
   for (const ballot of ballots) {

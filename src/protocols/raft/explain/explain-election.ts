@@ -20,7 +20,6 @@ import { explainLosses } from "./why-others-did-not-win.ts";
 
 type RaftStatement = Statement<RaftFact>;
 
-/** Builds the explanation of a Raft trace: who leads and why, and what happened in each scenario step. */
 export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
   const run = analyzeRun(trace);
   const steps = run.steps.filter(({ events }) => events[0]?.event.type === "step");
@@ -84,8 +83,7 @@ function answerOf({ header, events, result }: RaftTrace, run: RaftRun): RaftStat
 
 function leadsFact(candidacy: Candidacy, step: Step, run: RaftRun): RaftStatement {
   const { event, end, won, line, ballots } = candidacy;
-  // Find the moment when the winner's election timer expired and it first asked for votes. If Raft's pre-vote option is
-  // on, that request was the trial election before the real one.
+  // The winner's timer may have started a pre-vote before this candidacy.
   const timeoutCandidacy = step.candidacies.findLast(
     (one) => one.event.sid === event.sid && one.event.cause === "timeout" && one.line <= line,
   );
@@ -114,7 +112,7 @@ function leadsFact(candidacy: Candidacy, step: Step, run: RaftRun): RaftStatemen
   };
 }
 
-/** Explains who leads and why, for a leader that asked for votes in one scenario step and won in a later one. */
+/** For a leader that asked for votes in one scenario step and won in a later one. */
 function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: Step, run: RaftRun): RaftStatement {
   const { sid: leader, term, votes } = event;
   const granted = eventsOfType(step, "ballot").filter(
@@ -127,7 +125,6 @@ function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: St
   };
 }
 
-/** Counts the terms before `term` that had no winner because the vote was split. */
 function countSplitTerms(candidacies: readonly Candidacy[], term: number, { steps }: RaftRun): number {
   const won = new Set(steps.flatMap((step) => eventsOfType(step, "won").map((one) => one.event.term)));
   const split = candidacies.filter(({ event, ballots }) => {
@@ -153,7 +150,7 @@ function explainStep(step: Step, number: number, of: number, run: RaftRun): Part
     ...resumedLeaderFacts(step, run),
     ...buildLogFacts(step, run),
   ];
-  // Sort the sentences by their first trace line. Those without trace lines come last.
+  // Statements without trace lines come last.
   const when = ({ lines: [first = Number.POSITIVE_INFINITY] }: RaftStatement) => first;
   statements.sort((a, b) => (when(a) === when(b) ? 0 : when(a) - when(b)));
   if (statements.length === 0) {
@@ -172,10 +169,7 @@ function leaderLossFacts(step: Step, { voters }: RaftRun): RaftStatement[] {
   });
 }
 
-/**
- * Reports each leader that was replaced while it was paused. After resuming, such a leader keeps leading until it sees
- * a higher term.
- */
+/** A leader that was replaced while it was paused keeps leading until it sees a higher term. */
 function resumedLeaderFacts({ from, to, before }: Step, { overlaps }: RaftRun): RaftStatement[] {
   return overlaps.flatMap(({ leaderships, began, ended }): RaftStatement[] => {
     if (began?.index !== from || !ended || ended.index >= to) return [];
@@ -189,9 +183,7 @@ function resumedLeaderFacts({ from, to, before }: Step, { overlaps }: RaftRun): 
   });
 }
 
-/**
- * Reports leaders that stepped down after seeing a higher term, and replaced leaders that have not stepped down yet.
- */
+/** Also reports replaced leaders that have not stepped down yet. */
 function stepDownFacts(step: Step): RaftStatement[] {
   const stepDownLines = new Map<string, number>();
   for (const { event, line } of eventsOfType(step, "state").toReversed()) {

@@ -16,7 +16,6 @@ import { eventsOfType, type RaftRun, type Step } from "./reconstruct-run-from-tr
 
 type RaftStatement = Statement<RaftFact>;
 
-/** Explains which Raft log entries were appended, replicated and discarded in one scenario step. */
 export function buildLogFacts(step: Step, run: RaftRun): RaftStatement[] {
   return [
     ...rejectedWriteFacts(step),
@@ -77,7 +76,7 @@ function appendFacts(step: Step, run: RaftRun): RaftStatement[] {
   });
 }
 
-/** Returns the number (from 1) of the later scenario step that commits a log entry, or undefined if none does. */
+/** Counted from 1. */
 function findLaterCommitStep(step: Step, { index, term }: End, { steps }: RaftRun): number | undefined {
   const later = steps.slice(steps.indexOf(step) + 1);
   const found = later.find((one) =>
@@ -121,7 +120,7 @@ function wipedBefore(step: Step, { steps }: RaftRun): number[] {
   return sortUnique(wiped);
 }
 
-/** Reports the servers that lacked log entries before this scenario step, and caught up with the leader during it. */
+/** The servers that lacked entries before this step, and caught up with the leader during it. */
 function catchUpFacts(step: Step, { voters, learners }: RaftRun): RaftStatement[] {
   const [leader] = step.leaders;
   const log = leader && step.after.get(leader.sid)?.log;

@@ -5,9 +5,7 @@ import { groupRefusals } from "./explain-candidates-and-votes.ts";
 import type { LateFact, WonLateFact } from "./explanation-types.ts";
 import { eventsOfType, type RaftEventOf, type RaftRun, type Step } from "./reconstruct-run-from-trace.ts";
 
-/**
- * Finds the vote requests that are answered in `step` but were sent in an earlier step, for example to a paused voter.
- */
+/** Vote requests that are answered in `step` but were sent in an earlier one, for example to a paused voter. */
 export function findLateRequests(step: Step): Statement<LateFact>[] {
   const currentBallotLines = new Set(step.candidacies.flatMap(({ ballots }) => ballots.map(({ line }) => line)));
   const ballots = eventsOfType(step, "ballot").filter(({ line }) => !currentBallotLines.has(line));
@@ -29,10 +27,6 @@ export function findLateRequests(step: Step): Statement<LateFact>[] {
   });
 }
 
-/**
- * Explains the Raft elections that were won late. The candidate asked for votes in an earlier scenario step, but
- * reached a majority only in `step`.
- */
 export function buildLateWinFacts(step: Step, run: RaftRun): Statement<WonLateFact>[] {
   return findLateWins(step).map(({ event, line }): Statement<WonLateFact> => {
     const { sid, term, votes } = event;
@@ -40,7 +34,7 @@ export function buildLateWinFacts(step: Step, run: RaftRun): Statement<WonLateFa
   });
 }
 
-/** Finds the elections that are won in `step` but began in an earlier step. */
+/** Elections that are won in `step` but began in an earlier one. */
 export function findLateWins(step: Step): Occurrence<RaftEventOf<"won">>[] {
   return eventsOfType(step, "won").filter(({ line }) => !step.candidacies.some(({ won }) => won?.line === line));
 }

@@ -1,4 +1,3 @@
-/** Reconstructs a Raft run from its trace: who asked for votes, who won, and how each server's log changed. */
 import type { ServerState } from "../../../trace/format/events.ts";
 import type { ProtocolEvent, ProtocolTrace, RoleEvent } from "../../../trace/format/protocol-events.ts";
 import type { Leadership, Occurrence, Overlap } from "../../../trace/leaderships.ts";
@@ -21,10 +20,7 @@ export interface Member {
   readonly commit: number;
 }
 
-/**
- * One attempt by a server to collect votes or pre-votes, with the voters' answers. An answer is listed even if it never
- * reached the server.
- */
+/** A ballot is listed even if it never reached the candidate. */
 export interface Candidacy {
   readonly line: number;
   readonly event: RaftEventOf<"candidate">;
@@ -33,7 +29,6 @@ export interface Candidacy {
   won?: Occurrence<RaftEventOf<"won">>;
 }
 
-/** One scenario step with its events and the servers' states before and after. */
 export interface Step {
   readonly from: number;
   readonly to: number;
@@ -42,10 +37,7 @@ export interface Step {
   readonly candidacies: readonly Candidacy[];
   readonly before: ReadonlyMap<number, Member>;
   readonly after: ReadonlyMap<number, Member>;
-  /**
-   * The servers that consider themselves leader at the end of the scenario step, highest term first. Paused servers are
-   * left out.
-   */
+  /** Who considers itself leader at the end of the step, highest term first. Paused servers are left out. */
   readonly leaders: readonly { readonly sid: number; readonly term: number }[];
 }
 
@@ -57,7 +49,6 @@ export interface RaftRun {
   readonly overlaps: readonly Overlap[];
 }
 
-/** Reconstructs the elections and the servers' logs of each scenario step from a Raft trace. The result is cached. */
 export const analyzeRun = oncePerTrace(buildRun);
 
 function buildRun(trace: RaftTrace): RaftRun {
@@ -68,7 +59,6 @@ function buildRun(trace: RaftTrace): RaftRun {
   const steps = view.segments.map(({ from, to, start, events }): Step => {
     const before = new Map(members);
     const occurrences = events.map((_, at) => view.occurrence(from + at));
-    // The Raft election attempts seen during this scenario step.
     const candidacies: Candidacy[] = [];
     for (const one of occurrences) {
       recordCandidacyEvent(one, candidacies);
@@ -89,10 +79,7 @@ function buildRun(trace: RaftTrace): RaftRun {
   return { voters, learners, majority, steps, overlaps: view.overlaps };
 }
 
-/**
- * Rebuilds a Raft cluster's voters and initial logs from a trace header. Do not use the timeouts in the result: they
- * are dummy values of 1 ms.
- */
+/** The timeouts in the result are dummy values. */
 export function configOf({ cluster }: RaftTrace["header"]): Config {
   const { servers, leader = null } = cluster;
   const options: RaftOptions = { electionTimeout: [1, 1], heartbeat: 1, preVote: false };
@@ -101,7 +88,6 @@ export function configOf({ cluster }: RaftTrace["header"]): Config {
   return first.config;
 }
 
-/** Returns every server's state before the first event, by sid. */
 export function initialMembers({ header, events }: RaftTrace): Map<number, Member> {
   const { servers, leader = null } = header.cluster;
   const config = configOf(header);
@@ -120,12 +106,7 @@ export function initialMembers({ header, events }: RaftTrace): Map<number, Membe
   return members;
 }
 
-/**
- * Returns the Raft term of the leader that is already in place when a trace begins.
- *
- * `term` is the term that the current simulator would choose. A trace written by zk-elect 0.1 may start lower, in term
- * 0. So if the first events show a lower term, that term is returned.
- */
+/** The term of the initial leader. Today's simulator chooses `term`, but a trace of zk-elect 0.1 may start lower. */
 export function firstTerm(events: readonly Event[], term: number, up: readonly number[]): number {
   const first = events.find((event) => {
     const revealsTerm =
@@ -136,16 +117,12 @@ export function firstTerm(events: readonly Event[], term: number, up: readonly n
   return first?.type === "append" || first?.type === "commit" ? Math.min(term, first.term) : term;
 }
 
-/**
- * Returns the sids of the servers that are already running before the first scenario step. Use it only for a scenario
- * that starts with a leader.
- */
+/** Only for a scenario that starts with a leader. */
 export function initiallyRunning(servers: readonly { readonly sid: number }[], events: readonly Event[]): number[] {
   const late = events.flatMap((event) => (event.type === "state" && event.reason === "start" ? [event.sid] : []));
   return servers.map(({ sid }) => sid).filter((sid) => !late.includes(sid));
 }
 
-/** Records a `candidate`, `ballot` or `won` event in the list of election attempts. */
 function recordCandidacyEvent({ index, line, event }: Occurrence<Event>, all: Candidacy[]): void {
   const find = (sid: number, term: number, pre: boolean) =>
     all.findLast(({ event: one }) => one.sid === sid && one.term === term && one.pre === pre);
@@ -166,7 +143,6 @@ function recordCandidacyEvent({ index, line, event }: Occurrence<Event>, all: Ca
   }
 }
 
-/** Handles a `wipe` scenario step: resets the term, log and commit index of the wiped servers. */
 export function wipeLogs(event: Event, members: Map<number, Member>): void {
   for (const sid of event.type === "step" ? parseSidList(event.action["wipe"]) : []) {
     const member = members.get(sid);
@@ -183,7 +159,6 @@ function apply(event: Event, members: Map<number, Member>): void {
   if (change) members.set(event.sid, { ...member, ...change });
 }
 
-/** Returns how a trace event changes a server's state, such as `{ term: 3 }`. Undefined if nothing changes. */
 export function memberChangeOf(event: TimedRaftEvent | RoleEvent, { log, term }: Member): Partial<Member> | undefined {
   switch (event.type) {
     case "state":
@@ -207,7 +182,6 @@ export function eventsOfType<T extends RaftEvent["type"]>(step: Step, type: T): 
   return step.events.filter((one): one is Occurrence<RaftEventOf<T>> => one.event.type === type);
 }
 
-/** Lists the Raft leaders with their current terms, highest term first. */
 function leadersIn(members: ReadonlyMap<number, Member>, leaderships: readonly Leadership[]): Step["leaders"] {
   const leaders = leaderships.map(({ sid }) => ({ sid, term: members.get(sid)?.term ?? 0 }));
   return leaders.sort((a, b) => b.term - a.term || a.sid - b.sid);

@@ -4,7 +4,6 @@ import type { RaftTrace } from "./reconstruct-run-from-trace.ts";
 import { writeOutcomeOf } from "./uncommitted-writes.ts";
 import { availabilityRequirementsOf } from "./when-leader-can-serve.ts";
 
-/** Summarizes a trace for `compare`. */
 export function summarize(trace: RaftTrace): Summary {
   return {
     watches: null,
@@ -14,7 +13,6 @@ export function summarize(trace: RaftTrace): Summary {
   };
 }
 
-/** Counts the terms in which a candidate requested votes, ignoring pre-votes. */
 function countElectionTerms({ events }: RaftTrace): number {
   return new Set(events.flatMap((event) => (event.type === "candidate" && !event.pre ? [event.term] : []))).size;
 }

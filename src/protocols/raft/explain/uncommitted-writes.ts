@@ -13,24 +13,19 @@ import {
   wipeLogs,
 } from "./reconstruct-run-from-trace.ts";
 
-/** The uncommitted entries at the end of a Raft log. They start at index `first`. */
 interface UncommittedEntries {
   readonly log: Log;
   readonly first: number;
-  /** The Raft term of the leader that held these uncommitted entries. */
   readonly term: number;
 }
 
-/** The committed part of a Raft log, and the term of its last commit. */
+/** `term` is that of the last commit. */
 interface CommittedLog {
   readonly log: Log;
   readonly term: number;
 }
 
-/**
- * Finds out what happened to the writes that a leader had not committed when it was replaced. A later leader either
- * commits them (kept) or overwrites them (lost). See the Raft paper, §5.4.
- */
+/** A later leader either commits or overwrites the writes that its predecessor had not committed (Raft paper §5.4). */
 export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   const initial = initialEntries(trace);
   const hasWritesOrWipes = trace.events.some((event) => isWrite(event as TimedRaftEvent) || isWipe(event));
@@ -68,8 +63,7 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   }
   const { leader } = trace.result ?? {};
   const finalLeader = typeof leader === "number" ? members.get(leader) : undefined;
-  // If the run ends with a leader, count its whole log as committed. The other Raft servers would eventually copy that
-  // log.
+  // The other servers would eventually copy the final leader's whole log.
   if (finalLeader) decided = finalLeader;
   classifyAllPending();
   if (kept && lost) return "split";
@@ -78,7 +72,6 @@ export function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
   return leader === null && pending.length > 0 ? "open" : "none";
 }
 
-/** Splits the Raft log entries at the start of a scenario into committed (`decided`) and uncommitted (`pending`). */
 function initialEntries({ header, events }: RaftTrace): { pending: UncommittedEntries[]; decided: CommittedLog } {
   const { leader, servers } = header.cluster;
   if (leader == null) return { pending: [], decided: { log: emptyLog, term: 0 } };
@@ -93,7 +86,6 @@ function initialEntries({ header, events }: RaftTrace): { pending: UncommittedEn
   return { pending, decided: { log, term } };
 }
 
-/** Whether the event is a leader appending client writes to its own log. */
 function isWrite(event: TimedRaftEvent): event is RaftEventOf<"append"> {
   return event.type === "append" && event.sid === event.leader && !event.noop;
 }
@@ -102,10 +94,7 @@ function isWipe(event: RaftTrace["events"][number]): boolean {
   return event.type === "step" && event.action["wipe"] !== undefined;
 }
 
-/**
- * Checks whether some uncommitted Raft log entries were `kept` or `lost` under a later leader. The result's `rest`
- * holds the entries that have been neither committed nor overwritten yet.
- */
+/** `rest` holds the entries that have been neither committed nor overwritten yet. */
 function classifyPending(
   { log, first, term }: UncommittedEntries,
   committed: CommittedLog,

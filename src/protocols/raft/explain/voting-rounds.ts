@@ -3,38 +3,30 @@ import type { Occurrence } from "../../../trace/leaderships.ts";
 import { maxOf, minOf, sortUnique } from "../../../trace/lists.ts";
 import type { Candidacy, RaftRun, Step } from "./reconstruct-run-from-trace.ts";
 
-/** One round of voting: all candidates that ask for votes (or pre-votes) for the same term. */
+/** All candidates that ask for votes, or for pre-votes, in the same term. */
 export interface Round {
   readonly term: number;
   readonly pre: boolean;
   readonly candidacies: readonly Candidacy[];
 }
 
-/** Consecutive terms without a winner. The output shows one summary for all of them. */
+/** Consecutive terms without a winner, which the output summarizes. */
 export interface RepeatedFailedTerms {
   readonly rounds: readonly Round[];
   readonly pre: boolean;
   readonly first: number;
   readonly last: number;
   readonly candidates: readonly number[];
-  /** True if none of the candidates got replies from a majority of the voters. */
+  /** Whether no candidate got replies from a majority. */
   readonly unanswered: boolean;
   readonly lines: readonly number[];
 }
 
-/**
- * If more voting rounds than this fail in a row, the output summarizes them. The round just before a winning round is
- * not counted.
- */
+/** More failed rounds in a row are summarized. The round just before a winning one is not counted. */
 const maxFailedRounds = 4;
 const shownFailedRounds = 2;
 
-/**
- * Returns the voting rounds of a scenario step, shortened if many rounds fail in a row:
- * - `shown`: the first rounds, or all rounds if few fail
- * - `likewise`: a summary of the failed rounds that are left out
- * - `rest`: the rounds after that summary
- */
+/** If many rounds fail in a row, `likewise` summarizes those between `shown` and `rest`. */
 export function roundsOf(
   step: Step,
   run: RaftRun,
@@ -55,10 +47,7 @@ export function roundsOf(
   };
 }
 
-/**
- * Groups the candidates' attempts into voting rounds by term. If a server repeats its pre-vote for a term, that is a
- * new round.
- */
+/** If a server repeats its pre-vote for a term, that is a new round. */
 function groupIntoRounds(candidacies: readonly Candidacy[]): Round[] {
   const rounds = new Map<string, Round & { readonly candidacies: Candidacy[] }>();
   const attempts = new Map<string, number>();
@@ -93,7 +82,6 @@ function isWon({ candidacies, pre }: Round): boolean {
   return !pre && candidacies.some(({ won }) => won);
 }
 
-/** Returns the servers that voted for a candidate, including the candidate itself. */
 export function votesOf({ event, ballots }: Candidacy): number[] {
   const yes = ballots.filter((ballot) => ballot.event.granted).map((ballot) => ballot.event.sid);
   return sortUnique([event.sid, ...yes]);

@@ -2,10 +2,7 @@ import type { ServiceRequirements } from "../../../compare/time-without-service.
 import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { RaftTrace } from "./reconstruct-run-from-trace.ts";
 
-/**
- * Defines when a Raft leader counts as able to serve clients. It must be able to reach a majority of the voters. A
- * newly elected leader must also have made its first commit.
- */
+/** A leader can serve while it reaches a majority. A new leader must also have made its first commit. */
 export function availabilityRequirementsOf({ header: { cluster } }: RaftTrace): ServiceRequirements {
   const voters = new Set(cluster.servers.flatMap(({ sid, role }) => (role === "participant" ? [sid] : [])));
   return {

@@ -5,7 +5,6 @@ import { eventsOfType, type RaftRun, type RaftTrace, type Step } from "./reconst
 
 type Labelled = Statement<RaftFact> & { readonly label: string };
 
-/** Explains why each losing server is not the leader. Returns an empty list if the run ends without a leader. */
 export function explainLosses({ result }: RaftTrace, run: RaftRun): Labelled[] {
   const last = run.steps.at(-1);
   const leader = result?.leader;
@@ -33,7 +32,6 @@ function explainLoss(
   if (!step) return statementOf({ kind: "follows", leader });
   const afterElection = step.after.get(sid);
   if (afterElection?.state === "LEADING") {
-    // Find the event in which this former leader later learned of a higher term.
     const [termChange] = run.steps.flatMap((one) =>
       eventsOfType(one, "term").filter(({ event }) => event.sid === sid && event.was === afterElection.term),
     );
@@ -65,10 +63,7 @@ function explainLoss(
   return statementOf({ kind: "log-behind", end, newer, newest, need: run.majority }, lines);
 }
 
-/**
- * Whether two servers are on the same side of a network partition at the end of step `until`. False if there is no
- * partition, or if one of the servers is paused.
- */
+/** At the end of step `until`. False if there is no partition, or if one of the servers is paused. */
 function areOnSameSide(one: number, other: number, until: Step, run: RaftRun): boolean {
   const begins = run.steps.filter(({ from }) => from <= until.from).map(({ events }) => events[0]?.event);
   const actions = begins.flatMap((event) => (event?.type === "step" ? [event.action] : []));

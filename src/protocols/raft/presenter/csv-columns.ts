@@ -1,6 +1,6 @@
 import { buildCsvColumns } from "../../csv.ts";
 
-/** The CSV columns of a Raft trace. New columns go last, so that the columns of zk-elect 0.1 keep their positions. */
+/** New columns go last, so that those of zk-elect 0.1 keep their positions. */
 export const csvColumns =
   buildCsvColumns(`index action.fail sid from to reason term pre cause lastLogTerm lastLogIndex kind
   content.term content.lastLogTerm content.lastLogIndex was by candidate granted why voterTerm candidateLogTerm

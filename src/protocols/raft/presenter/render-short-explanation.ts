@@ -5,10 +5,6 @@ import { analyzeRun, type TimedRaftEvent } from "../explain/reconstruct-run-from
 import { explainLosses } from "../explain/why-others-did-not-win.ts";
 import { messagesOf } from "../translations.ts";
 
-/**
- * Produces the Raft-specific text for the default (short) output of `explain`. This includes a reason for each server
- * that did not become leader.
- */
 export const shortExplanation: NonNullable<Presenter<TimedRaftEvent, RaftFact>["short"]> = {
   words: (language) => messagesOf(language).short,
   others(trace, language): ServerGroupFact[] {

@@ -1,7 +1,6 @@
 import type { ArrowLabel } from "../../../render/mermaid.ts";
 import type { MessageEvent } from "../../../trace/format/protocol-events.ts";
 
-/** Labels the vote requests and their replies for the sequence diagram, with the names from the Raft paper. */
 export function labelMessage({ kind, content = {} }: MessageEvent): ArrowLabel | undefined {
   const { term, asked, voteGranted } = content;
   if (kind === "RequestVote" || kind === "PreVote") return { text: `${kind}(term ${term})` };

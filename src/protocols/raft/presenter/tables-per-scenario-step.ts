@@ -30,7 +30,6 @@ interface Context {
   readonly signs: Symbols;
 }
 
-/** Renders one scenario step as tables: the candidacies in each term, their results, and the changes to the logs. */
 export function renderSection(
   { from }: Section<TimedRaftEvent>,
   trace: RaftTrace,
@@ -65,10 +64,7 @@ function stepBlocks(context: Context): Block[] {
   ];
 }
 
-/**
- * A table or paragraph to print, with the line number of the trace event that it describes. Sorting by `line` puts the
- * output in chronological order.
- */
+/** `line` is the trace line that the blocks describe. It puts the output in chronological order. */
 interface PositionedBlocks {
   readonly line: number;
   readonly blocks: readonly Block[];
@@ -89,7 +85,6 @@ function roundBlocks(round: Round, context: Context): Block[] {
   ];
 }
 
-/** Returns a note on what started a voting round: a server's election timeout, or a successful pre-vote. */
 function noteOf({ candidacies }: Round, { step, texts }: Context): string {
   const [first] = candidacies;
   if (!first) return "";
@@ -115,7 +110,6 @@ function candidacyRow(candidacy: Candidacy, context: Context): Cell[] {
   return [line(`S${event.sid}`), line(endText(end)), lines, [voteCount]];
 }
 
-/** Formats the voters' answers, with one line per distinct answer. */
 function answerLines(ballots: readonly Occurrence<RaftEventOf<"ballot">>[], texts: RaftTableMessages): CellLine[] {
   const groups = groupBy(ballots, ({ event }) => answerText(event, false, texts));
   return groups.map((group): CellLine => {
@@ -151,10 +145,6 @@ function repeatedTermsBlock(
   return { kind: "line", text: texts.likewise(pre, first, last, candidates, unanswered, run.majority) };
 }
 
-/**
- * Describes Raft vote requests that were sent in an earlier scenario step but answered only in this one. Also reports
- * any candidate that won with such late votes.
- */
 function lateLines({ step, run, texts }: Context): PositionedBlocks[] {
   const sentences = [
     ...findLateRequests(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),
@@ -163,15 +153,11 @@ function lateLines({ step, run, texts }: Context): PositionedBlocks[] {
   return sentences.map(({ text, lines }) => ({ line: lines[0] ?? 0, blocks: [{ kind: "line", text }] }));
 }
 
-/**
- * Renders a table of each server's log before and after the scenario step. A server is omitted if neither its log nor
- * its commit index changed.
- */
 function replicationBlocks({ step, texts, signs }: Context): Block[] {
   const changed = changedLogs(step);
   if (changed.length === 0) return [];
   const cells = ({ before, after }: Changed) => logCells(before, after, { texts, signs });
-  // In a large cluster, servers whose Raft logs changed in the same way share one table row.
+  // In a large cluster, servers whose logs changed in the same way share a row.
   const groups =
     changed.length > condenseThreshold
       ? groupBy(changed, (one) => JSON.stringify(cells(one)))
@@ -219,7 +205,7 @@ function logCells(before: Member, now: Member, { texts, signs }: Pick<Context, "
   ];
 }
 
-/** Formats the entries after index `from`, with one line per term, for example `9–10, term 2`. */
+/** One line per term, such as `9–10, term 2`. */
 function formatEntriesByTerm(log: Log, from: number, { texts, signs }: Pick<Context, "texts" | "signs">): Cell {
   let last = from;
   return entriesAfter(log, from).map(({ term, count }) => {
@@ -229,7 +215,6 @@ function formatEntriesByTerm(log: Log, from: number, { texts, signs }: Pick<Cont
   });
 }
 
-/** Returns a line for each leader that stepped down after learning of a higher term. */
 function stepDownLines({ step, texts }: Context): PositionedBlocks[] {
   return eventsOfType(step, "term").flatMap(({ event, line: at }) => {
     const led = step.events.some((other) => {
@@ -241,9 +226,6 @@ function stepDownLines({ step, texts }: Context): PositionedBlocks[] {
   });
 }
 
-/**
- * Describes who leads at the end of the scenario step, including old leaders that do not know that they were replaced.
- */
 function endBlocks({ step, run, texts }: Context): Block[] {
   const sentences: string[] = [];
   const [leader, ...stale] = step.leaders;

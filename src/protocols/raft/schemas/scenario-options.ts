@@ -4,10 +4,9 @@ import { type ProtocolExtension, zookeeperOnlyFields } from "../../../scenario/m
 import { expectedMessage, integer, objectSchema, optional } from "../../../scenario/schema/valibot-helpers.ts";
 import type { RaftOptions } from "../algorithm/server-state.ts";
 
-/** The default election timeout is the Raft paper's 150 to 300 ms (§9.3). The heartbeat interval is well below that. */
+/** The election timeout is the Raft paper's (§9.3). */
 const defaults: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false };
 
-/** Maximum election timeout and heartbeat interval, in ms. */
 export const maxTimeout = 60_000;
 const timeout = integer(1, maxTimeout, "milliseconds");
 const range = v.strictTuple([timeout, timeout], expectedMessage(["latencyRange"]));
@@ -29,7 +28,6 @@ export function optionsOf(data: unknown): RaftOptions {
   return { ...defaults, ...(data as Partial<RaftOptions> | undefined) };
 }
 
-/** Raft's scenario options, and the scenario fields that Raft ignores. */
 export const raftExtension: ProtocolExtension<RaftOptions> = {
   schema,
   options: (data) => {

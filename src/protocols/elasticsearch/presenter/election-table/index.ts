@@ -10,9 +10,6 @@ import { mastersWithFollowersAt } from "../../explain/two-masters-at-once.ts";
 import { messagesOf } from "../../translations.ts";
 import { buildAttemptRows, describeChoice } from "./rows.ts";
 
-/**
- * Renders Elasticsearch's election table, with one row per election attempt, followed by the reasons for the result.
- */
 export function renderZenElectionTable(trace: ZenTrace, options: ElectionTableOptions): Block[] {
   const words = messagesOf(options.language).electionTable;
   const eligible = countEligibleNodes(trace);
@@ -43,10 +40,6 @@ export function renderZenElectionTable(trace: ZenTrace, options: ElectionTableOp
   });
 }
 
-/**
- * Returns the sentences below the election table, such as why a master was chosen. Each election rule is stated only
- * once.
- */
 function renderReasons(
   trace: ZenTrace,
   shownSteps: ReadonlySet<number>,

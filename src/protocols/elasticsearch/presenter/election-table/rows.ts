@@ -6,18 +6,12 @@ import type { PingRoundEvent } from "../../algorithm/events.ts";
 import type { ZenElectionTableMessages } from "../../election-table.en.ts";
 import { listZenEvents, type ZenTrace } from "../../explain/events-to-explanation-entries.ts";
 
-/**
- * Each Elasticsearch node chooses a master on its own timer. Choices that are less than this many ms apart count as one
- * election attempt, and share one row in the election table.
- */
+/** Each node chooses on its own timer. Choices that are less than this far apart count as one attempt. */
 const sameAttemptMs = 1_000;
 
 type Ping = Occurrence<PingRoundEvent & { readonly t: number }>;
 
-/**
- * Builds one election table row per election attempt, showing which master each node chose. Consecutive identical
- * attempts are merged.
- */
+/** One row per attempt. Consecutive identical attempts share a row. */
 export function buildAttemptRows(
   trace: ZenTrace,
   range: Range,
@@ -27,7 +21,7 @@ export function buildAttemptRows(
 ): ProtocolRow[] {
   const attempts: Ping[][] = [];
   for (const one of listZenEvents(trace, range)) {
-    // Skip the pings that found an existing Elasticsearch master, because joining a master is not an election attempt.
+    // Joining an existing master is not an election attempt.
     if (one.event.type !== "pinged" || one.event.why === "named") continue;
     const ping = one as Ping;
     const last = attempts.at(-1);

@@ -15,7 +15,6 @@ import {
 import { messagesOf } from "../../translations.ts";
 import { buildTermRows } from "./rows.ts";
 
-/** Renders Raft's election table, with one row per term, followed by the reasons for the result. */
 export function renderRaftElectionTable(trace: RaftTrace, options: ElectionTableOptions): Block[] {
   return renderProtocolElectionTable(
     trace,
@@ -62,10 +61,6 @@ function createElectionTableExtension(
   };
 }
 
-/**
- * Renders the sentences below the election table. They explain the result of each term, and what happened to log
- * entries. Each Raft rule is stated only once.
- */
 function renderReasons(
   trace: RaftTrace,
   steps: ReadonlySet<number>,

@@ -11,13 +11,10 @@ interface Context {
   readonly check: string;
 }
 
-/** If failed Raft terms need more table rows than this, all but the first are merged into one row. */
+/** If failed terms need more rows than this, all but the first share one row. */
 const maxFailedRows = 3;
 
-/**
- * Builds one row of the election table per Raft term, showing the candidates and the votes. Consecutive identical terms
- * share a row.
- */
+/** One row per term. Consecutive identical terms share a row. */
 export function buildTermRows(step: Step, context: Context): ProtocolRow[] {
   const { shown, likewise, rest } = roundsOf(step, context.run);
   const equalRounds: Round[][] = [];
@@ -45,10 +42,7 @@ function labelOf(rounds: readonly Round[], words: RaftElectionTableMessages): st
   return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
 }
 
-/**
- * Summarizes the answers and the result of one Raft voting round as a string. Rounds with equal strings can share a row
- * in the printed election table.
- */
+/** Rounds with the same key can share a row. */
 function rowKeyOf(round: Round, { run, words }: Context): string {
   const { cells, most, wins } = answersOf([round], run, words);
   const sorted = [...cells].sort(([a], [b]) => a - b).map(([sid, { text }]) => `${sid} ${text}`);
@@ -67,7 +61,6 @@ function rowOf(rounds: readonly Round[], step: Step, { run, words, check }: Cont
   };
 }
 
-/** Returns the trace line at which a candidate's election timeout expired. */
 function timeoutLineOf({ event, line }: Candidacy, { events }: Step): number {
   const state = events.findLast((one) => one.line < line && one.event.type === "state" && one.event.sid === event.sid);
   return state?.event.t === event.t ? state.line : line;
@@ -86,7 +79,7 @@ function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: RaftE
   };
 }
 
-/** Writes each Raft voter's answer to one candidate into a table row. A refusal never overwrites a granted vote. */
+/** A refusal never overwrites a granted vote. */
 function addAnswerCells(
   { event, ballots }: Candidacy,
   cells: Map<number, ElectionTableCell>,
