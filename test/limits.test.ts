@@ -20,7 +20,7 @@ import { maxLineBytes } from "../src/logs/read/line-scanner.ts";
 import { maxReversedBytes } from "../src/logs/repair/repair-log.ts";
 import { readAheadPerLog, totalReadAhead } from "../src/logs/timeline/merge-logs.ts";
 import { maxNameLength, maxPartitions } from "../src/protocols/kafka-controller/schemas/scenario-options.ts";
-import { maxTimeout } from "../src/protocols/raft/schemas/scenario-options.ts";
+import { maxTimeout } from "../src/protocols/raft/options.ts";
 import { maxProseLength, maxSentenceLength } from "../src/scenario/importers/prose/split-sentences.ts";
 import { maxFacts, maxProseServers } from "../src/scenario/importers/prose/to-flags.ts";
 import { maxLength as maxServerList } from "../src/scenario/importers/server-list/parse-server-list.ts";

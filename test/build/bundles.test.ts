@@ -35,7 +35,7 @@ test.each([
   ["src/scenario/importers/choose-importer.ts", ["importers"]],
   ["node_modules/yaml/", ["importers"]],
   ["virtual:page", ["page-files"]],
-  ["src/protocols/raft/algorithm/handle-server-event.ts", ["protocols"]],
+  ["src/protocols/raft/protocol.ts", ["protocols"]],
   ["src/cli/usage/help.zh-CN.ts", ["zh-CN", "zh-TW"]],
   ["src/zookeeper/views/explain-short/messages.zh-CN.ts", ["zh-CN", "zh-TW"]],
   ["src/protocols/raft/messages.zh-CN.ts", ["zh-CN", "zh-TW"]],

@@ -1,6 +1,6 @@
 import { createMessageLookup, type Language } from "../../messages/languages.ts";
 import type { FactMessages } from "../presenter.ts";
-import type { ZenFact } from "./explain/explanation-types.ts";
+import type { ZenFact } from "./facts.ts";
 import * as en from "./messages.en.ts";
 import * as zhCN from "./messages.zh-CN.ts";
 

@@ -1,5 +1,5 @@
 /** Checks the invariants of an Elasticsearch trace from its events alone, without using the protocol's code. */
-import type { ZenTrace } from "../../../src/protocols/elasticsearch/explain/events-to-explanation-entries.ts";
+import type { ZenTrace } from "../../../src/protocols/elasticsearch/facts.ts";
 
 type Fields = Record<string, unknown>;
 

@@ -3,11 +3,10 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { eventSchemas } from "../../../src/app/protocols/event-schemas.ts";
 import { languages } from "../../../src/messages/languages.ts";
-import { texts as electionTable } from "../../../src/protocols/elasticsearch/election-table.en.ts";
-import { explain, minimumMasterNodesOf } from "../../../src/protocols/elasticsearch/explain/explain-election.ts";
-import type { ZenFact } from "../../../src/protocols/elasticsearch/explain/explanation-types.ts";
-import { summarize } from "../../../src/protocols/elasticsearch/explain/summary-for-comparison.ts";
-import { renderSection } from "../../../src/protocols/elasticsearch/presenter/tables-per-scenario-step.ts";
+import { explain, minimumMasterNodesOf, summarize } from "../../../src/protocols/elasticsearch/explain.ts";
+import type { ZenFact } from "../../../src/protocols/elasticsearch/facts.ts";
+import { texts } from "../../../src/protocols/elasticsearch/messages.en.ts";
+import { renderSection } from "../../../src/protocols/elasticsearch/tables.ts";
 import { fullMessagesOf } from "../../../src/protocols/elasticsearch/translations.ts";
 import { encodeLine } from "../../../src/trace/format/encode-as-ndjson.ts";
 import { readTraceInBatches } from "../../../src/trace/read/read-trace.ts";
@@ -180,7 +179,8 @@ test("the explanation of a node that needs no other node uses the singular", asy
 
 test("the lowest id is not given as the only reason if the master also has a newer cluster state", () => {
   const round = { kind: "round", sids: [1, 2], sees: [1, 2], chosen: 1, why: "first", need: 2 };
-  const reason = (versions: number[]) => electionTable.reasons.round?.({ ...round, versions } as never, () => true);
+  const reason = (versions: number[]) =>
+    texts.electionTable.reasons.round?.({ ...round, versions } as never, () => true);
   expect(reason([5, 4])).toContain("both the newest cluster state (version 5) and the lowest id");
   expect(reason([5, 5])).toContain("because it has the lowest id");
 });

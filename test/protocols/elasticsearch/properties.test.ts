@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario.ts";
-import type { ZenOptions } from "../../../src/protocols/elasticsearch/algorithm/options.ts";
+import type { ZenOptions } from "../../../src/protocols/elasticsearch/options.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { property, runs } from "../../property-runs.ts";
 import { clusters } from "./arbitrary.ts";

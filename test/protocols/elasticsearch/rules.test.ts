@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { chooseMaster, rankCandidates } from "../../../src/protocols/elasticsearch/algorithm/rank-master-candidates.ts";
+import { chooseMaster, rankCandidates } from "../../../src/protocols/elasticsearch/election.ts";
 import { problemsOf, read } from "../../scenario/helpers.ts";
 import { eventsOfType, findEligibleNodes, simulateScenario } from "./run.ts";
 

@@ -1,9 +1,9 @@
 /** Helpers that simulate Elasticsearch's Zen discovery and return its trace events. */
 
 import { resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario.ts";
-import { zen } from "../../../src/protocols/elasticsearch/algorithm/protocol-definition.ts";
-import type { ZenTrace } from "../../../src/protocols/elasticsearch/explain/events-to-explanation-entries.ts";
-import type { elasticsearchExtension } from "../../../src/protocols/elasticsearch/schemas/scenario-options.ts";
+import type { ZenTrace } from "../../../src/protocols/elasticsearch/facts.ts";
+import type { elasticsearchExtension } from "../../../src/protocols/elasticsearch/options.ts";
+import { zen } from "../../../src/protocols/elasticsearch/protocol.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { onPingResponse } from "../../../src/protocols/elasticsearch/algorithm/discover-nodes-by-ping.ts";
-import type { Node } from "../../../src/protocols/elasticsearch/algorithm/node-state.ts";
-import { zen } from "../../../src/protocols/elasticsearch/algorithm/protocol-definition.ts";
+import type { Node } from "../../../src/protocols/elasticsearch/model.ts";
+import { onPingResponse } from "../../../src/protocols/elasticsearch/pings.ts";
+import { zen } from "../../../src/protocols/elasticsearch/protocol.ts";
 import { run, runAndGetErrors } from "../../cli/fake-io.ts";
 import { simulateScenario } from "./run.ts";
 

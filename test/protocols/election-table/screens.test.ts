@@ -5,8 +5,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { elasticsearch } from "../../../src/protocols/elasticsearch/index.ts";
-import { protocol as raft } from "../../../src/protocols/raft/algorithm/protocol-definition.ts";
 import { presenter as raftTelling } from "../../../src/protocols/raft/index.ts";
+import { protocol as raft } from "../../../src/protocols/raft/protocol.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";

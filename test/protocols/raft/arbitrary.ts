@@ -3,7 +3,7 @@
  * entry.
  */
 import fc from "fast-check";
-import type { RaftOptions } from "../../../src/protocols/raft/algorithm/server-state.ts";
+import type { RaftOptions } from "../../../src/protocols/raft/model.ts";
 import type { Action, Cluster, Server, Step } from "../../../src/scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultTiming } from "../../../src/scenario/model/defaults.ts";
 

@@ -3,11 +3,11 @@
  * (§9.6).
  */
 import { describe, expect, test } from "vitest";
-import type { RaftEvent } from "../../../src/protocols/raft/algorithm/events.ts";
-import { step } from "../../../src/protocols/raft/algorithm/handle-server-event.ts";
-import { createInitialServers } from "../../../src/protocols/raft/algorithm/initial-state.ts";
-import type { RaftMessage } from "../../../src/protocols/raft/algorithm/network-messages.ts";
-import { crash, type RaftOptions, type Server } from "../../../src/protocols/raft/algorithm/server-state.ts";
+import type { RaftEvent } from "../../../src/protocols/raft/events.ts";
+import { createInitialServers } from "../../../src/protocols/raft/initial-state.ts";
+import type { RaftMessage } from "../../../src/protocols/raft/model.ts";
+import { crash, type RaftOptions, type Server } from "../../../src/protocols/raft/model.ts";
+import { step } from "../../../src/protocols/raft/protocol.ts";
 import type { Effect, Ensemble, Input } from "../../../src/simulation/protocol-runner/protocol.ts";
 
 const options: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false };

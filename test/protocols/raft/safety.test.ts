@@ -4,7 +4,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { protocol } from "../../../src/protocols/raft/algorithm/protocol-definition.ts";
+import { protocol } from "../../../src/protocols/raft/protocol.ts";
 import { defaultNetwork, defaultTiming } from "../../../src/scenario/model/defaults.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { property, runs } from "../../property-runs.ts";

@@ -1,0 +1,187 @@
+import { serverCell } from "../../messages/format-server-lists.ts";
+import type { Language } from "../../messages/languages.ts";
+import type { Block, Cell, CellLine } from "../../render/document.ts";
+import type { ElectionTableCell } from "../../render/election-table/table.ts";
+import type { Symbols } from "../../render/style.ts";
+import type { Occurrence } from "../../trace/leaderships.ts";
+import { groupBy } from "../../trace/lists.ts";
+import { type Range, viewOf } from "../../trace/trace-view.ts";
+import { renderProtocolElectionTable } from "../election-table.ts";
+import type { ElectionTableOptions, Section } from "../presenter.ts";
+import type { ProtocolRow } from "../step-rows.ts";
+import type { PingRoundEvent, ZenEvent } from "./events.ts";
+import {
+  countEligibleNodes,
+  explain,
+  isDecidedByStateVersion,
+  mastersWithFollowersAt,
+  minimumMasterNodesOf,
+  ordersByStateVersion,
+} from "./explain.ts";
+import {
+  collectFacts,
+  listZenEvents,
+  type RoundFact,
+  type ZenFact,
+  type ZenStatement,
+  type ZenTrace,
+} from "./facts.ts";
+import type { Messages } from "./messages.en.ts";
+import { fullMessagesOf, messagesOf, type ZenFactFormatter } from "./translations.ts";
+
+type Texts = Messages["electionTable"];
+
+export function renderSection(
+  section: Section<ZenEvent & { readonly t: number }>,
+  trace: ZenTrace,
+  language: Language,
+  signs: Symbols,
+): Block[] {
+  const words = fullMessagesOf(language);
+  const statements = collectFacts(trace, section);
+  const before = statements.filter(({ fact }) => introductoryKinds.has(fact.kind)).map(({ fact }) => words.say(fact));
+  const rounds = statements.flatMap(({ fact, lines }) => (fact.kind === "round" ? [{ fact, lines }] : []));
+  const head = words.columns;
+  const rows = rounds.map(({ fact, lines }): Cell[] => [
+    [{ text: serverCell(fact.sids) }],
+    [{ text: formatCandidates(fact, trace) }],
+    [{ text: words.enough(fact.sees.length, fact.need), ...(fact.sees.length < fact.need && { tone: "lost" }) }],
+    [{ text: words.chooses(fact) }],
+    outcomeCell(trace, fact, lines, section, words, signs),
+  ]);
+  const sides = mastersWithFollowersAt(trace, section.to);
+  const tone = sides.length === 1 ? "strong" : "bad";
+  return [
+    ...before.map((text): Block => ({ kind: "line", text })),
+    ...(rows.length > 0 ? [{ kind: "table", table: { head, rows, flexible: 4 } } as const] : []),
+    { kind: "line", text: words.say({ kind: "sides", sides }), tone },
+  ];
+}
+
+const introductoryKinds: ReadonlySet<ZenFact["kind"]> = new Set(["lost", "removed", "stepped-down", "another-master"]);
+
+/** Versions are shown only if they affected the ranking, as in `S2 (v5),S1 (v4)`. */
+function formatCandidates({ sees, versions }: RoundFact, trace: ZenTrace): string {
+  if (!isDecidedByStateVersion(trace, versions)) return serverCell(sees);
+  return sees.map((sid, at) => `S${sid} (v${versions[at]})`).join(",");
+}
+
+function outcomeCell(
+  trace: ZenTrace,
+  { sids, times }: RoundFact,
+  lines: ZenStatement["lines"],
+  range: Range,
+  words: ZenFactFormatter,
+  signs: Symbols,
+): Cell {
+  const nodeEvents = listZenEvents(trace, range).flatMap(({ event, line }) =>
+    "sid" in event ? [{ event, line }] : [],
+  );
+  const next = (sid: number) => {
+    const last = nodeEvents.findLast(({ event, line }) => event.sid === sid && lines.includes(line))?.line ?? 0;
+    return nodeEvents.find(({ event, line }) => line > last && event.sid === sid && roundOutcomeTypes.has(event.type))
+      ?.event;
+  };
+  const groups = groupBy(sids, (sid) => words.came(next(sid), 1));
+  const repeatPrefix = times > 1 ? `${words.times(times)} ${signs.dot} ` : "";
+  return groups.map(([first, ...rest]): CellLine => {
+    const text = words.came(next(first), rest.length + 1);
+    return {
+      text: repeatPrefix + (groups.length === 1 ? text : words.each(serverCell([first, ...rest]), text)),
+    };
+  });
+}
+
+const roundOutcomeTypes: ReadonlySet<string> = new Set(["state", "again", "pinged"]);
+
+export function renderZenElectionTable(trace: ZenTrace, options: ElectionTableOptions): Block[] {
+  const words = messagesOf(options.language).electionTable;
+  const eligible = countEligibleNodes(trace);
+  const view = viewOf(trace);
+  const initialCells = trace.header.cluster.servers.map(({ sid }): [number, { looks: string }] => [
+    sid,
+    { looks: words.pings },
+  ]);
+  const looking = view.trackPerServer(new Map(initialCells), (event) => {
+    if (event.type === "state") return { looks: words.pings };
+    return event.type === "pinged" ? { looks: describeChoice(event, words) } : undefined;
+  });
+  const sidesByIndex = new Map<number, ReturnType<typeof mastersWithFollowersAt>>();
+  return renderProtocolElectionTable(trace, options, {
+    leaderTitle: "master",
+    above: [words.needed(eligible, minimumMasterNodesOf(trace), ordersByStateVersion(trace))],
+    counts: words.seen,
+    cell(sid, { state }, index) {
+      if (state === "LEADING") return { text: words.master, tone: "leads" };
+      if (state === "LOOKING") return { text: looking.of(sid, index)?.looks ?? words.pings };
+      const sides = sidesByIndex.get(index) ?? mastersWithFollowersAt(trace, index);
+      sidesByIndex.set(index, sides);
+      const own = sides.find(({ nodes }) => nodes.includes(sid));
+      return own && sides.length > 1 ? { text: words.followsWhom(own.master) } : { text: words.follows };
+    },
+    rows: (segment) => buildAttemptRows(trace, segment, eligible, words, options.signs.check),
+    below: (segments) => renderReasons(trace, new Set(segments.map(({ number }) => number)), words),
+  });
+}
+
+function renderReasons(trace: ZenTrace, shownSteps: ReadonlySet<number>, { reasons: say }: Texts): Block[] {
+  const statedRules = new Set<string>();
+  const isNew = (rule: string) => !statedRules.has(rule) && statedRules.add(rule).has(rule);
+  const { steps } = viewOf(trace);
+  const parts = explain(trace).parts.filter((_, at) => at >= steps.length || shownSteps.has(at + 1));
+  const texts = parts.flatMap((part) => part.told.flatMap(({ fact }) => say[fact.kind]?.(fact as never, isNew) ?? []));
+  return texts.map((text): Block => ({ kind: "line", text }));
+}
+
+/** Each node chooses on its own timer. Choices that are less than this far apart count as one attempt. */
+const sameAttemptMs = 1_000;
+
+type Ping = Occurrence<PingRoundEvent & { readonly t: number }>;
+
+/** One row per attempt. Consecutive identical attempts share a row. */
+function buildAttemptRows(trace: ZenTrace, range: Range, eligible: number, words: Texts, check: string): ProtocolRow[] {
+  const attempts: Ping[][] = [];
+  for (const one of listZenEvents(trace, range)) {
+    // Joining an existing master is not an election attempt.
+    if (one.event.type !== "pinged" || one.event.why === "named") continue;
+    const ping = one as Ping;
+    const last = attempts.at(-1);
+    const isSame =
+      last &&
+      ping.event.t - (last[0]?.event.t ?? 0) < sameAttemptMs &&
+      last.every(({ event }) => event.sid !== ping.event.sid);
+    if (isSame) last.push(ping);
+    else attempts.push([ping]);
+  }
+  const rows: (ProtocolRow & { readonly looks: string; readonly first: number })[] = [];
+  attempts.forEach((pings, at) => {
+    const row = rowOf(pings, at + 1, eligible, words, check);
+    const before = rows.at(-1);
+    if (before?.looks !== row.looks) rows.push(row);
+    else rows[rows.length - 1] = { ...before, label: words.attempts(before.first, at + 1) };
+  });
+  return rows;
+}
+
+function describeChoice({ chosen }: Pick<PingRoundEvent, "chosen">, words: Texts): string {
+  return chosen === null ? words.nobody : words.chooses(chosen);
+}
+
+function rowOf(pings: readonly Ping[], number: number, eligible: number, words: Texts, check: string) {
+  const cells = new Map(
+    pings.map(({ event }): [number, ElectionTableCell] => {
+      return [event.sid, { text: describeChoice(event, words) }];
+    }),
+  );
+  const maxNodesSeen = Math.max(...pings.map(({ event }) => event.sees.length));
+  const decides = pings.some(({ event }) => event.sees.length >= event.need);
+  return {
+    index: pings[0]?.index ?? 0,
+    label: words.attempts(number, number),
+    cells,
+    count: words.count(maxNodesSeen, eligible, decides ? check : undefined),
+    decides,
+    first: number,
+    looks: JSON.stringify([[...cells].sort(([a], [b]) => a - b), maxNodesSeen]),
+  };
+}

@@ -1,0 +1,161 @@
+import type { Block } from "../../render/document.ts";
+import type { ElectionTableCell } from "../../render/election-table/table.ts";
+import { maxOf, minOf } from "../../trace/lists.ts";
+import { viewOf } from "../../trace/trace-view.ts";
+import type { ServerStatus } from "../../trace/trackers/server-status.ts";
+import { renderProtocolElectionTable } from "../election-table.ts";
+import { defaultLeaderTitle, type ElectionTableOptions } from "../presenter.ts";
+import type { ElectionTableExtension, ProtocolRow } from "../step-rows.ts";
+import { explain } from "./explain.ts";
+import type { Messages } from "./messages.en.ts";
+import {
+  analyzeRun,
+  type Candidacy,
+  initialMembers,
+  type RaftRun,
+  type RaftTrace,
+  type Round,
+  roundsOf,
+  type Step,
+  type TimedRaftEvent,
+  votesOf,
+} from "./run.ts";
+import { messagesOf } from "./translations.ts";
+
+type Texts = Messages["electionTable"];
+
+export function renderRaftElectionTable(trace: RaftTrace, options: ElectionTableOptions): Block[] {
+  return renderProtocolElectionTable(
+    trace,
+    options,
+    createElectionTableExtension(trace, messagesOf(options.language).electionTable, options),
+  );
+}
+
+function createElectionTableExtension(
+  trace: RaftTrace,
+  words: Texts,
+  { language, signs }: ElectionTableOptions,
+): ElectionTableExtension<TimedRaftEvent> {
+  const run = analyzeRun(trace);
+  const view = viewOf(trace);
+  const before = initialMembers(trace);
+  const asking = view.trackPerServer(new Map([...before.keys()].map((sid) => [sid, { pre: false }])), (event) => {
+    return event.type === "candidate" ? { pre: event.pre } : undefined;
+  });
+  const reachesLeader = ({ reaches }: ServerStatus, index: number) =>
+    view.leadersAt(index).some(({ sid }) => !reaches || reaches.includes(sid));
+  const usesPreVote = run.steps.some(({ candidacies }) => candidacies.some(({ event }) => event.pre));
+  const [first] = view.leaderships;
+  const firstTerm = first?.term ?? before.get(first?.sid ?? 0)?.term ?? 1;
+  return {
+    leaderTitle: defaultLeaderTitle(language),
+    above: [
+      words.needed(run.voters.length, run.majority, firstTerm),
+      words.rule,
+      ...(usesPreVote ? [words.preVote] : []),
+    ],
+    counts: words.votes,
+    cell(sid, status, index) {
+      const { state, term = before.get(sid)?.term ?? 0 } = status;
+      if (state === "LEADING") return { text: words.leads(term), tone: "leads" };
+      if (state === "LOOKING") return { text: asking.of(sid, index)?.pre ? words.asks : words.stands };
+      return status.isCutOff || reachesLeader(status, index) ? undefined : { text: words.waits };
+    },
+    rows({ from }) {
+      const step = run.steps.find((one) => one.from === from);
+      return step ? buildTermRows(step, { run, words, check: signs.check }) : [];
+    },
+    below: (segments) => renderReasons(trace, new Set(segments.map(({ number }) => number)), words),
+  };
+}
+
+function renderReasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: Texts): Block[] {
+  const statedRules = new Set<string>();
+  const isNew = (rule: string) => !statedRules.has(rule) && statedRules.add(rule).has(rule);
+  const parts = explain(trace).parts.filter((_, at) => steps.has(at + 1));
+  const texts = parts.flatMap((part) => part.told.flatMap(({ fact }) => say[fact.kind]?.(fact as never, isNew) ?? []));
+  return texts.map((text): Block => ({ kind: "line", text }));
+}
+
+interface Context {
+  readonly run: RaftRun;
+  readonly words: Texts;
+  readonly check: string;
+}
+
+/** If failed terms need more rows than this, all but the first share one row. */
+const maxFailedRows = 3;
+
+/** One row per term. Consecutive identical terms share a row. */
+function buildTermRows(step: Step, context: Context): ProtocolRow[] {
+  const { shown, likewise, rest } = roundsOf(step, context.run);
+  const equalRounds: Round[][] = [];
+  let previousRowKey: string | undefined;
+  for (const round of [...shown, ...(likewise?.rounds ?? []), ...rest]) {
+    const rowKey = rowKeyOf(round, context);
+    if (rowKey === previousRowKey) equalRounds.at(-1)?.push(round);
+    else equalRounds.push([round]);
+    previousRowKey = rowKey;
+  }
+  const won = equalRounds.findIndex((rounds) => rounds.some(isWon));
+  const failedCount = won < 0 ? equalRounds.length : won;
+  const [first = [], ...more] = equalRounds.slice(0, failedCount);
+  const groups = failedCount > maxFailedRows ? [first, more.flat(), ...equalRounds.slice(failedCount)] : equalRounds;
+  return groups.map((rounds) => rowOf(rounds, step, context));
+}
+
+function isWon({ candidacies }: Round): boolean {
+  return candidacies.some(({ won }) => won);
+}
+
+function labelOf(rounds: readonly Round[], words: Texts): string {
+  const terms = rounds.map(({ term }) => term);
+  const [first, last] = [minOf(terms), maxOf(terms)];
+  return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
+}
+
+/** Rounds with the same key can share a row. */
+function rowKeyOf(round: Round, { run, words }: Context): string {
+  const { cells, most, wins } = answersOf([round], run, words);
+  const sorted = [...cells].sort(([a], [b]) => a - b).map(([sid, { text }]) => `${sid} ${text}`);
+  return `${sorted.join()} ${most} ${wins}`;
+}
+
+function rowOf(rounds: readonly Round[], step: Step, { run, words, check }: Context): ProtocolRow {
+  const { cells, most, wins } = answersOf(rounds, run, words);
+  const first = rounds[0]?.candidacies[0];
+  return {
+    index: (first ? timeoutLineOf(first, step) : 2) - 2,
+    label: labelOf(rounds, words),
+    cells,
+    count: words.count(most, run.voters.length, wins ? check : undefined),
+    decides: wins,
+  };
+}
+
+function timeoutLineOf({ event, line }: Candidacy, { events }: Step): number {
+  const state = events.findLast((one) => one.line < line && one.event.type === "state" && one.event.sid === event.sid);
+  return state?.event.t === event.t ? state.line : line;
+}
+
+function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: Texts) {
+  const candidacies = rounds.flatMap((round) => round.candidacies);
+  const cells = new Map<number, ElectionTableCell>();
+  for (const candidacy of candidacies) addAnswerCells(candidacy, cells, words);
+  for (const { event } of candidacies) cells.set(event.sid, { text: event.pre ? words.asks : words.stands });
+  const maxVotes = maxOf(candidacies.map((one) => (one.won?.event.votes ?? votesOf(one)).length));
+  return {
+    cells,
+    most: maxVotes,
+    wins: candidacies.some(({ won, event }) => won || (event.pre && maxVotes >= majority)),
+  };
+}
+
+/** A refusal never overwrites a granted vote. */
+function addAnswerCells({ event, ballots }: Candidacy, cells: Map<number, ElectionTableCell>, words: Texts): void {
+  for (const { event: ballot } of ballots) {
+    if (ballot.granted) cells.set(ballot.sid, { text: event.pre ? words.would : words.votesFor(event.sid) });
+    else if (!cells.has(ballot.sid)) cells.set(ballot.sid, { text: words.refuses });
+  }
+}

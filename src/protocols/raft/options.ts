@@ -1,0 +1,42 @@
+import * as v from "valibot";
+import { InputError } from "../../errors/input-error.ts";
+import { type ProtocolExtension, zookeeperOnlyFields } from "../../scenario/model/protocol-specific-fields.ts";
+import { expectedMessage, integer, objectSchema, optional } from "../../scenario/schema/valibot-helpers.ts";
+import type { RaftOptions } from "./model.ts";
+
+/** The election timeout is the Raft paper's (§9.3). */
+const defaults: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false };
+
+export const maxTimeout = 60_000;
+const timeout = integer(1, maxTimeout, "milliseconds");
+const range = v.strictTuple([timeout, timeout], expectedMessage(["latencyRange"]));
+const yesOrNo = v.boolean(expectedMessage(["either", "true", "false"]));
+
+const schema = objectSchema(["objectSuchAs", "{ electionTimeout: [150, 300], heartbeat: 50, preVote: false }"], {
+  electionTimeout: optional(
+    range,
+    "Each election timeout is chosen at random from this range, in ms; default [150, 300]",
+  ),
+  heartbeat: optional(timeout, "Interval between a leader's heartbeats, in ms; default 50"),
+  preVote: optional(
+    yesOrNo,
+    "Whether a server checks that it could win before it starts a term, as etcd does by default since 3.5; default false, as in the paper",
+  ),
+});
+
+export function optionsOf(data: unknown): RaftOptions {
+  return { ...defaults, ...(data as Partial<RaftOptions> | undefined) };
+}
+
+export const raftExtension: ProtocolExtension<RaftOptions> = {
+  schema,
+  options: (data) => {
+    const options = optionsOf(data);
+    const [min, max] = options.electionTimeout;
+    if (min > max) throw new InputError([{ path: "raft.electionTimeout", fault: ["latencyReversed", min, max] }]);
+    const { heartbeat } = options;
+    if (heartbeat >= min) throw new InputError([{ path: "raft.heartbeat", fault: ["slowHeartbeat", heartbeat, min] }]);
+    return options;
+  },
+  ignores: zookeeperOnlyFields,
+};

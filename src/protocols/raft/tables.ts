@@ -1,0 +1,259 @@
+import { serverCell } from "../../messages/format-server-lists.ts";
+import type { Language } from "../../messages/languages.ts";
+import type { Block, Cell, CellLine, Table } from "../../render/document.ts";
+import type { Symbols } from "../../render/style.ts";
+import { condenseThreshold } from "../../trace/cluster/servers.ts";
+import type { Occurrence } from "../../trace/leaderships.ts";
+import { groupBy } from "../../trace/lists.ts";
+import type { Section } from "../presenter.ts";
+import { commonPrefixLength, type End, endOf, entriesAfter, type Log } from "./log.ts";
+import type { Messages } from "./messages.en.ts";
+import {
+  analyzeRun,
+  type Candidacy,
+  eventsOfType,
+  type Member,
+  type RaftEventOf,
+  type RaftRun,
+  type RaftTrace,
+  type RepeatedFailedTerms,
+  type Round,
+  roundsOf,
+  type Step,
+  sortBySid,
+  type TimedRaftEvent,
+  votesOf,
+} from "./run.ts";
+import { messagesOf } from "./translations.ts";
+import { buildLateWinFacts, findLateRequests } from "./vote-facts.ts";
+
+type Texts = Messages["tables"];
+
+interface Context {
+  readonly step: Step;
+  readonly run: RaftRun;
+  readonly texts: Texts;
+  readonly signs: Symbols;
+}
+
+export function renderSection(
+  { from }: Section<TimedRaftEvent>,
+  trace: RaftTrace,
+  language: Language,
+  signs: Symbols,
+): Block[] {
+  const run = analyzeRun(trace);
+  const step = run.steps.find((one) => one.from === from);
+  return step ? stepBlocks({ step, run, texts: messagesOf(language).tables, signs }) : [];
+}
+
+function stepBlocks(context: Context): Block[] {
+  const { step, run, texts } = context;
+  const { shown, likewise, rest } = roundsOf(step, run);
+  const rounds = (list: readonly Round[]): PositionedBlocks[] =>
+    list.map((round) => ({ line: round.candidacies[0]?.line ?? 0, blocks: roundBlocks(round, context) }));
+  const positioned = [
+    ...rounds(shown),
+    ...(likewise ? [{ line: likewise.lines[0] ?? 0, blocks: [repeatedTermsBlock(likewise, context)] }] : []),
+    ...rounds(rest),
+    ...stepDownLines(context),
+    ...lateLines(context),
+  ];
+  positioned.sort((a, b) => a.line - b.line);
+  const first = run.steps.find((one) => one.candidacies.length > 0 || changedLogs(one).length > 0);
+  const legend: Block[] = step === first ? [{ kind: "line", text: texts.legend, tone: "quiet" }] : [];
+  return [
+    ...legend,
+    ...positioned.flatMap(({ blocks }) => blocks),
+    ...replicationBlocks(context),
+    ...endBlocks(context),
+  ];
+}
+
+/** `line` is the trace line that the blocks describe. It puts the output in chronological order. */
+interface PositionedBlocks {
+  readonly line: number;
+  readonly blocks: readonly Block[];
+}
+
+function roundBlocks(round: Round, context: Context): Block[] {
+  const { texts } = context;
+  const { columns } = texts;
+  const text = round.pre ? texts.before(round.term) : texts.term(round.term);
+  const table: Table = {
+    head: [columns.candidate, columns.log, columns.answers, columns.votes],
+    rows: round.candidacies.map((candidacy) => candidacyRow(candidacy, context)),
+    flexible: 2,
+  };
+  return [
+    { kind: "subheading", text, note: noteOf(round, context) },
+    { kind: "table", table },
+  ];
+}
+
+function noteOf({ candidacies }: Round, { step, texts }: Context): string {
+  const [first] = candidacies;
+  if (!first) return "";
+  const { sid, t, cause } = first.event;
+  if (cause === "pre-vote") return texts.encouraged(sid);
+  const ms = t - step.t;
+  return step.candidacies[0] === first ? texts.firstTimeout(sid, ms) : texts.timeout(sid, ms);
+}
+
+function candidacyRow(candidacy: Candidacy, context: Context): Cell[] {
+  const { run, texts, signs } = context;
+  const { event, end, ballots, won } = candidacy;
+  const answered = new Set(ballots.map((ballot) => ballot.event.sid));
+  const silent = run.voters.filter((sid) => sid !== event.sid && !answered.has(sid));
+  const lines = answerLines(sortBySid(ballots), texts);
+  if (silent.length > 0) lines.push({ text: texts.said(serverCell(silent), texts.silent) });
+  const votes = won?.event.votes ?? votesOf(candidacy);
+  const amount = `${serverCell(votes)} ${signs.arrow} ${texts.amount(votes.length, run.voters.length)}`;
+  const verdict = won ? texts.leads : event.pre && votes.length >= run.majority ? texts.majority : undefined;
+  const voteCount: CellLine = verdict
+    ? { text: `${amount} ${signs.check} ${verdict}`, tone: "quorum" }
+    : { text: amount };
+  return [line(`S${event.sid}`), line(endText(end)), lines, [voteCount]];
+}
+
+function answerLines(ballots: readonly Occurrence<RaftEventOf<"ballot">>[], texts: Texts): CellLine[] {
+  const groups = groupBy(ballots, ({ event }) => answerText(event, false, texts));
+  return groups.map((group): CellLine => {
+    const [{ event }] = group;
+    const sids = [...new Set(group.map((ballot) => ballot.event.sid))];
+    const text = texts.said(serverCell(sids), answerText(event, sids.length > 1, texts));
+    return { text, tone: event.granted ? "won" : "lost" };
+  });
+}
+
+function answerText(ballot: RaftEventOf<"ballot">, isPlural: boolean, texts: Texts): string {
+  const { sid, why, pre, voterTerm, votedFor, leader } = ballot;
+  const voterLogEnd = endText({ term: ballot.lastLogTerm, index: ballot.lastLogIndex });
+  const candidateLogEnd = endText({ term: ballot.candidateLogTerm, index: ballot.candidateLogIndex });
+  switch (why) {
+    case "granted":
+      return texts.yes(pre);
+    case "log-behind":
+      return texts.logBehind(voterLogEnd, candidateLogEnd, isPlural);
+    case "already-voted":
+      return votedFor === undefined || votedFor === sid ? texts.votedItself(isPlural) : texts.votedFor(votedFor);
+    case "older-term":
+      return texts.olderTerm(voterTerm, isPlural);
+    case "leader-alive":
+      return leader === undefined || leader === sid ? texts.leadsItself(isPlural) : texts.leaderAlive(leader, isPlural);
+  }
+}
+
+function repeatedTermsBlock(
+  { pre, first, last, candidates, unanswered }: RepeatedFailedTerms,
+  { texts, run }: Context,
+): Block {
+  return { kind: "line", text: texts.likewise(pre, first, last, candidates, unanswered, run.majority) };
+}
+
+function lateLines({ step, run, texts }: Context): PositionedBlocks[] {
+  const sentences = [
+    ...findLateRequests(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),
+    ...buildLateWinFacts(step, run).map(({ fact, lines }) => ({ text: texts.wonLate(fact), lines })),
+  ];
+  return sentences.map(({ text, lines }) => ({ line: lines[0] ?? 0, blocks: [{ kind: "line", text }] }));
+}
+
+function replicationBlocks({ step, texts, signs }: Context): Block[] {
+  const changed = changedLogs(step);
+  if (changed.length === 0) return [];
+  const cells = ({ before, after }: Changed) => logCells(before, after, { texts, signs });
+  // In a large cluster, servers whose logs changed in the same way share a row.
+  const groups =
+    changed.length > condenseThreshold
+      ? groupBy(changed, (one) => JSON.stringify(cells(one)))
+      : changed.map((one) => [one]);
+  const rows = groups.flatMap((group) =>
+    group.slice(0, 1).map((first) => [line(serverCell(group.map(({ sid }) => sid))), ...cells(first)]),
+  );
+  const [leader] = step.leaders;
+  const { logColumns: columns } = texts;
+  const head = [columns.server, columns.had, columns.discards, columns.appends, columns.has, columns.committed];
+  return [
+    { kind: "subheading", text: texts.replication, ...(leader && { note: texts.under(leader.sid, leader.term) }) },
+    { kind: "table", table: { head, rows, flexible: 3 } },
+  ];
+}
+
+interface Changed {
+  readonly sid: number;
+  readonly before: Member;
+  readonly after: Member;
+}
+
+function changedLogs(step: Step): Changed[] {
+  return [...step.after].flatMap(([sid, after]) => {
+    const before = step.before.get(sid);
+    return before && isChanged(before, after) ? [{ sid, before, after }] : [];
+  });
+}
+
+function isChanged(before: Member, after: Member): boolean {
+  if (after.state === "DOWN") return before.log !== after.log;
+  return before.log !== after.log || before.commit !== after.commit;
+}
+
+function logCells(before: Member, now: Member, { texts, signs }: Pick<Context, "texts" | "signs">): Cell[] {
+  const shared = commonPrefixLength(before.log, now.log);
+  const entries = (log: Log) => formatEntriesByTerm(log, shared, { texts, signs });
+  const committed = before.commit === now.commit ? String(now.commit) : `${before.commit} ${signs.arrow} ${now.commit}`;
+  return [
+    line(endText(endOf(before.log))),
+    entries(before.log),
+    entries(now.log),
+    line(endText(endOf(now.log))),
+    line(committed),
+  ];
+}
+
+/** One line per term, such as `9–10, term 2`. */
+function formatEntriesByTerm(log: Log, from: number, { texts, signs }: Pick<Context, "texts" | "signs">): Cell {
+  let last = from;
+  return entriesAfter(log, from).map(({ term, count }) => {
+    const first = last + 1;
+    last += count;
+    return { text: texts.entries(first === last ? String(first) : `${first}${signs.to}${last}`, term) };
+  });
+}
+
+function stepDownLines({ step, texts }: Context): PositionedBlocks[] {
+  return eventsOfType(step, "term").flatMap(({ event, line: at }) => {
+    const led = step.events.some((other) => {
+      const { event: state } = other;
+      return state.type === "state" && state.sid === event.sid && state.from === "LEADING" && state.term === event.term;
+    });
+    const text = texts.stepsDown(event.sid, event.was, event.term);
+    return led ? [{ line: at, blocks: [{ kind: "line", text }] }] : [];
+  });
+}
+
+function endBlocks({ step, run, texts }: Context): Block[] {
+  const sentences: string[] = [];
+  const [leader, ...stale] = step.leaders;
+  const up = run.voters.filter((sid) => (step.after.get(sid)?.state ?? "DOWN") !== "DOWN");
+  const settled = step.events.findLast(({ event }) => event.type === "settled")?.event;
+  const leading = settled?.type === "settled" ? settled.leader : leader?.sid;
+  if (leader && leading === leader.sid) {
+    const follows = up.filter((sid) => sid !== leader.sid && step.after.get(sid)?.term === leader.term);
+    const followers = follows.filter((sid) => step.after.get(sid)?.state === "FOLLOWING");
+    sentences.push(texts.nowLeads(leader.sid, leader.term, followers));
+    sentences.push(...stale.map(({ sid, term }) => texts.believes(sid, term)));
+  } else {
+    sentences.push(texts.nobody(up.length, run.voters.length, run.majority));
+    sentences.push(...step.leaders.map(({ sid, term }) => texts.believes(sid, term)));
+  }
+  return sentences.map((text): Block => ({ kind: "line", text }));
+}
+
+function line(text: string): Cell {
+  return [{ text }];
+}
+
+function endText({ term, index }: End): string {
+  return `(${term}, ${index})`;
+}

@@ -1,0 +1,196 @@
+import type { Occurrence } from "../../trace/leaderships.ts";
+import { maxOf, minOf } from "../../trace/lists.ts";
+import type { Statement } from "../presenter.ts";
+import type { BallotReason } from "./events.ts";
+import type { End } from "./log.ts";
+import {
+  type Candidacy,
+  eventsOfType,
+  type RaftEventOf,
+  type RaftRun,
+  type RepeatedFailedTerms,
+  roundsOf,
+  type Step,
+  sortBySid,
+  votesOf,
+} from "./run.ts";
+
+/** The answer that one or more voters gave to a candidate. */
+export interface Answer {
+  /** The voters that gave this answer. */
+  readonly sids: readonly number[];
+  readonly why: BallotReason;
+  /** The term and index of the last entry in the voter's log. */
+  readonly end: End;
+  readonly term: number;
+  /** The term and index of the last entry in the candidate's log. */
+  readonly candidate: End;
+  readonly votedFor: number | undefined;
+  readonly leader: number | undefined;
+}
+
+export type VoteFact =
+  | {
+      readonly kind: "candidacy";
+      readonly sid: number;
+      readonly term: number;
+      readonly pre: boolean;
+      /** True if the server won a pre-vote (a trial election) before it became a candidate. */
+      readonly encouraged: boolean;
+      readonly ms: number;
+      readonly end: End;
+      readonly yes: readonly number[];
+      readonly no: readonly Answer[];
+      readonly silent: readonly number[];
+      readonly votes: number;
+      readonly need: number;
+      readonly of: number;
+      readonly won: boolean;
+      /** True if this is the first candidacy in the scenario step. */
+      readonly first: boolean;
+      /** The other candidates in the same term. */
+      readonly rivals: readonly number[];
+    }
+  | {
+      readonly kind: "likewise";
+      readonly pre: boolean;
+      readonly first: number;
+      readonly last: number;
+      readonly candidates: readonly number[];
+      readonly unanswered: boolean;
+      readonly need: number;
+    }
+  /** A candidate's vote requests were delayed: they arrived in a later scenario step. */
+  | {
+      readonly kind: "late";
+      readonly candidate: number;
+      readonly pre: boolean;
+      readonly first: number;
+      readonly last: number;
+      /** The voters that granted the candidate's latest request. `no` lists the voters that refused it. */
+      readonly yes: readonly number[];
+      readonly no: readonly Answer[];
+    }
+  /** A candidate won with delayed votes, which it had requested in an earlier scenario step. */
+  | {
+      readonly kind: "won-late";
+      readonly sid: number;
+      readonly term: number;
+      readonly votes: readonly number[];
+      readonly of: number;
+    };
+
+export type LateFact = Extract<VoteFact, { kind: "late" }>;
+export type WonLateFact = Extract<VoteFact, { kind: "won-late" }>;
+
+export function buildElectionFacts(step: Step, run: RaftRun): Statement<VoteFact>[] {
+  const { shown, likewise, rest } = roundsOf(step, run);
+  const rounds = (list: typeof shown) =>
+    list.flatMap(({ candidacies }) => candidacies.map((one) => candidacyFact(one, candidacies, step, run)));
+  return [...rounds(shown), ...(likewise ? [repeatedTermsFact(likewise, run)] : []), ...rounds(rest)];
+}
+
+function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: Step, run: RaftRun): Statement<VoteFact> {
+  const { event, end, ballots, won, line } = candidacy;
+  const { sid, term, pre, cause, t } = event;
+  const answered = new Set(ballots.map((ballot) => ballot.event.sid));
+  const yes = sortBySid(ballots).filter((ballot) => ballot.event.granted);
+  const no = sortBySid(ballots).filter((ballot) => !ballot.event.granted);
+  const votes = won?.event.votes ?? votesOf(candidacy);
+  return {
+    fact: {
+      kind: "candidacy",
+      sid,
+      term,
+      pre,
+      encouraged: cause === "pre-vote",
+      ms: t - step.t,
+      end,
+      yes: yes.map((ballot) => ballot.event.sid),
+      no: groupRefusals(no.map((ballot) => ballot.event)),
+      silent: run.voters.filter((voter) => voter !== sid && !answered.has(voter)),
+      votes: votes.length,
+      need: run.majority,
+      of: run.voters.length,
+      won: won !== undefined,
+      first: step.candidacies[0] === candidacy,
+      rivals: all.map((one) => one.event.sid).filter((other) => other !== sid),
+    },
+    lines: [line, ...ballots.map((ballot) => ballot.line), ...(won ? [won.line] : [])],
+  };
+}
+
+function groupRefusals(ballots: readonly RaftEventOf<"ballot">[]): Answer[] {
+  const answers: Answer[] = [];
+  for (const ballot of ballots) {
+    const { sid, why, lastLogTerm, lastLogIndex, voterTerm: term, votedFor, leader } = ballot;
+    const { candidateLogTerm, candidateLogIndex } = ballot;
+    const candidate = { term: candidateLogTerm, index: candidateLogIndex };
+    const end = { term: lastLogTerm, index: lastLogIndex };
+    const answer = { sids: [sid], why, end, candidate, term, votedFor, leader };
+    const at = answers.findIndex((other) => isAlike(other, answer));
+    const before = answers[at];
+    if (before) answers[at] = { ...before, sids: [...before.sids, sid] };
+    else answers.push(answer);
+  }
+  return answers;
+}
+
+function isAlike(one: Answer, other: Answer): boolean {
+  const keyOf = ({ why, end, term, votedFor, leader, sids: [sid] }: Answer) => {
+    switch (why) {
+      case "granted":
+        return why;
+      case "log-behind":
+        return `${why} ${end.term} ${end.index}`;
+      case "older-term":
+        return `${why} ${term}`;
+      case "already-voted":
+        return `${why} ${votedFor === sid ? "itself" : votedFor}`;
+      case "leader-alive":
+        return `${why} ${leader === sid ? "itself" : leader}`;
+    }
+  };
+  return keyOf(one) === keyOf(other);
+}
+
+function repeatedTermsFact(
+  { pre, first, last, candidates, unanswered, lines }: RepeatedFailedTerms,
+  { majority }: RaftRun,
+): Statement<VoteFact> {
+  return { fact: { kind: "likewise", pre, first, last, candidates, unanswered, need: majority }, lines };
+}
+
+/** Vote requests that are answered in `step` but were sent in an earlier one, for example to a paused voter. */
+export function findLateRequests(step: Step): Statement<LateFact>[] {
+  const currentBallotLines = new Set(step.candidacies.flatMap(({ ballots }) => ballots.map(({ line }) => line)));
+  const ballots = eventsOfType(step, "ballot").filter(({ line }) => !currentBallotLines.has(line));
+  const requestKeys = new Set(ballots.map(({ event }) => `${event.candidate} ${event.pre}`));
+  return [...requestKeys].map((key): Statement<LateFact> => {
+    const requestBallots = ballots.filter(({ event }) => `${event.candidate} ${event.pre}` === key);
+    const terms = requestBallots.map(({ event }) => event.term);
+    const { candidate = 0, pre = false } = requestBallots[0]?.event ?? {};
+    const last = maxOf(terms);
+    const newest = new Map(
+      requestBallots.filter(({ event }) => event.term === last).map(({ event }) => [event.sid, event]),
+    );
+    const yes = [...newest.values()].filter(({ granted }) => granted).map(({ sid }) => sid);
+    const no = groupRefusals([...newest.values()].filter(({ granted }) => !granted));
+    return {
+      fact: { kind: "late", candidate, pre, first: minOf(terms), last, yes, no },
+      lines: requestBallots.map(({ line }) => line),
+    };
+  });
+}
+
+export function buildLateWinFacts(step: Step, run: RaftRun): Statement<WonLateFact>[] {
+  return findLateWins(step).map(({ event, line }): Statement<WonLateFact> => {
+    const { sid, term, votes } = event;
+    return { fact: { kind: "won-late", sid, term, votes, of: run.voters.length }, lines: [line] };
+  });
+}
+
+/** Elections that are won in `step` but began in an earlier one. */
+export function findLateWins(step: Step): Occurrence<RaftEventOf<"won">>[] {
+  return eventsOfType(step, "won").filter(({ line }) => !step.candidacies.some(({ won }) => won?.line === line));
+}
