@@ -1,10 +1,11 @@
 /** Checks the table in docs/limits.md against the constants that the program enforces. A new limit needs a row in both. */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { maxFaults } from "../src/app/check.ts";
 import { maxRuns } from "../src/app/compare.ts";
 import { maxBytesWithoutText } from "../src/app/files/reject-binary-streams.ts";
-import { maxTargets } from "../src/app/status/addresses.ts";
+import { maxTargets } from "../src/app/status.ts";
 import { maxQuestions } from "../src/cli/commands/quiz.ts";
 import { maxResponseBytes } from "../src/cli/node/network.ts";
 import { maxConfigLength, maxHeadLines } from "../src/diagnose/input/peek.ts";
@@ -19,7 +20,7 @@ import { maxServersPerLog } from "../src/logs/read/line-author.ts";
 import { maxLineBytes } from "../src/logs/read/line-scanner.ts";
 import { maxReversedBytes } from "../src/logs/repair/repair-log.ts";
 import { readAheadPerLog, totalReadAhead } from "../src/logs/timeline/merge-logs.ts";
-import { maxNameLength, maxPartitions } from "../src/protocols/kafka-controller/schemas/scenario-options.ts";
+import { maxNameLength, maxPartitions } from "../src/protocols/kafka-controller/options.ts";
 import { maxTimeout } from "../src/protocols/raft/options.ts";
 import { maxProseLength, maxSentenceLength } from "../src/scenario/importers/prose/split-sentences.ts";
 import { maxFacts, maxProseServers } from "../src/scenario/importers/prose/to-flags.ts";

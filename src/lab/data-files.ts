@@ -1,6 +1,5 @@
 /** Generates the files in `dataDir/version-2`, so that a real server starts with a chosen zxid and epoch. */
-import { concat, int32, int64, utf8, viewOf, withLength } from "./jute.ts";
-import { setDataType } from "./zookeeper-packets.ts";
+import { concat, int32, int64, setDataType, utf8, viewOf, withLength } from "./jute.ts";
 
 export interface Disk {
   readonly currentEpoch: number;

@@ -36,3 +36,46 @@ export function withLength(value: string | Uint8Array): Uint8Array {
 export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }
+
+/** ZooDefs.OpCode.setData */
+export const setDataType = 5;
+
+export function buildConnectRequest(): Uint8Array {
+  const [version, lastZxid, timeoutMs, session] = [int32(0), int64(0), int32(30_000), int64(0)];
+  const [password, isReadOnly] = [withLength(new Uint8Array(16)), new Uint8Array(1)];
+  return withLength(concat(version, lastZxid, timeoutMs, session, password, isReadOnly));
+}
+
+/** Each request writes to the root znode, and uses exactly one zxid. */
+export function buildWriteRequests(count: number): Uint8Array {
+  // The expected znode version -1 makes ZooKeeper skip the version check.
+  const request = concat(int32(setDataType), withLength("/"), withLength(""), int32(-1));
+  return concat(...Array.from({ length: count }, (_, index) => withLength(concat(int32(index + 1), request))));
+}
+
+export type Channel = "election" | "quorum";
+
+/**
+ * Reads the sender's sid from the first bytes of a connection. Returns undefined if too few bytes have arrived.
+ *
+ * The first packet is a QuorumCnxManager.InitialMessage on the election port, and FOLLOWERINFO or OBSERVERINFO on the
+ * quorum port.
+ */
+export function parseSender(channel: Channel, bytes: Uint8Array): number | undefined {
+  if (channel === "election" && bytes.length < initialMessageLength(bytes)) return undefined;
+  const offset = channel === "election" ? 8 : 16;
+  return bytes.length < offset + 8 ? undefined : Number(viewOf(bytes).getBigInt64(offset));
+}
+
+/** In an InitialMessage, the sender's address follows the 8-byte protocol version and the 8-byte sid. */
+const addressOffset = 16;
+
+function initialMessageLength(bytes: Uint8Array): number {
+  const start = addressOffset + 4;
+  return bytes.length < start ? start : start + viewOf(bytes).getUint32(addressOffset);
+}
+
+/** The receiver of an InitialMessage may connect back to its address, which must thus be the sender's proxy. */
+export function replaceSenderAddress(bytes: Uint8Array, address: string): Uint8Array {
+  return concat(bytes.subarray(0, addressOffset), withLength(address), bytes.subarray(initialMessageLength(bytes)));
+}

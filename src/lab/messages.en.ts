@@ -1,5 +1,5 @@
 import { plural } from "../messages/grammar.en.ts";
-import type { LabProblem } from "./error-types.ts";
+import type { LabProblem } from "./errors.ts";
 
 const install = "sudo apt-get install default-jre-headless libzookeeper-java";
 

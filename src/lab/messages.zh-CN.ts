@@ -1,4 +1,4 @@
-import type { LabProblem } from "./error-types.ts";
+import type { LabProblem } from "./errors.ts";
 import type { LabMessages } from "./messages.en.ts";
 
 const install = "sudo apt-get install default-jre-headless libzookeeper-java";

@@ -1,6 +1,6 @@
 /** A `name` is a server name such as "S3", or an address if the sid is unknown. */
 import { duration, list, plural, pluralForm } from "../messages/grammar.en.ts";
-import type { Doubt, QuorumStatus, ResponseError } from "./status-json-types.ts";
+import type { Doubt, QuorumStatus, ResponseError } from "./json-types.ts";
 
 type Names = readonly string[];
 

@@ -1,6 +1,6 @@
 import { duration, list } from "../messages/grammar.zh-CN.ts";
+import type { ResponseError } from "./json-types.ts";
 import type { StatusMessages } from "./messages.en.ts";
-import type { ResponseError } from "./status-json-types.ts";
 
 const connectErrors: Readonly<Record<string, string>> = {
   ECONNREFUSED: "连接被拒绝",

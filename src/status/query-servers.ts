@@ -12,10 +12,10 @@ import { splitLines } from "../text/line-and-column.ts";
 import { maskSecrets } from "../text/mask-secrets.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
 import { maxZxid } from "../zxid.ts";
+import type { Target } from "./addresses.ts";
+import type { ResponseError, ServerState } from "./json-types.ts";
+import { type Membership, parseConfMembership, parseOwnSid, parseVotingView } from "./members.ts";
 import type { Reply, Send } from "./network.ts";
-import type { Target } from "./parse-addresses.ts";
-import { type Membership, parseConfMembership, parseOwnSid, parseVotingView } from "./parse-ensemble-members.ts";
-import type { ResponseError, ServerState } from "./status-json-types.ts";
 
 export interface ServerReport {
   readonly target: Target;

@@ -1,8 +1,8 @@
 import { type Style, symbolsFor } from "../render/style.ts";
 import { widthOf, wrap } from "../render/text-width.ts";
+import type { ServerStatus, StatusChange, StatusDocument, StatusNote } from "./json-types.ts";
 import type { StatusMessages } from "./messages.en.ts";
 import { isServing } from "./query-servers.ts";
-import type { ServerStatus, StatusChange, StatusDocument, StatusNote } from "./status-json-types.ts";
 import { statusMessagesOf } from "./translations.ts";
 
 export function renderStatus(status: StatusDocument, style: Style): string {

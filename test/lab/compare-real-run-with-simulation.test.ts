@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
-import { formatVerdict } from "../../src/lab/format-verdict.ts";
 import { labMessagesOf } from "../../src/lab/translations.ts";
-import { judgeRun } from "../../src/lab/verdict.ts";
+import { formatVerdict, judgeRun } from "../../src/lab/verdict.ts";
 
 function judge(real: (number | null)[], simulated: (number | null)[], divergences = 0): string[] {
   const verdict = judgeRun(real, simulated, divergences);

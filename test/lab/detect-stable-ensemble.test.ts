@@ -7,7 +7,7 @@ import {
   type Partition,
   type PeerStatus,
   parsePeerStatus,
-} from "../../src/lab/detect-stable-ensemble.ts";
+} from "../../src/lab/settled.ts";
 
 const members = [1, 2, 3].map((sid) => ({ sid, role: "participant" as const }));
 const leads = (sid: number, ...learners: number[]): PeerStatus => ({ sid, state: "LEADING", learners });

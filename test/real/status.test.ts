@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Ensemble } from "../../src/lab/node/ensemble.ts";
-import type { StatusDocument } from "../../src/status/status-json-types.ts";
+import type { StatusDocument } from "../../src/status/json-types.ts";
 import { runProgram } from "../cli/run-program.ts";
 
 const voters = [1, 2, 3, 4, 5];

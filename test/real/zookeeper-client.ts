@@ -1,8 +1,7 @@
 /** A minimal ZooKeeper client. It saves starting a JVM for zkCli.sh. */
 import { connect, type Socket } from "node:net";
-import { concat, int32, int64, withLength } from "../../src/lab/jute.ts";
+import { buildConnectRequest, concat, int32, int64, withLength } from "../../src/lab/jute.ts";
 import { loopback } from "../../src/lab/server-config.ts";
-import { buildConnectRequest } from "../../src/lab/zookeeper-packets.ts";
 
 /** ZooDefs.OpCode. */
 const opCodes = { create: 1, getData: 4, getChildren: 8, sync: 9, reconfig: 16, closeSession: -11 };

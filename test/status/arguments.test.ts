@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { parseTargets } from "../../src/status/parse-addresses.ts";
-import { readZooCfgTargets } from "../../src/status/zoo-cfg.ts";
+import { readZooCfgTargets } from "../../src/app/status-config.ts";
+import { parseTargets } from "../../src/status/addresses.ts";
 import { run, runAndGetErrors } from "../cli/fake-io.ts";
 import { fakeNetwork, healthy, srvrOnly, status } from "./recorded-servers.ts";
 

@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import schemas from "virtual:document-schemas";
 import { expect } from "vitest";
+import type { StatusDocument } from "../../src/status/json-types.ts";
 import type { Network, Reply, Request } from "../../src/status/network.ts";
-import type { StatusDocument } from "../../src/status/status-json-types.ts";
 import { run } from "../cli/fake-io.ts";
 import { findSchemaViolation } from "../cli/strict-schema.ts";
 

@@ -1,7 +1,7 @@
 /** Reads the logs of the real servers that `zk-elect lab` started, in the same way as `trace` reads a user's logs. */
 
-import type { Plan } from "../../lab/actions.ts";
-import type { LabRun } from "../../lab/result.ts";
+import type { Plan } from "../../lab/plan.ts";
+import type { LabRun } from "../../lab/verdict.ts";
 import type { LogWarning } from "../../logs/records.ts";
 import type { TraceLine } from "../../trace/format/events.ts";
 import { type ElectionFilter, type ReplayCounters, tallyElections, traceElections } from "./elections.ts";

@@ -1,8 +1,8 @@
 import type { CuratorEvent } from "../../protocols/curator/model.ts";
 import type { ZenEvent } from "../../protocols/elasticsearch/events.ts";
-import type { KafkaEvent } from "../../protocols/kafka-controller/algorithm/model/events.ts";
+import type { KafkaEvent } from "../../protocols/kafka-controller/events.ts";
 import type { RaftEvent } from "../../protocols/raft/events.ts";
-import type { RaceEvent } from "../../protocols/znode-race/algorithm/state-and-option-types.ts";
+import type { RaceEvent } from "../../protocols/znode-race/model.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
 import type { ProtocolEvent } from "../../trace/format/protocol-events.ts";
 

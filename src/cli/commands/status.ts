@@ -1,6 +1,13 @@
 import { Command, Option } from "commander";
-import { type ConnectionOptions, openStatusInput, type StatusInput } from "../../app/status/addresses.ts";
-import { formatStatusScenario, queryStatus, type StatusResult, watchStatus } from "../../app/status/query.ts";
+import {
+  type ConnectionOptions,
+  formatStatusScenario,
+  openStatusInput,
+  queryStatus,
+  type StatusInput,
+  type StatusResult,
+  watchStatus,
+} from "../../app/status.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { renderChanges, renderStatus } from "../../status/report.ts";
 import { statusMessagesOf } from "../../status/translations.ts";

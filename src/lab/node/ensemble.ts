@@ -3,16 +3,21 @@ import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { canReach, findSettledLeader, isBeforeBroadcast, type Partition } from "../detect-stable-ensemble.ts";
-import { LabError, LabTimeout } from "../error-types.ts";
-import type { Member, Ticks } from "../server-config.ts";
-import { buildMemberLines, buildServerSettings, labTicks, loggingFiles } from "../server-config.ts";
-import { registerCleanup } from "./clean-up.ts";
+import { LabError, LabTimeout } from "../errors.ts";
+import {
+  buildMemberLines,
+  buildServerSettings,
+  labTicks,
+  loggingFiles,
+  type Member,
+  type Ticks,
+} from "../server-config.ts";
+import { canReach, findSettledLeader, isBeforeBroadcast, type Partition } from "../settled.ts";
+import { Writer } from "./client.ts";
 import { findInstallation, type Installation } from "./installation.ts";
+import { type PortBlock, reservePorts } from "./ports.ts";
 import { type Hold, Proxies } from "./proxies.ts";
-import { type PortBlock, reservePorts } from "./reserve-free-ports.ts";
-import { LabServer } from "./server-process.ts";
-import { Writer } from "./zookeeper-client.ts";
+import { LabServer } from "./server.ts";
 
 export interface EnsembleOptions {
   /** A list of servers, or their number: 3 means the voting servers 1, 2 and 3. */
@@ -297,3 +302,26 @@ export class Ensemble {
 }
 
 type Truthy<T> = Exclude<T, false | null | undefined>;
+
+export interface Cleanup {
+  dispose(): Promise<void>;
+  /** Does not wait for the processes to end. */
+  disposeNow(): void;
+}
+
+const signals = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"] as const;
+
+/** Runs `cleanup` when the program exits or is interrupted. Call the returned function to cancel this. */
+function registerCleanup(cleanup: Cleanup): () => void {
+  const onExit = () => cleanup.disposeNow();
+  const onSignal = (signal: NodeJS.Signals) => {
+    // Send the signal again, so that the shell sees why the program ended. `dispose` removes this handler.
+    void cleanup.dispose().finally(() => process.kill(process.pid, signal));
+  };
+  process.on("exit", onExit);
+  for (const signal of signals) process.on(signal, onSignal);
+  return () => {
+    process.off("exit", onExit);
+    for (const signal of signals) process.off(signal, onSignal);
+  };
+}

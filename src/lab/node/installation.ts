@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { accessSync, constants, existsSync, readdirSync } from "node:fs";
 import { delimiter, join, resolve } from "node:path";
-import { LabError, type LabProblem } from "../error-types.ts";
+import { LabError, type LabProblem } from "../errors.ts";
 
 export interface Installation {
   /** The command that starts a JVM, and its first arguments. */

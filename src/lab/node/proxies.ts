@@ -1,9 +1,8 @@
 /** TCP proxies between the servers. They block traffic like a firewall, but do not need root. */
 import { connect, createServer, type Server, type Socket } from "node:net";
-import { concat } from "../jute.ts";
+import { type Channel, concat, parseSender, replaceSenderAddress } from "../jute.ts";
 import { loopback, type Ports } from "../server-config.ts";
-import { type Channel, parseSender, replaceSenderAddress } from "../zookeeper-packets.ts";
-import { listen } from "./reserve-free-ports.ts";
+import { listen } from "./ports.ts";
 
 /** Returns true if data from server `from` to server `to` must not be delivered yet. */
 export type Hold = (channel: Channel, from: number, to: number) => boolean;

@@ -1,9 +1,9 @@
 import { relative } from "node:path";
 import type { Action } from "../../scenario/model/cluster.ts";
-import type { Plan } from "../actions.ts";
-import { LabTimeout } from "../error-types.ts";
-import type { Prelude } from "../initial-leader.ts";
-import type { LabRun } from "../result.ts";
+import { LabTimeout } from "../errors.ts";
+import type { Plan } from "../plan.ts";
+import type { Prelude } from "../prelude.ts";
+import type { LabRun } from "../verdict.ts";
 import { Ensemble, type EnsembleOptions } from "./ensemble.ts";
 
 /** Starts no server. The caller must call `dispose` on the result. */

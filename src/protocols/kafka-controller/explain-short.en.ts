@@ -3,35 +3,9 @@ import { orderedLabel } from "../../messages/format-server-lists.ts";
 import { list, plural, pluralForm, servers, serversInOrder } from "../../messages/grammar.en.ts";
 import type { StepAction } from "../../trace/format/events.ts";
 import type { ShortFactMessages } from "../presenter.ts";
-import type { Absence as Away } from "../zookeeper-clients/explain/why-participant-missed-election.ts";
-import { texts as sessions } from "../zookeeper-clients/explain-short.en.ts";
-import type { Alike, KafkaFact, ReplicaState } from "./explain/explanation-types.ts";
-import { describeDataLoss, describeLostTotal, words } from "./explain-full.en.ts";
-
-/**
- * Why a broker is not the controller:
- * - `late`: it lost the race to create /controller
- * - `taken`: /controller already existed
- * - `before`: it is a former controller
- * - `back`: it was down during the last election, and restarted later
- */
-export type LossReason = Away | "late" | "taken" | "before" | "back";
-
-export interface KafkaShortMessages {
-  readonly facts: ShortFactMessages<KafkaFact>;
-  readonly why: (why: LossReason) => string;
-  /** Such as "S2 shuts down cleanly". Undefined if the step has no command. */
-  readonly command: (action: StepAction) => string | undefined;
-  /** A short form of `command`, for a table row. */
-  readonly label: (action: StepAction) => string | undefined;
-  readonly above: (withEpochs: boolean) => readonly string[];
-  readonly partitionLeaders: string;
-  readonly partitionsLed: (count: number) => string;
-  readonly partition: (leader: number | null, inSync: readonly number[]) => string;
-}
-
-const partitions = ({ count, names }: Alike) =>
-  count <= names.length ? list(names) : `${count} partitions (${names.join(", ")} …)`;
+import { shortSessions } from "../zookeeper-clients/messages.en.ts";
+import type { KafkaFact, ReplicaState } from "./facts.ts";
+import { describeDataLoss, describeLostTotal, full, partitions } from "./messages.en.ts";
 
 /** The text starts with a space. */
 function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
@@ -92,104 +66,101 @@ function commandText({ command }: StepAction): string | undefined {
   return list(moves.map(([name, sids]) => `partition ${name} is reassigned to ${list(sids.map((sid) => `S${sid}`))}`));
 }
 
-export const texts: KafkaShortMessages = {
-  command: commandText,
-  label: (action) => {
+const facts: ShortFactMessages<KafkaFact> = {
+  step: ({ action }) => shortSessions.step(action, commandText(action)),
+  wonRace: ({ sid, tried, ...end }) =>
+    `S${sid} is the controller: ${servers(tried)} tried to create /controller, and S${sid} was first.${describeFinalTotals(end)}`,
+  alone: ({ sid, ...end }) =>
+    `S${sid} is the controller: it created /controller before any other broker tried.${describeFinalTotals(end)}`,
+  stayed: ({ sid, ...end }) =>
+    `S${sid} stays the controller: its session is alive, so it keeps /controller.${describeFinalTotals(end)}`,
+  before: () =>
+    "The controller is the broker that owns the znode /controller in ZooKeeper. The controller picks the leader of each partition.",
+  ended({ sid, how, ms, controller }, isNew) {
+    const gone = controller ? ", and /controller is deleted" : "";
+    if (how === "closed") return `S${sid} closes its session${gone}.`;
+    return isNew("session")
+      ? `ZooKeeper does not notice a failure at once: S${sid}'s session expires after ${formatThousands(ms)} ms${gone}.`
+      : `S${sid}'s session expires after ${formatThousands(ms)} ms${gone}.`;
+  },
+  woken: ({ woken, followers, partitions: count }, isNew) =>
+    isNew("woken") && count > 100
+      ? `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. In a design without a controller, every follower would watch its partition's leader. That design would need ${formatThousands(followers)} watches, and many would fire at once (the herd effect).`
+      : undefined,
+  race: ({ tried, winner, epoch }) =>
+    `${servers(tried)} try to create /controller. S${winner} is first, and becomes the controller (epoch ${epoch}).`,
+  unopposed: ({ sid, epoch }) => `S${sid} creates /controller and becomes the controller (epoch ${epoch}).`,
+  vacant: ({ ms }) => `There was no controller for ${formatThousands(ms)} ms.`,
+  stale: ({ sid, ms, step }) =>
+    `S${sid} does not know that it has been replaced, and considers itself the controller ${ms !== null ? `for ${formatThousands(ms)} ms` : step !== null ? `until step ${step}` : "until the run ends"}.`,
+  resigned: ({ sid, reason }) =>
+    reason === "session-expired"
+      ? `S${sid} learns that its session has expired: it is no longer the controller.`
+      : reason === "shut-down"
+        ? undefined
+        : `S${sid} owns /controller, but resigns as controller: another broker has raised the controller epoch.`,
+  changed: changedText,
+  kept: () => undefined,
+  told: ({ by, underway }) =>
+    underway ? `S${by}'s messages to the brokers are still in transit when the next step begins.` : undefined,
+  fenced: ({ from, by, rpcs, epoch, current }) =>
+    `${plural(rpcs, "delayed message")} from S${from} ${pluralForm(rpcs, "arrives", "arrive")} with the old controller epoch ${epoch}. ${servers(by)} ${pluralForm(by, "refuses", "refuse")} the ${pluralForm(rpcs, "message", "messages")}, because the current epoch is ${current}.`,
+  inSync: ({ joined, fell }) => {
+    const parts = [
+      ...(joined.length > 0 ? [`${servers(joined)} ${pluralForm(joined, "is", "are")} in sync now`] : []),
+      ...(fell.length > 0 ? [`${servers(fell)} ${pluralForm(fell, "is", "are")} no longer in sync`] : []),
+    ];
+    return `${parts.join(", and ")}.`;
+  },
+  notWritten: full.notWritten,
+  written: (fact) =>
+    fact.committed === fact.records && fact.twoLeaders === 0
+      ? `${plural(fact.records, "record")} ${pluralForm(fact.records, "is", "are")} committed: every in-sync replica has ${pluralForm(fact.records, "it", "them")}.`
+      : full.written(fact),
+  dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
+    `${partitions(which)}: ${describeDataLoss(sid, which, committedLost, lost)}`,
+  truncated: ({ sid, records }) => `S${sid} deletes ${plural(records, "record")} that its new leader does not have.`,
+  registered: () => undefined,
+  "not-started": ({ sid }) =>
+    `S${sid} starts too soon: the znode from its previous session still exists. S${sid} cannot register, and its process exits. S${sid} must be started again after its previous session has expired.`,
+  left: ({ sid, remaining }) =>
+    remaining === 0
+      ? undefined
+      : `After three attempts to shut down cleanly, S${sid} still leads ${plural(remaining, "partition")}, because no other replica is in sync.`,
+  kraft: () => "Kafka 4.0 no longer uses ZooKeeper: its controllers elect a leader with Raft (KRaft).",
+  defaults: () => undefined,
+  rebalance: ({ asked }, isNew) =>
+    asked && isNew("rebalance")
+      ? "Real Kafka also checks every 300 s whether each partition's preferred (first) replica should lead again (auto.leader.rebalance.enable). The simulation has no such check."
+      : undefined,
+  epochs: () => undefined,
+  model: () => undefined,
+};
+
+export const texts = {
+  facts,
+  /** A short form of a step's command, for a table row. */
+  label: (action: StepAction) => {
     const { "preferred-election": preferred, reassign } = (action.command ?? {}) as Readonly<Record<string, unknown>>;
     if (preferred) return "preferred election";
     return reassign ? `reassign ${Object.keys(reassign).join(", ")}` : commandText(action);
   },
-  above: (withEpochs) => [
+  above: (withEpochs: boolean) => [
     "The controller owns the ZooKeeper znode /controller. The other brokers watch it.",
     "The controller picks the first live in-sync replica as each partition's leader.",
     ...(withEpochs ? ["Each new controller has a higher epoch, so brokers can reject an old controller."] : []),
   ],
   partitionLeaders: "Partition leaders",
-  partitionsLed: (count) => `Partitions led by each broker (${count} in total)`,
-  partition: (leader, inSync) =>
+  partitionsLed: (count: number) => `Partitions led by each broker (${count} in total)`,
+  partition: (leader: number | null, inSync: readonly number[]) =>
     `${leader === null ? "nobody" : `S${leader}`}${inSync.length === 0 ? "" : ` (in sync: ${orderedLabel(inSync)})`}`,
-  facts: {
-    step: ({ action }) => sessions.step(action, commandText(action)),
-    wonRace: ({ sid, tried, ...end }) =>
-      `S${sid} is the controller: ${servers(tried)} tried to create /controller, and S${sid} was first.${describeFinalTotals(end)}`,
-    alone: ({ sid, ...end }) =>
-      `S${sid} is the controller: it created /controller before any other broker tried.${describeFinalTotals(end)}`,
-    stayed: ({ sid, ...end }) =>
-      `S${sid} stays the controller: its session is alive, so it keeps /controller.${describeFinalTotals(end)}`,
-    before: () =>
-      "The controller is the broker that owns the znode /controller in ZooKeeper. The controller picks the leader of each partition.",
-    ended({ sid, how, ms, controller }, isNew) {
-      const gone = controller ? ", and /controller is deleted" : "";
-      if (how === "closed") return `S${sid} closes its session${gone}.`;
-      return isNew("session")
-        ? `ZooKeeper does not notice a failure at once: S${sid}'s session expires after ${formatThousands(ms)} ms${gone}.`
-        : `S${sid}'s session expires after ${formatThousands(ms)} ms${gone}.`;
-    },
-    woken: ({ woken, followers, partitions: count }, isNew) =>
-      isNew("woken") && count > 100
-        ? `ZooKeeper notifies the ${plural(woken, "broker")} watching /controller. In a design without a controller, every follower would watch its partition's leader. That design would need ${formatThousands(followers)} watches, and many would fire at once (the herd effect).`
-        : undefined,
-    race: ({ tried, winner, epoch }) =>
-      `${servers(tried)} try to create /controller. S${winner} is first, and becomes the controller (epoch ${epoch}).`,
-    unopposed: ({ sid, epoch }) => `S${sid} creates /controller and becomes the controller (epoch ${epoch}).`,
-    vacant: ({ ms }) => `There was no controller for ${formatThousands(ms)} ms.`,
-    stale: ({ sid, ms, step }) =>
-      `S${sid} does not know that it has been replaced, and considers itself the controller ${ms !== null ? `for ${formatThousands(ms)} ms` : step !== null ? `until step ${step}` : "until the run ends"}.`,
-    resigned: ({ sid, reason }) =>
-      reason === "session-expired"
-        ? `S${sid} learns that its session has expired: it is no longer the controller.`
-        : reason === "shut-down"
-          ? undefined
-          : `S${sid} owns /controller, but resigns as controller: another broker has raised the controller epoch.`,
-    changed: changedText,
-    kept: () => undefined,
-    told: ({ by, underway }) =>
-      underway ? `S${by}'s messages to the brokers are still in transit when the next step begins.` : undefined,
-    fenced: ({ from, by, rpcs, epoch, current }) =>
-      `${plural(rpcs, "delayed message")} from S${from} ${pluralForm(rpcs, "arrives", "arrive")} with the old controller epoch ${epoch}. ${servers(by)} ${pluralForm(by, "refuses", "refuse")} the ${pluralForm(rpcs, "message", "messages")}, because the current epoch is ${current}.`,
-    inSync: ({ joined, fell }) => {
-      const parts = [
-        ...(joined.length > 0 ? [`${servers(joined)} ${pluralForm(joined, "is", "are")} in sync now`] : []),
-        ...(fell.length > 0 ? [`${servers(fell)} ${pluralForm(fell, "is", "are")} no longer in sync`] : []),
-      ];
-      return `${parts.join(", and ")}.`;
-    },
-    notWritten: words.notWritten,
-    written: (fact) =>
-      fact.committed === fact.records && fact.twoLeaders === 0
-        ? `${plural(fact.records, "record")} ${pluralForm(fact.records, "is", "are")} committed: every in-sync replica has ${pluralForm(fact.records, "it", "them")}.`
-        : words.written(fact),
-    dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
-      `${partitions(which)}: ${describeDataLoss(sid, which, committedLost, lost)}`,
-    truncated: ({ sid, records }) => `S${sid} deletes ${plural(records, "record")} that its new leader does not have.`,
-    registered: () => undefined,
-    "not-started": ({ sid }) =>
-      `S${sid} starts too soon: the znode from its previous session still exists. S${sid} cannot register, and its process exits. S${sid} must be started again after its previous session has expired.`,
-    left: ({ sid, remaining }) =>
-      remaining === 0
-        ? undefined
-        : `After three attempts to shut down cleanly, S${sid} still leads ${plural(remaining, "partition")}, because no other replica is in sync.`,
-    kraft: () => "Kafka 4.0 no longer uses ZooKeeper: its controllers elect a leader with Raft (KRaft).",
-    defaults: () => undefined,
-    rebalance: ({ asked }, isNew) =>
-      asked && isNew("rebalance")
-        ? "Real Kafka also checks every 300 s whether each partition's preferred (first) replica should lead again (auto.leader.rebalance.enable). The simulation has no such check."
-        : undefined,
-    epochs: () => undefined,
-    model: () => undefined,
-  },
-  why: (why) => {
-    switch (why) {
-      case "late":
-        return "lost the race";
-      case "taken":
-        return "joined the cluster when /controller already existed";
-      case "before":
-        return "was the controller until its session ended";
-      case "back":
-        return "down during the election, and restarted later";
-      default:
-        return sessions.away(why);
-    }
+  absent: shortSessions.away,
+  whyNot: {
+    late: "lost the race",
+    taken: "joined the cluster when /controller already existed",
+    before: "was the controller until its session ended",
+    back: "down during the election, and restarted later",
   },
 };
+
+export type ShortMessages = typeof texts;

@@ -2,10 +2,10 @@ import { formatThousands } from "../../messages/format-numbers.ts";
 import { orderedLabel } from "../../messages/format-server-lists.ts";
 import { list, servers, serversInOrder } from "../../messages/grammar.zh-CN.ts";
 import type { StepAction } from "../../trace/format/events.ts";
-import { texts as sessions } from "../zookeeper-clients/explain-short.zh-CN.ts";
-import type { Alike, KafkaFact, ReplicaState } from "./explain/explanation-types.ts";
-import { words } from "./explain-full.zh-CN.ts";
-import type { KafkaShortMessages } from "./explain-short.en.ts";
+import { shortSessions } from "../zookeeper-clients/messages.zh-CN.ts";
+import type { ShortMessages } from "./explain-short.en.ts";
+import type { Alike, KafkaFact, ReplicaState } from "./facts.ts";
+import { full } from "./messages.zh-CN.ts";
 
 const partitions = ({ count, names }: Alike) =>
   count <= names.length ? list(names) : `${count} 个分区（${list(names)} 等）`;
@@ -56,8 +56,75 @@ function commandText({ command }: StepAction): string | undefined {
   return moves.map(([name, sids]) => `分区 ${name} 要迁移到 ${serversInOrder(sids)}`).join("，");
 }
 
-export const texts: KafkaShortMessages = {
-  command: commandText,
+const facts: ShortMessages["facts"] = {
+  step: ({ action }) => shortSessions.step(action, commandText(action)),
+  wonRace: ({ sid, tried, ...end }) =>
+    `S${sid} 是控制器：${servers(tried)} 争抢创建 /controller，它的请求最先到达。${describeFinalTotals(end)}`,
+  alone: ({ sid, ...end }) =>
+    `S${sid} 是控制器：它创建 /controller 时，没有别的 broker 来争。${describeFinalTotals(end)}`,
+  stayed: ({ sid, ...end }) =>
+    `S${sid} 仍是控制器：它的会话没有过期，znode /controller 也就还在。${describeFinalTotals(end)}`,
+  before: () => "谁拥有 ZooKeeper 里的 znode /controller，谁就是控制器；只有它为各分区挑选 Leader。",
+  ended({ sid, how, ms, controller }, isNew) {
+    const gone = controller ? "，/controller 随之消失" : "";
+    if (how === "closed") return `S${sid} 关闭会话${gone}。`;
+    return isNew("session")
+      ? `ZooKeeper 无法立即发现故障：${formatThousands(ms)} ms 后 S${sid} 的会话才过期${gone}。`
+      : `${formatThousands(ms)} ms 后 S${sid} 的会话过期${gone}。`;
+  },
+  woken: ({ woken, followers, partitions: count }, isNew) =>
+    isNew("woken") && count > 100
+      ? `触发 ${woken} 个 watch，每台 broker 一个。如果每个跟随者都 watch 自己分区的 Leader，就是 ${formatThousands(followers)} 个：控制器正是为了避免这种羊群效应（惊群）。`
+      : undefined,
+  race: ({ tried, winner, epoch }) =>
+    `${servers(tried)} 争抢创建 /controller；S${winner} 抢先，成为 epoch ${epoch} 的控制器。`,
+  unopposed: ({ sid, epoch }) => `S${sid} 创建 /controller，成为 epoch ${epoch} 的控制器。`,
+  vacant: ({ ms }) => `有 ${formatThousands(ms)} ms 没有控制器。`,
+  stale: ({ sid, ms, step }) =>
+    `S${sid} 不知道自己已被取代，仍自认为是控制器，${ms !== null ? `持续 ${formatThousands(ms)} ms` : step !== null ? `直到第 ${step} 步` : "直到最后"}。`,
+  resigned: ({ sid, reason }) =>
+    reason === "session-expired"
+      ? `S${sid} 得知会话已过期，不再是控制器。`
+      : reason === "shut-down"
+        ? undefined
+        : `S${sid} 拥有 /controller，但 epoch 已被其他 broker 递增，于是放弃控制器身份。`,
+  changed: changedText,
+  kept: () => undefined,
+  told: ({ by, underway }) => (underway ? `S${by} 发给各 broker 的通知，到下一步开始时还在途中。` : undefined),
+  fenced: ({ from, by, rpcs, epoch, current }) =>
+    `S${from} 以 epoch ${epoch} 的控制器身份发出的 ${rpcs} 条消息现在才到。${servers(by)} 已知 epoch ${current}，予以拒绝。`,
+  inSync: ({ joined, fell }) => {
+    const parts = [
+      ...(joined.length > 0 ? [`${servers(joined)} 进入 ISR`] : []),
+      ...(fell.length > 0 ? [`${servers(fell)} 退出 ISR`] : []),
+    ];
+    return `${parts.join("，")}。`;
+  },
+  notWritten: full.notWritten,
+  written: (fact) =>
+    fact.committed === fact.records && fact.twoLeaders === 0
+      ? `${fact.records} 条记录已提交：ISR 里的副本都有。`
+      : full.written(fact),
+  dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
+    `${partitions(which)}：S${sid} ${which.count > 1 ? "每个分区" : ""}缺 ${committedLost} 条已提交的记录${lost > 0 ? `和 ${lost} 条未提交的记录` : ""}。已提交的记录早已向客户端确认过，却丢失了。`,
+  truncated: ({ sid, records }) => `S${sid} 删除新 Leader 没有的 ${records} 条记录。`,
+  registered: () => undefined,
+  "not-started": ({ sid }) =>
+    `S${sid} 启动得太早：先前的会话还占着它的 znode，它无法注册，进程退出。要等那个会话过期之后再启动一次。`,
+  left: ({ sid, remaining }) =>
+    remaining === 0 ? undefined : `S${sid} 三次请求有序关闭后，仍是 ${remaining} 个分区的 Leader：ISR 里没有其他副本。`,
+  kraft: () => "Kafka 4.0 已经不用 ZooKeeper：控制器之间用 Raft 选主（KRaft）。",
+  defaults: () => undefined,
+  rebalance: ({ asked }, isNew) =>
+    asked && isNew("rebalance")
+      ? "Kafka 也会自动进行首选副本选举：每 300 s 检查一次（auto.leader.rebalance.enable）。模拟中不会。"
+      : undefined,
+  epochs: () => undefined,
+  model: () => undefined,
+};
+
+export const texts: ShortMessages = {
+  facts,
   label: (action) => {
     const { "preferred-election": preferred, reassign } = (action.command ?? {}) as Readonly<Record<string, unknown>>;
     if (preferred) return "首选副本选举";
@@ -72,86 +139,11 @@ export const texts: KafkaShortMessages = {
   partitionsLed: (count) => `${count} 个分区中，各 broker 担任 Leader 的个数`,
   partition: (leader, inSync) =>
     `${leader === null ? "无" : `S${leader}`}${inSync.length === 0 ? "" : `（ISR：${orderedLabel(inSync)}）`}`,
-  facts: {
-    step: ({ action }) => sessions.step(action, commandText(action)),
-    wonRace: ({ sid, tried, ...end }) =>
-      `S${sid} 是控制器：${servers(tried)} 争抢创建 /controller，它的请求最先到达。${describeFinalTotals(end)}`,
-    alone: ({ sid, ...end }) =>
-      `S${sid} 是控制器：它创建 /controller 时，没有别的 broker 来争。${describeFinalTotals(end)}`,
-    stayed: ({ sid, ...end }) =>
-      `S${sid} 仍是控制器：它的会话没有过期，znode /controller 也就还在。${describeFinalTotals(end)}`,
-    before: () => "谁拥有 ZooKeeper 里的 znode /controller，谁就是控制器；只有它为各分区挑选 Leader。",
-    ended({ sid, how, ms, controller }, isNew) {
-      const gone = controller ? "，/controller 随之消失" : "";
-      if (how === "closed") return `S${sid} 关闭会话${gone}。`;
-      return isNew("session")
-        ? `ZooKeeper 无法立即发现故障：${formatThousands(ms)} ms 后 S${sid} 的会话才过期${gone}。`
-        : `${formatThousands(ms)} ms 后 S${sid} 的会话过期${gone}。`;
-    },
-    woken: ({ woken, followers, partitions: count }, isNew) =>
-      isNew("woken") && count > 100
-        ? `触发 ${woken} 个 watch，每台 broker 一个。如果每个跟随者都 watch 自己分区的 Leader，就是 ${formatThousands(followers)} 个：控制器正是为了避免这种羊群效应（惊群）。`
-        : undefined,
-    race: ({ tried, winner, epoch }) =>
-      `${servers(tried)} 争抢创建 /controller；S${winner} 抢先，成为 epoch ${epoch} 的控制器。`,
-    unopposed: ({ sid, epoch }) => `S${sid} 创建 /controller，成为 epoch ${epoch} 的控制器。`,
-    vacant: ({ ms }) => `有 ${formatThousands(ms)} ms 没有控制器。`,
-    stale: ({ sid, ms, step }) =>
-      `S${sid} 不知道自己已被取代，仍自认为是控制器，${ms !== null ? `持续 ${formatThousands(ms)} ms` : step !== null ? `直到第 ${step} 步` : "直到最后"}。`,
-    resigned: ({ sid, reason }) =>
-      reason === "session-expired"
-        ? `S${sid} 得知会话已过期，不再是控制器。`
-        : reason === "shut-down"
-          ? undefined
-          : `S${sid} 拥有 /controller，但 epoch 已被其他 broker 递增，于是放弃控制器身份。`,
-    changed: changedText,
-    kept: () => undefined,
-    told: ({ by, underway }) => (underway ? `S${by} 发给各 broker 的通知，到下一步开始时还在途中。` : undefined),
-    fenced: ({ from, by, rpcs, epoch, current }) =>
-      `S${from} 以 epoch ${epoch} 的控制器身份发出的 ${rpcs} 条消息现在才到。${servers(by)} 已知 epoch ${current}，予以拒绝。`,
-    inSync: ({ joined, fell }) => {
-      const parts = [
-        ...(joined.length > 0 ? [`${servers(joined)} 进入 ISR`] : []),
-        ...(fell.length > 0 ? [`${servers(fell)} 退出 ISR`] : []),
-      ];
-      return `${parts.join("，")}。`;
-    },
-    notWritten: words.notWritten,
-    written: (fact) =>
-      fact.committed === fact.records && fact.twoLeaders === 0
-        ? `${fact.records} 条记录已提交：ISR 里的副本都有。`
-        : words.written(fact),
-    dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
-      `${partitions(which)}：S${sid} ${which.count > 1 ? "每个分区" : ""}缺 ${committedLost} 条已提交的记录${lost > 0 ? `和 ${lost} 条未提交的记录` : ""}。已提交的记录早已向客户端确认过，却丢失了。`,
-    truncated: ({ sid, records }) => `S${sid} 删除新 Leader 没有的 ${records} 条记录。`,
-    registered: () => undefined,
-    "not-started": ({ sid }) =>
-      `S${sid} 启动得太早：先前的会话还占着它的 znode，它无法注册，进程退出。要等那个会话过期之后再启动一次。`,
-    left: ({ sid, remaining }) =>
-      remaining === 0
-        ? undefined
-        : `S${sid} 三次请求有序关闭后，仍是 ${remaining} 个分区的 Leader：ISR 里没有其他副本。`,
-    kraft: () => "Kafka 4.0 已经不用 ZooKeeper：控制器之间用 Raft 选主（KRaft）。",
-    defaults: () => undefined,
-    rebalance: ({ asked }, isNew) =>
-      asked && isNew("rebalance")
-        ? "Kafka 也会自动进行首选副本选举：每 300 s 检查一次（auto.leader.rebalance.enable）。模拟中不会。"
-        : undefined,
-    epochs: () => undefined,
-    model: () => undefined,
-  },
-  why: (why) => {
-    switch (why) {
-      case "late":
-        return "请求到得晚";
-      case "taken":
-        return "加入时 /controller 已经存在";
-      case "before":
-        return "曾是控制器，直到会话过期";
-      case "back":
-        return "选举时已宕机，之后才重启";
-      default:
-        return sessions.away(why);
-    }
+  absent: shortSessions.away,
+  whyNot: {
+    late: "请求到得晚",
+    taken: "加入时 /controller 已经存在",
+    before: "曾是控制器，直到会话过期",
+    back: "选举时已宕机，之后才重启",
   },
 };

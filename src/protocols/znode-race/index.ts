@@ -1,14 +1,30 @@
+import * as v from "valibot";
+import { count, sid, time as t } from "../../trace/format/common-field-schemas.ts";
+import { buildCsvColumns } from "../csv.ts";
 import { defaultLeaderTitle, defineProtocolModule } from "../presenter.ts";
-import { labelZnodeMessage } from "../zookeeper-clients/presenter/sequence-diagram-labels.ts";
-import { znodeRace as protocol } from "./algorithm/protocol-definition.ts";
-import { leaderPath } from "./algorithm/state-and-option-types.ts";
-import { explain, summarize } from "./explain/explain-election.ts";
-import { csvColumns } from "./presenter/csv-columns.ts";
-import { renderRaceElectionTable } from "./presenter/election-table.ts";
-import { shortExplanation } from "./presenter/render-short-explanation.ts";
-import { renderSection } from "./presenter/tables-per-scenario-step.ts";
-import { raceSchemas } from "./schemas/trace-event-schemas.ts";
+import { explainNonLeaders } from "../zookeeper-clients/explain.ts";
+import { znodeColumns, znodeSchemas } from "../zookeeper-clients/schemas.ts";
+import { labelZnodeMessage } from "../zookeeper-clients/tables.ts";
+import { explain, lastRace, summarize, whyNotLeader } from "./explain.ts";
+import { leaderPath } from "./model.ts";
+import { znodeRace as protocol } from "./protocol.ts";
+import { renderRaceElectionTable, renderSection } from "./tables.ts";
 import { messagesOf } from "./translations.ts";
+
+const raceSchemas = [
+  ...znodeSchemas,
+  v.looseObject({
+    type: v.literal("view"),
+    t,
+    sid,
+    partition: count,
+    leader: v.nullable(sid),
+    why: v.picklist(["created", "read", "watch", "session-expired"]),
+  }),
+  v.looseObject({ type: v.literal("holds"), t, watches: count }),
+] as const;
+
+export const csvColumns = buildCsvColumns(`${znodeColumns} partition leader watches`);
 
 export const znodeRace = defineProtocolModule(protocol, {
   schemas: raceSchemas,
@@ -17,9 +33,16 @@ export const znodeRace = defineProtocolModule(protocol, {
   electionTable: renderRaceElectionTable,
   labelMessage: (message) => labelZnodeMessage(message, leaderPath(1)),
   explain,
-  words: (language) => messagesOf(language).words.facts,
-  short: shortExplanation,
+  words: (language) => messagesOf(language).full,
+  short: {
+    words: (language) => messagesOf(language).short,
+    others(trace, language) {
+      const { whyNot, absent } = messagesOf(language);
+      const race = lastRace(trace);
+      return explainNonLeaders(trace, (server) => whyNot[whyNotLeader(trace, server, race)], absent);
+    },
+  },
   summary: summarize,
   leaderTitle: defaultLeaderTitle,
-  decides: (language) => messagesOf(language).words.decides,
+  decides: (language) => messagesOf(language).decides,
 });

@@ -5,7 +5,7 @@ import { expect, test, vi } from "vitest";
 import { ClosedPipeError } from "../../../src/app/files/io.ts";
 import { commands } from "../../../src/cli/main.ts";
 import { addScenarioOptions } from "../../../src/cli/options/scenario-options.ts";
-import type { Plan } from "../../../src/lab/actions.ts";
+import type { Plan } from "../../../src/lab/plan.ts";
 import type { Network } from "../../../src/status/network.ts";
 import { fakeNetwork, healthy } from "../../status/recorded-servers.ts";
 import { run } from "../fake-io.ts";

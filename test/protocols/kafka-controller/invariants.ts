@@ -1,5 +1,5 @@
 /** Checks the invariants of a Kafka trace from its events alone. Returns one sentence for each violation. */
-import type { AnyEvent, KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
+import type { AnyEvent, KafkaTrace } from "../../../src/protocols/kafka-controller/facts.ts";
 
 export function findViolations({ events }: KafkaTrace, unclean: boolean): string[] {
   return [

@@ -1,7 +1,7 @@
 /** Tests Kafka's invariants under random crashes, pauses and network partitions. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
+import type { KafkaTrace } from "../../../src/protocols/kafka-controller/facts.ts";
 import type { Action, Step } from "../../../src/scenario/model/cluster.ts";
 import { property, runs } from "../../property-runs.ts";
 import { findViolations } from "./invariants.ts";

@@ -8,7 +8,7 @@ import {
   logOf,
   recordsFrom,
   truncateLog,
-} from "../../../src/protocols/kafka-controller/algorithm/model/replica-log.ts";
+} from "../../../src/protocols/kafka-controller/replica-log.ts";
 
 /** A log with offsets 0-7 from leader epoch 0, 8-9 from epoch 2, and 10-12 from epoch 5. */
 const log = appendRecords(appendRecords(logOf(8), 2, 2), 5, 3);

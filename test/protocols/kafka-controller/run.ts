@@ -1,9 +1,9 @@
 /** Helpers that simulate Kafka on a scenario directly, without the command line. */
 
-import { kafkaController as protocol } from "../../../src/protocols/kafka-controller/algorithm/protocol-definition.ts";
-import type { KafkaTrace } from "../../../src/protocols/kafka-controller/explain/trace-types.ts";
+import type { KafkaTrace } from "../../../src/protocols/kafka-controller/facts.ts";
 import { kafkaController } from "../../../src/protocols/kafka-controller/index.ts";
-import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/schemas/scenario-options.ts";
+import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/options.ts";
+import { kafkaController as protocol } from "../../../src/protocols/kafka-controller/protocol.ts";
 import type { Cluster, Server, Step } from "../../../src/scenario/model/cluster.ts";
 import { defaultTiming } from "../../../src/scenario/model/defaults.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { readScenario } from "../../../src/app/protocols/parse-scenario.ts";
 import { InputError } from "../../../src/errors/input-error.ts";
-import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/schemas/scenario-options.ts";
+import { kafkaControllerExtension } from "../../../src/protocols/kafka-controller/options.ts";
 import { clusterOf } from "./run.ts";
 
 const cluster = clusterOf([8, 8, 7], [], 2);

@@ -7,7 +7,7 @@ import {
   selectPreferred,
   selectReassigned,
   withoutReplicas,
-} from "../../../src/protocols/kafka-controller/algorithm/model/partition-leader-selectors.ts";
+} from "../../../src/protocols/kafka-controller/selectors.ts";
 
 const live = (...sids: number[]) => new Set(sids);
 const partition = (replicas: number[], isr: number[], leader: number | null) => ({ replicas, isr, leader });

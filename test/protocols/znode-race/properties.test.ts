@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { znodeRace } from "../../../src/protocols/znode-race/algorithm/protocol-definition.ts";
+import { znodeRace } from "../../../src/protocols/znode-race/protocol.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { property, runs } from "../../property-runs.ts";

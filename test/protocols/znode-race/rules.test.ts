@@ -4,14 +4,9 @@
  * requests and replies are those of ZooKeeper.java and DataTree.
  */
 import { describe, expect, test } from "vitest";
-import { znodeRace } from "../../../src/protocols/znode-race/algorithm/protocol-definition.ts";
-import type {
-  RaceEvent,
-  RaceMessage,
-  RaceOptions,
-  RaceState,
-} from "../../../src/protocols/znode-race/algorithm/state-and-option-types.ts";
-import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/algorithm/client-server-messages.ts";
+import type { RaceEvent, RaceMessage, RaceOptions, RaceState } from "../../../src/protocols/znode-race/model.ts";
+import { znodeRace } from "../../../src/protocols/znode-race/protocol.ts";
+import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/model.ts";
 import type { Address, ClusterView } from "../../../src/simulation/protocol-runner/protocol.ts";
 
 import { ActorHarness as AnyOne, threeServers } from "../zookeeper-clients/actor-harness.ts";

@@ -1,4 +1,4 @@
-import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/algorithm/client-server-messages.ts";
+import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/model.ts";
 import type {
   Address,
   Effect,

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import type { Reply } from "../../../src/protocols/zookeeper-clients/algorithm/client-server-messages.ts";
 import {
   type Client,
   clientStep,
   clientWithLeader,
   newClient,
-} from "../../../src/protocols/zookeeper-clients/algorithm/client-session.ts";
-import { pingIntervalMs } from "../../../src/protocols/zookeeper-clients/algorithm/sessions.ts";
+} from "../../../src/protocols/zookeeper-clients/client.ts";
+import type { Reply } from "../../../src/protocols/zookeeper-clients/model.ts";
+import { pingIntervalMs } from "../../../src/protocols/zookeeper-clients/client.ts";
 
 const deliverReply = (client: Client, message: Reply) =>
   clientStep(client, { kind: "message", from: "zookeeper", message });

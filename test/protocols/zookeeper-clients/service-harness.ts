@@ -1,10 +1,6 @@
-import type { Reply, Request } from "../../../src/protocols/zookeeper-clients/algorithm/client-server-messages.ts";
-import type { ZnodeEvent } from "../../../src/protocols/zookeeper-clients/algorithm/session-and-watch-trace-events.ts";
-import {
-  emptyStore,
-  storeStep,
-} from "../../../src/protocols/zookeeper-clients/algorithm/simulated-zookeeper-service.ts";
-import type { Store } from "../../../src/protocols/zookeeper-clients/algorithm/znodes-and-sessions-state.ts";
+import type { Reply, Request, ZnodeEvent } from "../../../src/protocols/zookeeper-clients/model.ts";
+import { emptyStore, storeStep } from "../../../src/protocols/zookeeper-clients/service.ts";
+import type { Store } from "../../../src/protocols/zookeeper-clients/store.ts";
 import type { Effect } from "../../../src/simulation/protocol-runner/protocol.ts";
 
 /**

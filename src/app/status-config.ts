@@ -1,0 +1,68 @@
+/** Loaded on demand, so that the zoo.cfg parser is loaded only if the user passes a file. */
+
+import { InputError } from "../errors/input-error.ts";
+import { quote } from "../errors/quote-value.ts";
+import { parseServerAddress } from "../formats/containers/server-line.ts";
+import { type Property, readProperties } from "../formats/java-properties.ts";
+import { readZooCfg } from "../scenario/importers/config/zoo-cfg.ts";
+import { defaultClientPort, parseHostPort, type Target } from "../status/addresses.ts";
+import type { Membership } from "../status/members.ts";
+import type { Io } from "./files/io.ts";
+import { readInputText } from "./input/load-scenario.ts";
+import { normalize } from "./protocols/parse-scenario.ts";
+
+export async function readStatusConfig(
+  file: string,
+  tls: boolean,
+  io: Io,
+): Promise<{ readonly targets: readonly Target[]; readonly membership: Membership }> {
+  const text = await readInputText(file, io);
+  const { servers, timing } = normalize(readZooCfg(text, file));
+  const { tickTime, initLimit, syncLimit } = timing;
+  return {
+    targets: readZooCfgTargets(text, file, tls),
+    membership: {
+      members: servers,
+      votersOnly: false,
+      // Without timing settings, as in zoo.cfg.dynamic, the parser's defaults may not be what the servers use.
+      ...(hasTiming(text) && { timing: { tickTime, initLimit, syncLimit } }),
+    },
+  };
+}
+
+const wildcard = /^(?:0\.0\.0\.0|\[[0:]+\])$/;
+const loopback = /^(?:localhost|127\.[\d.]+|\[::1\])$/i;
+
+/**
+ * Returns the address to query for each `server.N` line. Skips lines with a wildcard host such as 0.0.0.0.
+ *
+ * @throws InputError if an address is malformed
+ */
+export function readZooCfgTargets(text: string, file: string, tls: boolean): Target[] {
+  const properties = readProperties(text);
+  const setting = (name: string) => properties.findLast(({ key }) => key === name)?.value;
+  const securePort = tls ? setting("secureClientPort") : undefined;
+  const toTarget = ({ key, value, line }: Property): Target[] => {
+    const server = key.startsWith("server.") ? parseServerAddress(value) : undefined;
+    const { clientHost = "0.0.0.0", clientPort, endpoints = [] } = server ?? {};
+    const host = wildcard.test(clientHost) || loopback.test(clientHost) ? endpoints[0]?.host : clientHost;
+    if (host === undefined || wildcard.test(host)) return [];
+    const address = `${host}:${securePort ?? clientPort ?? setting("clientPort") ?? defaultClientPort}`;
+    const target = parseHostPort(address, tls);
+    if (target) return [{ ...target, sid: Number(key.slice("server.".length)) }];
+    throw new InputError([
+      { file, line, path: key, fault: ["expected", ["serverAddress"], ["written", quote(address)]] },
+    ]);
+  };
+  const targets = properties.flatMap(toTarget);
+  // If several `server.N` lines have the same client address, it is unknown which server answers there.
+  return targets.map(({ sid, ...target }) =>
+    sid === undefined || targets.filter(({ address }) => address === target.address).length > 1
+      ? target
+      : { ...target, sid },
+  );
+}
+
+function hasTiming(text: string): boolean {
+  return readProperties(text).some(({ key }) => key === "syncLimit");
+}

@@ -1,0 +1,185 @@
+import type { Action, Cluster, Server } from "../scenario/model/cluster.ts";
+import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../scenario/model/defaults.ts";
+import type { ResultEvent } from "../trace/format/events.ts";
+import { buildInitialHistories } from "../zookeeper/simulation/initial-transaction-logs.ts";
+import { Simulation } from "../zookeeper/simulation/simulation-loop.ts";
+import type { History } from "../zookeeper/zab/transaction-history.ts";
+import { epochOf } from "../zxid.ts";
+import type { Disk } from "./data-files.ts";
+import { LabError, type LabProblem } from "./errors.ts";
+import { checkInitialLeader, maxWrites, type Prelude, planPrelude } from "./prelude.ts";
+import { labTicks, type Member, type Ticks } from "./server-config.ts";
+import { findSettledLeader, type Partition } from "./settled.ts";
+
+export interface Plan {
+  readonly members: readonly Member[];
+  readonly ticks: Ticks;
+  /** Extra lines for every zoo.cfg. */
+  readonly settings: readonly string[];
+  /** By sid. Servers without an entry start with no data. */
+  readonly disks: ReadonlyMap<number, Disk>;
+  /** Absent if the scenario starts without a leader. */
+  readonly prelude?: Prelude;
+  /** The zxid of each server, if real servers cannot start with those of the scenario. Otherwise empty. */
+  readonly changedZxids: readonly { readonly sid: number; readonly zxid: bigint }[];
+  readonly actions: readonly Action[];
+  /** The simulation's leader before the first step, and after each step. */
+  readonly simulatedLeaders: readonly (number | null)[];
+}
+
+/** @throws LabError with the reasons why real servers cannot run the scenario */
+export function planLab(cluster: Cluster): Plan {
+  const leader = cluster.servers.find(({ sid }) => sid === cluster.leader);
+  const unsupported = findUnsupported(cluster);
+  if (unsupported.length === 0 && leader) unsupported.push(...checkInitialLeader(cluster, leader));
+  if (unsupported.length > 0) throw new LabError(...unsupported);
+
+  const { prelude, servers = cluster.servers } = leader ? planPrelude(cluster, leader) : {};
+  const results = simulateEachStep(cluster);
+  const problem = checkLabRun(cluster, servers, results);
+  if (problem) throw new LabError(problem);
+
+  const histories = [...buildInitialHistories({ ...cluster, servers })].filter(([, history]) => !isEmpty(history));
+  const { tickTime, initLimit, syncLimit, minNotificationInterval, maxNotificationInterval } = cluster.timing;
+  const hasOwnTicks = (["tickTime", "initLimit", "syncLimit"] as const).some(
+    (name) => cluster.timing[name] !== defaultTiming[name],
+  );
+  // A short syncLimit notices a pause or a partition quickly. A long one avoids false timeouts on a busy machine.
+  const needsTimeout = cluster.steps.some(({ action }) => action.kind === "pause" || action.kind === "partition");
+  const defaultTicks = needsTimeout ? labTicks : { ...labTicks, syncLimit: labTicks.initLimit };
+  const isChanged = servers.some(({ zxid }, index) => zxid !== cluster.servers[index]?.zxid);
+  return {
+    members: servers,
+    ticks: hasOwnTicks ? { tickTime, initLimit, syncLimit } : defaultTicks,
+    settings: [
+      `fastleader.minNotificationInterval=${minNotificationInterval}`,
+      `fastleader.maxNotificationInterval=${maxNotificationInterval}`,
+      "# The data files that the lab writes have no digests.",
+      "digest.enabled=false",
+    ],
+    disks: new Map([...histories.map(([sid, history]) => [sid, toDisk(history)] as const), ...(prelude?.disks ?? [])]),
+    ...(prelude && { prelude }),
+    changedZxids: isChanged ? servers.map(({ sid, zxid }) => ({ sid, zxid })) : [],
+    actions: cluster.steps.map(({ action }) => action),
+    simulatedLeaders: [cluster.leader, ...results.map((result) => result.leader)],
+  };
+}
+
+function isEmpty({ zxid, acceptedEpoch }: History): boolean {
+  return zxid === 0n && acceptedEpoch === 0;
+}
+
+/** Older transactions are treated as part of the snapshot. */
+const maxLoggedTransactions = 10_000;
+
+function toDisk({ currentEpoch, acceptedEpoch, snapshot, log: runs }: History): Disk {
+  const log: bigint[] = [];
+  for (const { first, last } of runs.toReversed()) {
+    for (let zxid = last; zxid >= first && log.length <= maxLoggedTransactions; zxid--) log.push(zxid);
+  }
+  const omitted = log.length > maxLoggedTransactions ? (log.pop() ?? 0n) : 0n;
+  return { currentEpoch, acceptedEpoch, snapshot: omitted > snapshot ? omitted : snapshot, log: log.reverse() };
+}
+
+/** Each server is a JVM that needs about 100 MB of memory. */
+const maxServers = 12;
+const maxSteps = 100;
+/** From epoch 2^31 on, a zxid would be negative in Java. */
+const maxEpoch = 2 ** 30;
+
+function findUnsupported(cluster: Cluster): LabProblem[] {
+  const { protocol = "zookeeper", servers, steps, network, timing } = cluster;
+  if (protocol !== "zookeeper") return [{ path: "protocol", kind: "other-protocol", protocol }];
+  if (servers.length > maxServers) return [{ path: "servers", kind: "too-many", of: "servers", max: maxServers }];
+  if (steps.length > maxSteps) return [{ path: "steps", kind: "too-many", of: "steps", max: maxSteps }];
+  const requireDefault = (path: string, found: string | number, value: string | number): LabProblem[] =>
+    found === value ? [] : [{ path, kind: "fixed-setting", value }];
+  const { latency, loss, slow = [], cut = [] } = network;
+  const hasDefaultNetwork = latency.max <= defaultNetwork.latency.max && loss === 0 && slow.length + cut.length === 0;
+  return [
+    ...requireDefault("until", cluster.until, "established"),
+    ...requireDefault("timing.finalizeWait", timing.finalizeWait, defaultTiming.finalizeWait),
+    ...requireDefault("commitLogCount", cluster.commitLogCount, defaultCommitLogCount),
+    ...(hasDefaultNetwork ? [] : [{ path: "network", kind: "network" } as const]),
+    ...servers.flatMap((server) => checkServer(server, cluster.leader !== null)),
+    ...steps.flatMap(({ action }, index) => checkStep(action, index + 1)),
+  ];
+}
+
+function checkServer({ sid, zxid, acceptedEpoch, electionEpoch }: Server, hasLeader: boolean): LabProblem[] {
+  if (Math.max(epochOf(zxid), acceptedEpoch) > maxEpoch) return [{ path: "servers", kind: "large-epoch", sid }];
+  // ZooKeeper keeps the electionEpoch only in memory, so it cannot be preset.
+  return electionEpoch > (hasLeader ? 1 : 0) ? [{ path: "servers", kind: "election-epoch", sid }] : [];
+}
+
+function checkStep(action: Action, step: number): LabProblem[] {
+  if (action.kind === "cut" || action.kind === "command") return [{ step, kind: "other-step" }];
+  if (action.kind === "fail" && action.at) return [{ step, kind: "crash-point" }];
+  const isTooMany = action.kind === "write" && action.count > maxWrites;
+  return isTooMany ? [{ step, kind: "too-many", of: "writes", max: maxWrites }] : [];
+}
+
+/** Simulates a scenario before any server starts, to reject it early if real servers cannot reproduce it. */
+
+function simulateEachStep(cluster: Cluster): ResultEvent[] {
+  const simulation = new Simulation(cluster);
+  return cluster.steps.map((step, index) => {
+    simulation.run(step, index);
+    return simulation.result();
+  });
+}
+
+/**
+ * A real run differs in two ways: its steps have no fixed duration, and its servers may start with other zxids.
+ * Simulates both changes, and returns the first problem. `servers` have the zxids of the real run, and `expected` is
+ * the state after each step of the unchanged scenario.
+ */
+function checkLabRun(cluster: Cluster, servers: Server[], expected: readonly ResultEvent[]): LabProblem | undefined {
+  const untimed = { ...cluster, steps: cluster.steps.map(({ action }) => ({ action })) };
+  const settled = simulateEachStep(untimed);
+  const withLabZxids = simulateEachStep({ ...untimed, servers });
+  const paused = new Set<number>();
+  let partition: Partition;
+  let lastTimed: LabProblem | undefined;
+  for (const [index, { action, forMs }] of cluster.steps.entries()) {
+    const step = index + 1;
+    if (action.kind === "partition" || action.kind === "heal")
+      partition = "groups" in action ? action.groups : undefined;
+    for (const sid of "sids" in action ? action.sids : []) {
+      if (action.kind === "pause") paused.add(sid);
+      else paused.delete(sid);
+    }
+    if (forMs !== undefined) {
+      lastTimed = { step, kind: "exact-time", ms: forMs };
+      if (forMs < (settled[index]?.t ?? 0) - (settled[index - 1]?.t ?? 0)) return lastTimed;
+    }
+    if (rolesOf(settled[index]) !== rolesOf(expected[index])) return lastTimed;
+    if (rolesOf(withLabZxids[index]) !== rolesOf(expected[index])) return { step, kind: "zxids-change-result" };
+    const started = cluster.servers.filter(({ sid }) => shouldBeRunning(cluster, sid, index) && !paused.has(sid));
+    if (!isSettled(cluster, started, withLabZxids[index], partition)) return { step, kind: "never-settles" };
+  }
+  return undefined;
+}
+
+function rolesOf(result: ResultEvent | undefined): string {
+  const roles = result?.servers.map(({ state, leader }) => [state, state !== "LOOKING" && state !== "DOWN" && leader]);
+  return JSON.stringify(roles);
+}
+
+function shouldBeRunning({ leader, steps }: Cluster, sid: number, index: number): boolean {
+  const kinds = steps.map(({ action }) => ("sids" in action && action.sids.includes(sid) ? action.kind : undefined));
+  const last = kinds.slice(0, index + 1).findLast((kind) => kind !== undefined);
+  return last === undefined ? leader !== null && !kinds.includes("start") : last !== "fail" && last !== "wipe";
+}
+
+/** `active` lists the servers that should be running. If one of them is down, the result is false. */
+function isSettled(cluster: Cluster, active: readonly Server[], result: ResultEvent | undefined, partition: Partition) {
+  const servers = (result?.servers ?? []).filter(({ sid }) => active.some((server) => server.sid === sid));
+  const learners = servers.filter(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
+  const statuses = servers.map(({ sid, state }) => ({
+    sid,
+    state: state === "DOWN" ? undefined : state,
+    learners: learners.filter(({ leader }) => leader === sid).map((learner) => learner.sid),
+  }));
+  return findSettledLeader(cluster.servers, statuses, partition) !== undefined;
+}

@@ -1,0 +1,272 @@
+import { sortUnique } from "../../trace/lists.ts";
+import { lineOf, viewOf } from "../../trace/trace-view.ts";
+import type { Statement } from "../presenter.ts";
+import type { KafkaStatement } from "./facts.ts";
+import {
+  type AnyEvent,
+  groupByKey,
+  type IndexedEvent,
+  type KafkaFact,
+  type KafkaTrace,
+  sumOf,
+  toPartitionGroup,
+} from "./facts.ts";
+import { decodePartitionState, statePath } from "./znodes.ts";
+
+/** With more changes in a scenario step, similar ones are grouped. */
+const maxSeparateChanges = 12;
+/** The maximum number of sentences about groups. */
+const maxGroups = 8;
+
+export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
+  const view = viewOf(trace);
+  return [
+    ...changedFacts(view.ofType("partition", { from, to }), findFirstDecisions(trace), trace.events.slice(0, to)),
+    ...keptFacts(view.ofType("kept", { from, to }), trace.events.slice(0, to)),
+  ];
+}
+
+/**
+ * Returns the trace lines on which a cluster that starts without a controller first decides on a partition, and changes
+ * it.
+ */
+function findFirstDecisions({ events, header }: KafkaTrace): ReadonlySet<number> {
+  if (header.cluster.leader != null) return new Set();
+  const decided = new Set<string>();
+  const firsts = new Set<number>();
+  events.forEach((event, at) => {
+    if (event.type === "kept") for (const name of event.partitions) decided.add(name);
+    if (event.type !== "partition") return;
+    if (!decided.has(event.partition)) firsts.add(lineOf(at));
+    decided.add(event.partition);
+  });
+  return firsts;
+}
+
+function changedFacts(
+  found: readonly IndexedEvent<"partition">[],
+  firsts: ReadonlySet<number>,
+  events: readonly AnyEvent[],
+): KafkaStatement[] {
+  const reportsEachSeparately = found.length <= maxSeparateChanges;
+  const notRunning = notRunningAt(events, new Set(found.map(({ line }) => line)));
+  const leaderStill = ({ event: { was, leader }, line }: IndexedEvent<"partition">) =>
+    leader !== null && leader !== was && notRunning.get(line)?.has(leader) === true;
+  const missing = (placed: IndexedEvent<"partition">) =>
+    targetOf(events, placed).filter((sid) => notRunning.get(placed.line)?.has(sid));
+  const fromBefore = ({ event, line }: IndexedEvent<"partition">) => event.was !== null && firsts.has(line);
+  const groups = groupByKey(found, (placed) => {
+    const { partition, epoch, sid, selector, reason, was, leader } = placed.event;
+    if (reportsEachSeparately) return [partition, epoch];
+    return [sid, selector, reason, was, leader, fromBefore(placed), leaderStill(placed), missing(placed)];
+  });
+  const shown = groups.slice(0, Math.max(maxGroups, reportsEachSeparately ? maxSeparateChanges : 0)).map((group) => {
+    const [first] = group;
+    return changedFact(group, group.every(fromBefore), leaderStill(first), missing(first));
+  });
+  const rest = groups.slice(shown.length);
+  if (rest.length === 0) return shown;
+  const partitions = sumOf(rest, (group) => group.length);
+  return [...shown, { fact: { kind: "more", partitions }, lines: rest.flat().map(({ line }) => line) }];
+}
+
+/** Returns the new replicas of a reassignment, according to the last write to the partition's znode. */
+function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"partition">): readonly number[] {
+  if (event.reason !== "reassigning") return [];
+  const path = statePath(event.partition);
+  const written = events.slice(0, line - lineOf(0)).findLast((one) => one.type === "znode" && one.path === path);
+  return written?.type === "znode" ? (decodePartitionState(written.data).target ?? []) : [];
+}
+
+/**
+ * Maps each of the given trace lines to the brokers that were down or paused at that point. A broker that never starts
+ * is not listed.
+ */
+function notRunningAt(
+  events: readonly AnyEvent[],
+  lines: ReadonlySet<number>,
+): ReadonlyMap<number, ReadonlySet<number>> {
+  const found = new Map<number, ReadonlySet<number>>();
+  if (lines.size === 0) return found;
+  const down = new Set<number>();
+  const known = new Set<number>();
+  for (const event of events) {
+    if (event.type !== "state" || known.has(event.sid)) continue;
+    known.add(event.sid);
+    if (event.from === "DOWN") down.add(event.sid);
+  }
+  const paused = new Set<number>();
+  events.forEach((event, at) => {
+    if (event.type === "state") {
+      if (event.to === "DOWN") down.add(event.sid);
+      else down.delete(event.sid);
+      if (event.to === "DOWN") paused.delete(event.sid);
+    } else if (event.type === "step") {
+      for (const sid of sidsOf(event.action["pause"])) paused.add(sid);
+      for (const sid of sidsOf(event.action["resume"])) paused.delete(sid);
+    } else if (lines.has(lineOf(at))) found.set(lineOf(at), new Set([...down, ...paused]));
+  });
+  return found;
+}
+
+function sidsOf(value: unknown): readonly number[] {
+  return Array.isArray(value) ? value : [];
+}
+
+function changedFact(
+  group: readonly [IndexedEvent<"partition">, ...IndexedEvent<"partition">[]],
+  fromBefore: boolean,
+  leaderStill: boolean,
+  missing: readonly number[],
+): KafkaStatement {
+  const [{ event: first }] = group;
+  const same = <V>(value: (placed: IndexedEvent<"partition">) => V): V | null => {
+    const values = new Set(group.map((placed) => JSON.stringify(value(placed))));
+    return values.size === 1 ? value(group[0]) : null;
+  };
+  const { sid: by, was, leader, selector, reason } = first;
+  const fact: KafkaFact = {
+    ...{ kind: "changed", partitions: toPartitionGroup(group.map(({ event }) => event.partition)), by, was, leader },
+    ...{ fromBefore, replicas: same(({ event }) => event.replicas), isr: same(({ event }) => event.isr) ?? [] },
+    ...{ isrWas: same(({ event }) => event.isrWas) ?? [], epoch: same(({ event }) => event.epoch), selector, reason },
+    ...{ leaderStill, missing },
+  };
+  const lines = group.map(({ line }) => line);
+  return group.length === 1 ? { fact, lines, label: first.partition } : { fact, lines };
+}
+
+function keptFacts(found: readonly IndexedEvent<"kept">[], events: readonly AnyEvent[]): KafkaStatement[] {
+  const each = found.flatMap(({ event, line }) => event.partitions.map((partition) => ({ event, line, partition })));
+  const offline = offlineAt(events, new Set(found.map(({ line }) => line)));
+  const isOffline = ({ line, partition }: (typeof each)[number]) => offline.get(line)?.has(partition) === true;
+  return groupByKey(each, (one) => [one.event.sid, one.event.selector, one.event.reason, isOffline(one)]).map(
+    (group) => {
+      const [first] = group;
+      const { sid: by, selector, reason } = first.event;
+      const names = [...new Set(group.map(({ partition }) => partition))];
+      return {
+        fact: { kind: "kept", partitions: toPartitionGroup(names), by, offline: isOffline(first), selector, reason },
+        lines: [...new Set(group.map(({ line }) => line))],
+      };
+    },
+  );
+}
+
+function offlineAt(events: readonly AnyEvent[], lines: ReadonlySet<number>): ReadonlyMap<number, ReadonlySet<string>> {
+  const found = new Map<number, ReadonlySet<string>>();
+  if (lines.size === 0) return found;
+  const offline = new Set<string>();
+  const note = (partition: string, leader: number | null) =>
+    leader === null ? offline.add(partition) : offline.delete(partition);
+  events.forEach((event, at) => {
+    if (event.type === "partitions") for (const { partition, leader } of event.partitions) note(partition, leader);
+    else if (event.type === "partition") note(event.partition, event.leader);
+    else if (lines.has(lineOf(at))) found.set(lineOf(at), new Set(offline));
+  });
+  return found;
+}
+
+export function inSyncFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
+  const found = viewOf(trace).ofType("isr", { from, to });
+  const difference = (these: readonly number[], those: readonly number[]) =>
+    these.filter((sid) => !those.includes(sid));
+  const groups = groupByKey(found, ({ event }) => [event.sid, event.isr, event.isrWas]);
+  return groups.slice(0, maxGroups).map((group) => {
+    const [{ event: first }] = group;
+    const { sid: by, isr, isrWas } = first;
+    const partitions = toPartitionGroup(group.map(({ event }) => event.partition));
+    const fact: KafkaFact = {
+      ...{ kind: "inSync", partitions, by, isr },
+      ...{ joined: difference(isr, isrWas), fell: difference(isrWas, isr) },
+    };
+    return { fact, lines: group.map(({ line }) => line) };
+  });
+}
+
+export function rpcFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
+  return [
+    ...sentRpcFacts(trace.events.slice(from, to), from),
+    ...fencedFacts(viewOf(trace).ofType("fenced", { from, to })),
+  ];
+}
+
+function fencedFacts(refusals: readonly IndexedEvent<"fenced">[]): KafkaStatement[] {
+  return groupByKey(refusals, ({ event }) => [event.from, event.epoch, event.current]).map((group) => {
+    const [first] = group;
+    const { from, epoch, current } = first.event;
+    const by = sortUnique(group.map(({ event }) => event.sid));
+    return {
+      fact: { kind: "fenced", from, by, rpcs: group.length, epoch, current },
+      lines: group.map(({ line }) => line),
+    };
+  });
+}
+
+const kinds = ["LeaderAndIsr", "UpdateMetadata", "StopReplica"] as const;
+
+interface SentRpc {
+  readonly from: number;
+  readonly to: number;
+  readonly rpc: (typeof kinds)[number];
+  readonly epoch: number;
+  readonly t: number;
+  readonly line: number;
+  /** Whether the RPC arrived before the end of the scenario step. */
+  readonly arrived: boolean;
+}
+
+function findSentRpcs(events: readonly AnyEvent[], from: number): SentRpc[] {
+  const arrivals = new Map<string, number>();
+  const sent: SentRpc[] = [];
+  for (let at = events.length - 1; at >= 0; at--) {
+    const event = events[at] as AnyEvent;
+    if (event.type === "accepted" || event.type === "fenced") {
+      const key = [event.from, event.sid, event.rpc, event.epoch].join(" ");
+      arrivals.set(key, (arrivals.get(key) ?? 0) + 1);
+    } else if (event.type === "message") {
+      const rpc = kinds.find((kind) => kind === event.kind);
+      if (!rpc || typeof event.from !== "number" || typeof event.to !== "number") continue;
+      const epoch = Number(event.content?.["controllerEpoch"]);
+      const key = [event.from, event.to, rpc, epoch].join(" ");
+      const left = arrivals.get(key) ?? 0;
+      arrivals.set(key, left - 1);
+      sent.push({ from: event.from, to: event.to, rpc, epoch, t: event.t, line: lineOf(from + at), arrived: left > 0 });
+    }
+  }
+  return sent.reverse();
+}
+
+type RpcFact = Extract<KafkaFact, { kind: "told" }>;
+
+function sentRpcFacts(part: readonly AnyEvent[], from: number): KafkaStatement[] {
+  return groupByKey(findSentRpcs(part, from), ({ from: by, epoch, t }) => [by, epoch, t]).map((group) => {
+    const [{ from: by, epoch }] = group;
+    const of = (rpc: SentRpc["rpc"]) => sortUnique(group.filter((one) => one.rpc === rpc).map(({ to }) => to));
+    const fact: RpcFact = {
+      ...{ kind: "told", by, epoch, underway: group.every(({ arrived }) => !arrived) },
+      ...{ leaderAndIsr: of("LeaderAndIsr"), updateMetadata: of("UpdateMetadata"), stopReplica: of("StopReplica") },
+    };
+    return { fact, lines: group.map(({ line }) => line) };
+  });
+}
+
+export function mergeConsecutiveRpcFacts<F extends Statement<KafkaFact>>(facts: readonly F[]): F[] {
+  const merged: F[] = [];
+  for (const next of facts) {
+    const last = merged.at(-1);
+    const both = last && mergeRpcFacts(last.fact, next.fact);
+    if (last && both) merged[merged.length - 1] = { ...last, fact: both, lines: [...last.lines, ...next.lines] };
+    else merged.push(next);
+  }
+  return merged;
+}
+
+function mergeRpcFacts(one: KafkaFact, other: KafkaFact): RpcFact | null {
+  if (one.kind !== "told" || other.kind !== "told") return null;
+  if (one.by !== other.by || one.epoch !== other.epoch || one.underway !== other.underway) return null;
+  const of = (rpc: "leaderAndIsr" | "updateMetadata" | "stopReplica") => sortUnique([...one[rpc], ...other[rpc]]);
+  return {
+    ...one,
+    ...{ leaderAndIsr: of("leaderAndIsr"), updateMetadata: of("updateMetadata"), stopReplica: of("stopReplica") },
+  };
+}

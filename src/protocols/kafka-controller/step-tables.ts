@@ -1,0 +1,220 @@
+import type { Language } from "../../messages/languages.ts";
+import type { Block, Cell } from "../../render/document.ts";
+import type { Symbols } from "../../render/style.ts";
+import { sanitize } from "../../text/strip-control-characters.ts";
+import { sidsOf } from "../../trace/lists.ts";
+import { lineOf, type Range, viewOf } from "../../trace/trace-view.ts";
+import type { Section } from "../presenter.ts";
+import { findWrittenRecords, leaderChanges } from "./explain-records.ts";
+import { type EventOf, groupByKey, type KafkaTrace, type KafkaView, sumOf, type TracedEvent } from "./facts.ts";
+import type { Messages } from "./messages.en.ts";
+import { messagesOf } from "./translations.ts";
+import { controllerPath } from "./znodes.ts";
+
+type Words = Messages["table"];
+
+/** With more partitions than this, the table is cut to `shortenedRowCount` rows. */
+const maxRows = 12;
+const shortenedRowCount = 6;
+
+export function renderSection(
+  part: Section<TracedEvent>,
+  trace: KafkaTrace,
+  language: Language,
+  signs: Symbols,
+): Block[] {
+  const words = messagesOf(language).table;
+  const view = viewOf(trace);
+  return [
+    ...endedLines(view, part, words),
+    ...raceBlocks(view, part, words),
+    ...watchLine(view, part, words),
+    ...fencedLines(view, part, words),
+    ...partitionBlocks(trace, part, words, signs),
+    ...recordLines(trace, part, words),
+  ];
+}
+
+function line(text: string, tone?: "bad"): Block {
+  return tone ? { kind: "line", text, tone } : { kind: "line", text };
+}
+
+const cell = (text: string): Cell => [{ text }];
+
+function endedLines(view: KafkaView, part: Range, words: Words): Block[] {
+  const start = view.trace.events[part.from]?.t ?? 0;
+  return view.ofType("session", part).flatMap(({ event }) => {
+    if (event.change !== "expired" && event.change !== "closed") return [];
+    const controller = view
+      .ofType("znode", part)
+      .some(
+        ({ event: znode }) =>
+          znode.path === controllerPath && znode.change === "deleted" && znode.session === event.session,
+      );
+    return [line(words.ended(event.sid, event.t - start, controller))];
+  });
+}
+
+function raceBlocks(view: KafkaView, part: Range, words: Words): Block[] {
+  const start = view.trace.events[part.from]?.t ?? 0;
+  const controllerEvents = view.ofType("controller", part).map(({ event }) => event);
+  const attempts = controllerEvents.flatMap((event, at) => {
+    if (event.change !== "attempt") return [];
+    const answer = controllerEvents
+      .slice(at + 1)
+      .find(({ sid, change }) => sid === event.sid && (change === "elected" || change === "lost-race"));
+    const { sid, t } = event;
+    return [
+      { t, won: answer?.change === "elected", cells: [`S${sid}`, `${t - start} ms`, outcomeText(answer, words)] },
+    ];
+  });
+  if (attempts.length === 0) return [];
+  // Within one millisecond, list the winner first, because ZooKeeper received its request first.
+  const rows = attempts.sort((a, b) => a.t - b.t || Number(b.won) - Number(a.won)).map(({ cells }) => cells.map(cell));
+  return [
+    { kind: "subheading", text: words.raceTitle },
+    { kind: "table", table: { head: words.race, rows, flexible: undefined } },
+  ];
+}
+
+function outcomeText(answer: EventOf<"controller"> | undefined, words: Words): string {
+  if (answer?.change === "elected" && answer.epoch !== null) return words.won(answer.epoch);
+  return answer?.change === "lost-race" ? words.late(answer.winner ?? null) : words.cut;
+}
+
+function watchLine(view: KafkaView, part: Range, words: Words): Block[] {
+  const watches = view.ofType("watch", part).map(({ event }) => event);
+  const fired = watches.filter(({ change, path }) => change === "fired" && path === controllerPath);
+  if (fired.length === 0) return [];
+  const count = (change: string) => fired.filter(({ event }) => event === change).length;
+  const elected = view.ofType("controller", part).at(-1)?.event.change === "elected";
+  return [line(words.watches(count("deleted"), count("created"), watches.at(-1)?.held ?? 0, elected))];
+}
+
+function fencedLines(view: KafkaView, part: Range, words: Words): Block[] {
+  const refused = view.ofType("fenced", part).map(({ event }) => event);
+  return groupByKey(refused, ({ from, epoch, current }) => [from, epoch, current]).map((group) => {
+    const [{ from, epoch, current }] = group;
+    const by = sidsOf(group);
+    return line(words.fenced(from, epoch, by, current));
+  });
+}
+
+interface Row {
+  readonly partition: string;
+  readonly replicas: readonly number[];
+  /** Before the scenario step, and then after each change. */
+  readonly isrs: readonly (readonly number[])[];
+  readonly leaders: readonly (number | null)[];
+  readonly why: readonly string[];
+}
+
+function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: Words): Row[] {
+  const rows = new Map<string, Row>();
+  trace.events.slice(0, part.to).forEach((event, at) => {
+    const isInStep = at >= part.from;
+    if (event.type === "partitions") {
+      for (const { partition, replicas, isr, leader } of event.partitions) {
+        rows.set(partition, { partition, replicas, isrs: [isr], leaders: [leader], why: [] });
+      }
+    } else if (event.type === "partition") {
+      const { partition, replicas, isr, leader, selector, reason } = event;
+      const row = (isInStep && rows.get(partition)) || { isrs: [], leaders: [], why: [] };
+      const why = selector === null ? words.why[reason] : words.by(selector, words.why[reason]);
+      rows.set(partition, {
+        partition,
+        replicas,
+        isrs: [...row.isrs, isr],
+        leaders: [...row.leaders, leader],
+        why: isInStep ? [...row.why, why] : [],
+      });
+    } else if (event.type === "isr") {
+      const row = rows.get(event.partition);
+      if (!row) return;
+      const { isr } = event;
+      const why = isr.length > event.isrWas.length ? words.caughtUp : words.lagged;
+      rows.set(
+        event.partition,
+        isInStep ? { ...row, isrs: [...row.isrs, isr], why: [...row.why, why] } : { ...row, isrs: [isr] },
+      );
+    } else if (event.type === "kept" && isInStep) {
+      for (const name of event.partitions) {
+        const row = rows.get(name);
+        const why = words.by(event.selector, words.keeps);
+        if (row?.why.length === 0 && row.leaders.at(-1) !== null) rows.set(name, { ...row, why: [why] });
+      }
+    }
+  });
+  return [...rows.values()];
+}
+
+/** A table cell shows at most this many changes, as in "S1 → S2 → S3". With more, it shows "S1 → … → S4". */
+const maxChanges = 2;
+
+/** Formats a sequence of values, for example "3,1,2 → 1,2 → 4,1,2". */
+function changesText<V>(values: readonly V[], text: (value: V) => string, arrow: string): string {
+  const texts = values.map(text).filter((one, at, all) => one !== all[at - 1]);
+  const shown = texts.length <= maxChanges + 1 ? texts : [texts[0], "…", texts.at(-1)];
+  return shown.join(` ${arrow} `);
+}
+
+function partitionBlocks(trace: KafkaTrace, part: Section<TracedEvent>, words: Words, { arrow }: Symbols): Block[] {
+  const rows = rowsOf(trace, part, words);
+  if (rows.every(({ why }) => why.length === 0) && part.from > 1) return [];
+  const shown = rows.length <= maxRows ? rows : rows.slice(0, shortenedRowCount);
+  const list = (sids: readonly number[]) => sids.map((sid) => `S${sid}`).join(",");
+  const named = (sid: number | null) => (sid === null ? words.nobody : `S${sid}`);
+  const cells = shown.map(({ partition, replicas, isrs, leaders, why }): Cell[] => [
+    cell(sanitize(partition)),
+    cell(list(replicas)),
+    cell(changesText(isrs, list, arrow)),
+    cell(changesText(leaders, named, arrow)),
+    cell(words.reasons(why.filter((one, at) => one !== why[at - 1]))),
+  ]);
+  const blocks: Block[] = [
+    { kind: "subheading", text: words.partitionsTitle },
+    { kind: "table", table: { head: words.partitions, rows: cells, flexible: 4 } },
+  ];
+  if (rows.length > shown.length) {
+    blocks.push(line(words.more(rows.length - shown.length)), countsTable(rows, words));
+  }
+  const offline = rows.filter(({ leaders }) => leaders.at(-1) === null).map(({ partition }) => sanitize(partition));
+  if (offline.length > 0) blocks.push(line(words.offline(fewNames(offline)), "bad"));
+  return blocks;
+}
+
+function fewNames(names: readonly string[]): string {
+  return names.length <= shortenedRowCount
+    ? names.join(", ")
+    : `${names.slice(0, shortenedRowCount).join(", ")} … (${names.length})`;
+}
+
+function countsTable(rows: readonly Row[], words: Words): Block {
+  const led = ({ leaders }: Row) => leaders[0] ?? null;
+  const leads = ({ leaders }: Row) => leaders.at(-1) ?? null;
+  const all = [...new Set(rows.flatMap((row) => [led(row), leads(row)]))].sort(
+    (a, b) => (a ?? Number.POSITIVE_INFINITY) - (b ?? Number.POSITIVE_INFINITY),
+  );
+  const cells = all.map((sid): Cell[] => [
+    cell(sid === null ? words.nobody : `S${sid}`),
+    cell(String(rows.filter((row) => led(row) === sid).length)),
+    cell(String(rows.filter((row) => leads(row) === sid).length)),
+  ]);
+  return { kind: "table", table: { head: words.counts, rows: cells, flexible: undefined } };
+}
+
+function recordLines(trace: KafkaTrace, part: Section<TracedEvent>, words: Words): Block[] {
+  const records = viewOf(trace).ofType("records", part);
+  const { appended, committed: done } = findWrittenRecords(records);
+  const countRecords = (placed: readonly (typeof records)[number][]) =>
+    sumOf(placed, ({ event }) => event.to - event.from);
+  const blocks = appended.length > 0 ? [line(words.written(countRecords(appended), countRecords(done)))] : [];
+  const stepChanges = leaderChanges(trace.events).filter(
+    (own) => own.line >= lineOf(part.from) && own.line < lineOf(part.to),
+  );
+  const committed = sumOf(stepChanges, ({ committedLost }) => committedLost);
+  const lost = sumOf(stepChanges, (own) => own.lost);
+  const kept = sumOf(stepChanges, (own) => own.kept);
+  if (committed > 0) return [...blocks, line(words.lost(committed, lost), "bad")];
+  return kept + lost > 0 ? [...blocks, line(words.uncommitted(kept, lost))] : blocks;
+}

@@ -1,0 +1,229 @@
+import { measureTimeWithoutService } from "../../compare/time-without-service.ts";
+import type { StepAction } from "../../trace/format/events.ts";
+import type { AnyEvent, OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
+import type { Leadership } from "../../trace/leaderships.ts";
+import { groupBy } from "../../trace/lists.ts";
+import { type Range, type Step, type TraceView, viewOf, type WholeTrace } from "../../trace/trace-view.ts";
+import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
+import type { ServerGroupFact, Statement } from "../presenter.ts";
+import type { ZnodeEvent } from "./model.ts";
+
+export type Timed<E> = E & { readonly t: number };
+
+export type SessionFact =
+  | { readonly kind: "step"; readonly number: number; readonly of: number; readonly action: StepAction }
+  /**
+   * The ZooKeeper session of server `sid` expired. If the server had crashed, `since` is the time since the crash, in
+   * ms. Otherwise it is the time since the scenario step began.
+   */
+  | {
+      readonly kind: "expired";
+      readonly sid: number;
+      readonly crashed: boolean;
+      readonly since: number;
+      readonly timeout: number;
+      /** Number of ephemeral znodes that were deleted with the session. */
+      readonly znodes: number;
+    }
+  /** Server `sid` learned that its session had expired, `since` ms after the scenario step began. */
+  | { readonly kind: "learned"; readonly sid: number; readonly since: number; readonly led: boolean }
+  /**
+   * Two servers were leader at the same time.
+   *
+   * - `ms`: the length of the overlap, or null if it lasts to the end of the trace.
+   * - `cut`: true if the trace is truncated.
+   * - `until`: if the overlap ended in a later scenario step, that step's number. Otherwise null.
+   */
+  | {
+      readonly kind: "two";
+      readonly one: number;
+      readonly other: number;
+      readonly ms: number | null;
+      readonly cut: boolean;
+      readonly until: number | null;
+    }
+  /** A note on "fencing": how other systems can reject writes from an old leader that does not know it was replaced. */
+  | { readonly kind: "fence" }
+  /** There was no leader for `ms` milliseconds, until server `next` took over. */
+  | { readonly kind: "gap"; readonly ms: number; readonly next: number }
+  | { readonly kind: "nothing" }
+  | { readonly kind: "simulated" };
+
+export function sessionExpiryFacts<E extends OwnEvent>(
+  trace: ProtocolTrace<E>,
+  step: Step<ProtocolEvent<E>>,
+  timeout: number,
+): Statement<SessionFact>[] {
+  const { events } = trace;
+  return step.events.flatMap((event, offset) => {
+    if (event.type !== "session") return [];
+    const { sid, session, change, t } = event as unknown as Timed<Extract<ZnodeEvent, { type: "session" }>>;
+    if (change !== "expired") return [];
+    const at = step.from + offset;
+    const crash = findCrashIndex(events.slice(0, at), sid, session);
+    const znodes = step.events.filter(
+      (other) => other.type === "znode" && "session" in other && other.session === session && other.t === t,
+    ).length;
+    const lines = [...(crash < 0 ? [] : [crash]), at].map((index) => viewOf(trace).lineOf(index));
+    const since = t - (events[crash]?.t ?? step.start);
+    return [{ fact: { kind: "expired", sid, crashed: crash >= 0, since, timeout, znodes } as const, lines }];
+  });
+}
+
+/** Returns the index of the event in which server `sid` crashed after opening `session`, or -1. */
+function findCrashIndex<E extends OwnEvent>(events: readonly ProtocolEvent<E>[], sid: number, session: number): number {
+  const opened = events.findLastIndex(
+    (event) =>
+      event.type === "session" &&
+      "session" in event &&
+      event.session === session &&
+      "change" in event &&
+      event.change === "opened",
+  );
+  return events.findIndex((event, at) => {
+    return (
+      at > opened &&
+      event.type === "state" &&
+      "sid" in event &&
+      event.sid === sid &&
+      "to" in event &&
+      event.to === "DOWN"
+    );
+  });
+}
+
+export function expiryNoticeFacts<E extends OwnEvent>(
+  trace: ProtocolTrace<E>,
+  { events, from, start }: Step<ProtocolEvent<E>>,
+): Statement<SessionFact>[] {
+  const states = events.flatMap((event) =>
+    event.type === "state" ? [event as unknown as { sid: number; from: string; reason: string; t: number }] : [],
+  );
+  return events.flatMap((event, at): Statement<SessionFact>[] => {
+    if (event.type !== "session") return [];
+    const { sid, change, t } = event as unknown as Timed<Extract<ZnodeEvent, { type: "session" }>>;
+    const own = states.filter((state) => state.sid === sid && state.t <= t);
+    if (change !== "opened" || own.some((state) => state.from === "DOWN")) return [];
+    const stopped = own.findLast(({ reason }) => reason === "session-expired");
+    const led = stopped?.from === "LEADING";
+    return [
+      {
+        fact: { kind: "learned", sid, since: (stopped?.t ?? t) - start, led },
+        lines: [viewOf(trace).lineOf(from + at)],
+      },
+    ];
+  });
+}
+
+/** Sorts by time. Sentences that have no trace line, or report a split brain, come last. */
+export function sortFacts<F extends { readonly kind: string }>(statements: readonly Statement<F>[]): Statement<F>[] {
+  const lineOf = ({ fact, lines }: Statement<F>) => {
+    // An expiry cites the crash first, if there was one.
+    const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
+    return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
+  };
+  return [...statements].sort((a, b) => (lineOf(a) < lineOf(b) ? -1 : lineOf(a) > lineOf(b) ? 1 : 0));
+}
+
+/** Finds the split brains that begin in this scenario step. */
+export function leaderOverlapFacts<E extends OwnEvent>(
+  trace: ProtocolTrace<E>,
+  step: Step<ProtocolEvent<E>>,
+): Statement<SessionFact>[] {
+  const { leaderships, steps } = viewOf(trace);
+  return leaderships.flatMap((newer, at) => {
+    const { began } = newer;
+    if (!began || !isIn(step, began.index)) return [];
+    return leaderships.slice(0, at).flatMap((older) => {
+      const ended = earlier(older.ended, newer.ended);
+      // Ignore a period with two leaders that lasts 0 ms.
+      if (older.sid === newer.sid || (ended && ended.event.t <= began.event.t)) return [];
+      const [one = older.sid, other = newer.sid] = [older.sid, newer.sid].sort((a, b) => a - b);
+      const ms = ended ? ended.event.t - began.event.t : null;
+      const last = ended && steps.find((each) => isIn(each, ended.index));
+      const until = last && last.number > step.number ? last.number : null;
+      const lines = [older, newer].flatMap(linesOf);
+      return [{ fact: { kind: "two", one, other, ms, cut: !trace.result, until } as const, lines }];
+    });
+  });
+}
+
+export function overlapAndFencingFacts<E extends OwnEvent>(
+  trace: ProtocolTrace<E>,
+  step: Step<ProtocolEvent<E>>,
+): Statement<SessionFact>[] {
+  const overlaps = leaderOverlapFacts(trace, step);
+  return overlaps.length === 0 ? [] : [...overlaps, { fact: { kind: "fence" }, lines: [] }];
+}
+
+function isIn({ from, to }: Range, index: number): boolean {
+  return index >= from && index < to;
+}
+
+function earlier(a: Leadership["ended"], b: Leadership["ended"]): Leadership["ended"] {
+  return a && b ? (a.index < b.index ? a : b) : (a ?? b);
+}
+
+function linesOf({ began, ended }: Leadership): number[] {
+  return [began, ended].flatMap((moment) => (moment ? [moment.line] : []));
+}
+
+/** The wait for the very first leader is not reported. */
+export function leaderlessGapFacts<E extends OwnEvent>(
+  trace: ProtocolTrace<E>,
+  step: Step<ProtocolEvent<E>>,
+): Statement<SessionFact>[] {
+  const { leaderships, vacancies } = viewOf(trace);
+  return vacancies.flatMap(({ began, ended }) => {
+    if (!ended || !isIn(step, ended.index)) return [];
+    const next = leaderships.findIndex((leadership) => leadership.began === ended);
+    const { sid } = leaderships[next] ?? {};
+    if (next < 1 || sid === undefined) return [];
+    const ms = ended.event.t - (began?.event.t ?? 0);
+    return [{ fact: { kind: "gap", ms, next: sid } as const, lines: [ended.line] }];
+  });
+}
+
+/** A leader that is cut off from ZooKeeper does not count as working. */
+export function measureZnodeOutages(trace: ProtocolTrace): ReturnType<typeof measureTimeWithoutService> {
+  return measureTimeWithoutService(trace, {
+    canServe: (leader, reachability) => reachability.reachesZooKeeper(leader),
+  });
+}
+
+export type Absence = "off" | "down" | "stopped" | "paused" | "cut-off";
+
+/** Returns why a server cannot take part in the election just before event `index`, or undefined if it can. */
+export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): Absence | undefined {
+  const status = view.servers.of(sid, index);
+  if (!status) return "off";
+  const { presence } = status;
+  if (presence === "up") return reachesZooKeeper(view, sid, index) ? undefined : "cut-off";
+  return presence === "failed" ? "down" : presence;
+}
+
+/** In a network partition, only the largest group can. On a tie, the group that is listed first wins. */
+function reachesZooKeeper<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): boolean {
+  const change = view.steps.findLast(({ from, step: { action } }) => from < index && (action.partition || action.heal));
+  const sides = change?.step.action.partition;
+  if (!Array.isArray(sides)) return true;
+  const groups = sides.map(parseSidList);
+  return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []).includes(sid);
+}
+
+/** Groups the other servers by why they lost. `whyNot` is for those that were able to take part. */
+export function explainNonLeaders<E extends AnyEvent>(
+  trace: WholeTrace<E>,
+  whyNot: (sid: number) => string,
+  whyAbsent: (absence: Absence) => string,
+): ServerGroupFact[] {
+  const view = viewOf(trace);
+  const end = trace.events.length;
+  const leaders = new Set(view.leadersAt(end).map(({ sid }) => sid));
+  const reasons = trace.header.cluster.servers.flatMap(({ sid }) => {
+    if (leaders.has(sid)) return [];
+    const absence = absenceOf(view, sid, end);
+    return [{ sid, text: absence ? whyAbsent(absence) : whyNot(sid) }];
+  });
+  return groupBy(reasons, ({ text }) => text).map((same) => ({ sids: same.map(({ sid }) => sid), text: same[0].text }));
+}

@@ -1,0 +1,164 @@
+import { majorityOf } from "../trace/cluster/quorum.ts";
+import { epochOf, hexZxid, isEpochStart } from "../zxid.ts";
+import { type EnsembleView, hasUnsyncedFollowers, isHierarchical } from "./ensemble.ts";
+import type { QuorumStatus, StatusDocument, StatusNote } from "./json-types.ts";
+import { isVoter, type Member } from "./members.ts";
+import { predictNextLeader } from "./predict.ts";
+import { isServing, type ServerReport } from "./query-servers.ts";
+
+/** Notes that are not listed here are harmless. */
+const verdictByNote: Partial<Record<StatusNote["kind"], "problems" | "undecided">> = {
+  "several-leaders": "problems",
+  standalone: "problems",
+  "other-leader": "problems",
+  "members-differ": "problems",
+  "followers-missing": "problems",
+  "members-mismatch": "undecided",
+  "duplicate-sid": "undecided",
+  "leader-not-seen": "undecided",
+};
+
+export function assessEnsemble(view: EnsembleView): StatusDocument {
+  const { reports, leader } = view;
+  const conflicts = findConflicts(view);
+  const notes = [...conflicts, ...findProblems(view, conflicts.length > 0), ...findHints(view)];
+  const isLoneAddress = view.areVotersAssumed && view.voters === 1;
+  const canCount = leader !== undefined && conflicts.length === 0 && !isLoneAddress;
+  return {
+    type: "status",
+    version: 1,
+    verdict: chooseVerdict(reports, notes),
+    leader: leader?.target.address ?? null,
+    epoch: leader?.zxid === undefined ? null : epochOf(leader.zxid),
+    servers: reports.map(({ target, sid, state, zxid, error }) => ({
+      address: target.address,
+      sid: sid ?? null,
+      state,
+      zxid: zxid === undefined ? null : hexZxid(zxid),
+      error: error ?? null,
+    })),
+    quorum: canCount ? assessQuorum(view) : null,
+    next: canCount ? predictNextLeader(view) : null,
+    notes,
+  };
+}
+
+function chooseVerdict(reports: readonly ServerReport[], notes: readonly StatusNote[]): StatusDocument["verdict"] {
+  const verdicts = notes.map(({ kind }) => verdictByNote[kind]);
+  const isFailing = (report: ServerReport) =>
+    !isServing(report) && report.state !== null && report.state !== "STANDALONE";
+  if (verdicts.includes("problems") || reports.some(isFailing)) return "problems";
+  return verdicts.includes("undecided") || reports.some(({ state }) => state === null) ? "undecided" : "healthy";
+}
+
+const addressesOf = (reports: readonly ServerReport[]) => reports.map(({ target }) => target.address);
+
+/** With a conflict, `status` does not predict the next leader. */
+function findConflicts(view: EnsembleView): StatusNote[] {
+  const { reports, leader, membership } = view;
+  const serving = reports.filter(isServing);
+  const leaders = reports.filter(({ state }) => state === "LEADING");
+  const standalone = reports.filter(({ state }) => state === "STANDALONE");
+  const duplicates = serving.filter((one) => serving.some((other) => other !== one && isSameSid(one, other)));
+  const followersOfOtherLeader = leader ? serving.filter((report) => followsAnotherLeader(report, leader)) : [];
+  const notes: StatusNote[] = [];
+  if (leaders.some((one) => leaders.some((other) => other !== one && !isSameSid(one, other)))) {
+    notes.push({ kind: "several-leaders", addresses: addressesOf(leaders) });
+  }
+  if (standalone.length > 0 && Math.max(reports.length, membership?.members.length ?? 0) > 1) {
+    notes.push({ kind: "standalone", addresses: addressesOf(standalone) });
+  }
+  if (followersOfOtherLeader.length > 0)
+    notes.push({ kind: "other-leader", addresses: addressesOf(followersOfOtherLeader) });
+  if (duplicates.length > 0) notes.push({ kind: "duplicate-sid", addresses: addressesOf(duplicates) });
+  if (doMembersDiffer(reports)) notes.push({ kind: "members-differ" });
+  else if (duplicates.length === 0 && !fitsMembership(view)) notes.push({ kind: "members-mismatch" });
+  return notes;
+}
+
+function isSameSid(a: ServerReport, b: ServerReport): boolean {
+  return a.sid !== undefined && a.sid === b.sid;
+}
+
+function followsAnotherLeader({ zxid = 0n, leaderSid }: ServerReport, leader: ServerReport): boolean {
+  const namesAnother = leaderSid !== undefined && leader.sid !== undefined && leaderSid !== leader.sid;
+  return namesAnother || epochOf(zxid) > epochOf(leader.zxid ?? 0n);
+}
+
+/** Addresses are ignored, because a server may list itself as 0.0.0.0. */
+function doMembersDiffer(reports: readonly ServerReport[]): boolean {
+  const voterSids = (members: readonly Member[]) => members.flatMap((member) => (isVoter(member) ? member.sid : []));
+  return (
+    new Set(reports.flatMap(({ membership }) => (membership ? voterSids(membership.members).join() : []))).size > 1
+  );
+}
+
+function fitsMembership({ reports, leader, followers, membership, voters }: EnsembleView): boolean {
+  const hasListedRole = ({ sid, state }: ServerReport) =>
+    !membership ||
+    sid === undefined ||
+    membership.members.some((member) => member.sid === sid && isVoter(member)) === (state !== "OBSERVING");
+  const voting = followers.length + (leader ? 1 : 0);
+  return reports.filter(isServing).every(hasListedRole) && voting <= voters && (leader?.voters ?? voters) === voters;
+}
+
+function findProblems(view: EnsembleView, hasConflicts: boolean): StatusNote[] {
+  const { reports, leader, voters } = view;
+  if (leader?.synced !== undefined && !hasConflicts && hasUnsyncedFollowers(view)) {
+    return [{ kind: "followers-missing", synced: leader.synced, followers: voters - 1 }];
+  }
+  if (reports.some(({ state }) => state === "LEADING") || !reports.some(isServing)) return [];
+  const [sid = null, ...others] = new Set(reports.flatMap(({ leaderSid }) => leaderSid ?? []));
+  return [{ kind: "leader-not-seen", sid: others.length === 0 ? sid : null }];
+}
+
+function findHints({ reports, leader, followers, membership, notAsked }: EnsembleView): StatusNote[] {
+  const notes: StatusNote[] = [];
+  const withoutSid = reports.filter((report) => isServing(report) && report.sid === undefined);
+  const leaderZxid = leader?.zxid ?? 0n;
+  if (reports.every(({ state, target }) => state === "NO_ANSWER" && !target.tls)) notes.push({ kind: "maybe-tls" });
+  if (notAsked > 0) notes.push({ kind: "not-asked", count: notAsked });
+  if (withoutSid.length > 0) notes.push({ kind: "no-sids", refused: withoutSid.some((one) => one.isConfRefused) });
+  if (isEpochStart(leaderZxid) && followers.some(({ zxid = 0n }) => zxid < leaderZxid))
+    notes.push({ kind: "new-epoch" });
+  if (reports.some(isServing)) {
+    const timing = membership?.timing;
+    notes.push({ kind: "partition-delay", ms: timing ? timing.tickTime * timing.syncLimit : null });
+  }
+  return notes;
+}
+
+/** The ensemble must have a leader. */
+function assessQuorum(view: EnsembleView): QuorumStatus {
+  const { leader, followers, membership, voters, votersNotAsked } = view;
+  // An upper limit on the serving followers: those that answered, plus the voters that were not queried. The leader's
+  // own count can be too high, because a frozen follower stays in it for syncLimit ticks.
+  const maxFollowers = followers.length + votersNotAsked;
+  const isKnown = votersNotAsked === 0 || leader?.synced !== undefined;
+  const serving = isKnown ? 1 + Math.min(maxFollowers, leader?.synced ?? maxFollowers) : null;
+  const spare = isHierarchical(view) ? countSpareInGroups(view) : (serving ?? 0) - majorityOf(voters);
+  const assumes = view.areVotersAssumed ? "members" : (membership?.votersOnly ?? true) ? "majority" : null;
+  return { voters, serving, mayFail: spare >= 0 ? spare : null, assumes };
+}
+
+/** Returns -1 if it is not known exactly which servers are working. */
+function countSpareInGroups(view: EnsembleView): number {
+  const { leader, followers, membership, unmatched, votersNotAsked } = view;
+  if (!membership || !unmatched || votersNotAsked > 0 || hasUnsyncedFollowers(view)) return -1;
+  const serving = new Set([leader, ...followers].map((report) => report?.sid));
+  return countFailuresToLoseQuorum(membership.members.filter(isVoter), (sid) => serving.has(sid)) - 1;
+}
+
+/** The fewest failures that break a quorum with groups and weights (QuorumHierarchical.containsQuorum). */
+export function countFailuresToLoseQuorum(voters: readonly Member[], isUp: (sid: number) => boolean): number {
+  const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0);
+  const weightsOf = (members: readonly Member[]) => members.map(({ weight = 1 }) => weight);
+  const failuresByGroup = [...new Set(voters.map(({ group }) => group))].flatMap((id) => {
+    const group = voters.filter((voter) => voter.group === id);
+    const total = sum(weightsOf(group));
+    const up = weightsOf(group.filter(({ sid }) => isUp(sid))).sort((a, b) => b - a);
+    return total > 0 ? up.filter((_, failed) => 2 * sum(up.slice(failed)) > total).length : [];
+  });
+  const groupsToLose = failuresByGroup.length - majorityOf(failuresByGroup.length) + 1;
+  return sum(failuresByGroup.sort((a, b) => a - b).slice(0, groupsToLose));
+}

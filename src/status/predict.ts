@@ -1,0 +1,78 @@
+import { InputError } from "../errors/input-error.ts";
+import { normalize } from "../scenario/normalize/normalize.ts";
+import { simulate } from "../zookeeper/simulation/simulate.ts";
+import { isEpochStart } from "../zxid.ts";
+import { areSidsKnown, type EnsembleView, hasUnsyncedFollowers } from "./ensemble.ts";
+import type { Doubt, Prediction } from "./json-types.ts";
+import { isVoter } from "./members.ts";
+import { type Snapshot, takeSnapshot, toScenarioData } from "./snapshot.ts";
+
+export function predictNextLeader(view: EnsembleView): Prediction {
+  const snapshot = takeSnapshot(view);
+  const winner = snapshot && simulateCrash(snapshot);
+  const doubts = findDoubts(view);
+  const noWinner = { address: null, sid: null, candidates: [], decidedBy: null, doubts };
+  if (!snapshot || winner === undefined) return { outcome: "unknown", ...noWinner };
+  const elected = snapshot.servers.find(({ sid }) => sid === winner);
+  // Writes in progress and unknown sids affect only who wins, so they do not apply to "no quorum".
+  const quorumDoubts = doubts.filter((doubt) => doubt !== "writes" && doubt !== "sids");
+  if (!elected) return { outcome: "no-quorum", ...noWinner, doubts: quorumDoubts };
+
+  const best = snapshot.servers.filter(
+    (server) =>
+      isVoter(server) &&
+      server.weight !== 0 &&
+      !server.isDown &&
+      server.sid !== snapshot.leader &&
+      server.zxid === elected.zxid,
+  );
+  const candidates = best.flatMap(({ report }) => report?.target.address ?? []);
+  const decidedBy = best.length > 1 ? "sid" : "zxid";
+  if (decidedBy === "sid" && !snapshot.hasRealSids) return { outcome: "tie", ...noWinner, candidates, decidedBy };
+  return {
+    outcome: "elected",
+    address: elected.report?.target.address ?? null,
+    sid: snapshot.hasRealSids ? elected.sid : null,
+    candidates,
+    decidedBy,
+    doubts: doubts.filter((doubt) => doubt !== "sids"),
+  };
+}
+
+/** Returns the next leader: null if none is elected, or undefined if the reported ensemble is invalid. */
+function simulateCrash(snapshot: Snapshot): number | null | undefined {
+  // `timing` does not matter: a crash closes the leader's connections, and the followers notice that at once.
+  const { timing, ...scenario } = toScenarioData(snapshot);
+  const data = { ...scenario, until: "elected", steps: [{ fail: [snapshot.leader] }] };
+  try {
+    return simulate(normalize({ data, faults: [], place: () => ({}) }, {})).leader;
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+function findDoubts(view: EnsembleView): Doubt[] {
+  const { reports, leader, followers, voters, votersNotAsked } = view;
+  const notServing = voters - 1 - followers.length - votersNotAsked;
+  // A voter that serves no clients may still be running, and could then vote.
+  const areConfirmedDown =
+    leader?.synced === followers.length &&
+    !reports.some(({ state }) => state === "NOT_SERVING" || state === "READ_ONLY");
+  const doubts: Record<Doubt, boolean> = {
+    writes: mayBeWriting(view),
+    sids: !areSidsKnown(view),
+    members: view.areVotersAssumed,
+    "not-asked": votersNotAsked > 0,
+    "not-serving": notServing > 0 && !areConfirmedDown,
+    unsynced: hasUnsyncedFollowers(view),
+  };
+  return (Object.keys(doubts) as Doubt[]).filter((doubt) => doubts[doubt]);
+}
+
+function mayBeWriting({ leader, followers }: EnsembleView): boolean {
+  const zxid = leader?.zxid ?? 0n;
+  // A lower zxid right after an election is normal.
+  const differs = (own = 0n) => (isEpochStart(zxid) ? own > zxid : own !== zxid);
+  return leader?.isBusy === true || followers.some((follower) => follower.isBusy || differs(follower.zxid));
+}
