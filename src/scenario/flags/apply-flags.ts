@@ -1,5 +1,3 @@
-/** Builds a scenario from command-line flags, or applies the flags to an existing scenario. */
-
 import type { Path } from "../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
@@ -25,22 +23,15 @@ export { type ScenarioFlags, type StepFlag, stepFlags };
 
 type Data = Record<string, unknown>;
 
-/**
- * One server of a scenario, with its original position. `from` is the server's index in the input file's `servers`
- * list. It is absent if the file does not list the server.
- */
+/** `from` is the server's index in the input file's `servers` list, if it is listed there. */
 interface ServerEntry {
   server: unknown;
   from?: number;
 }
 
 /**
- * Applies command-line flags to the scenario `base`. Without `base`, builds a scenario from the flags alone.
- *
- * Every flag except `--latency` and `--seed` removes the scenario's `expect`, `title` and `source`, as they may now be
- * wrong.
- *
- * @throws {InputError} if a flag is malformed, or if neither `base` nor the flags define the servers
+ * Without `base`, builds a scenario from the flags alone. Every flag except `--latency` and `--seed` removes the
+ * scenario's `expect`, `title` and `source`, as they may now be wrong.
  */
 export function applyFlags(base: Description | undefined, flags: ScenarioFlags): Description {
   const parsed = parseFlags(flags);
@@ -64,8 +55,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const setupSteps = base?.implied?.includes("steps") ? written.steps : undefined;
   const steps = setLeaderAndSteps(data, values, base?.pods ? resetToPodOrder(data, pods, base.off) : setupSteps);
   setNetwork(data, values);
-  // True if no flag overrides the servers, the leader or the start order. Only then does the information about
-  // containers from a Compose or Kubernetes file still apply.
+  // What a Compose or Kubernetes file says about containers holds only if no flag overrides it.
   const keepsContainers = keepsStartOrder && !values.servers;
   const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
   const lettered = findLetteredServers(
@@ -84,10 +74,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   };
 }
 
-/**
- * Infers the number of servers if `--servers` is missing. For example, `--zxid 8,8,7` and `--start 1,2,3` both imply
- * three.
- */
+/** `--zxid 8,8,7` and `--start 1,2,3` both imply three servers. */
 function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): number[] | undefined {
   const count = Math.max(zxid.length, epoch.length);
   if (count > 1) return [count];
@@ -95,16 +82,11 @@ function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): nu
     .filter(({ flag }) => flag === "start" || flag === "partition")
     .flatMap(({ stepArguments }) => stepArguments);
   const sids = new Set((named as (number | number[])[][]).flat(2));
-  // Infer the server count only if the flags name every sid from 1 to n. `--start 2,3` does not say whether S1 exists.
+  // The flags must name every sid from 1 to n: `--start 2,3` does not say whether S1 exists.
   return sids.size > 1 && sids.size === Math.max(...sids) ? [sids.size] : undefined;
 }
 
-/**
- * Rebuilds the start of a scenario that was imported from Kubernetes, because flags may have changed its servers.
- *
- * Clears `data.leader` and `data.steps` first. The pods' start order then gives either an initial leader, which is
- * stored in `data`, or `start` steps, which are returned.
- */
+/** Flags may have changed the servers, so rebuild how the pods start: sets `data.leader`, or returns `start` steps. */
 function resetToPodOrder(data: Data, pods: PodOrder | undefined, off: readonly unknown[] = []): unknown {
   delete data.leader;
   delete data.steps;
@@ -122,10 +104,7 @@ function changesOutcome({ servers, zxid, epoch, observers, leader, down, steps, 
   return [servers, zxid, epoch, observers, leader, down, steps, loss].some((value) => value !== undefined);
 }
 
-/**
- * Returns the servers that `--servers` selects, or all servers of the file if the flag is missing. Each server keeps
- * the fields that it has in the file.
- */
+/** Each server keeps the fields that it has in the file. */
 function chooseServers(written: unknown, flag: number[] | undefined): ServerEntry[] | undefined {
   const inFile: ServerEntry[] | undefined = Array.isArray(written)
     ? written.map((server, from) => ({ server, from }))
@@ -136,13 +115,11 @@ function chooseServers(written: unknown, flag: number[] | undefined): ServerEntr
   return sids?.map((sid) => bySid.get(sid) ?? { server: { sid } });
 }
 
-/** Returns the sids 1 to n, or undefined if n is not a valid number of servers. */
 function sidsUpTo(n: unknown): number[] | undefined {
   const valid = typeof n === "number" && Number.isInteger(n) && n >= 1 && n <= maxServers;
   return valid ? Array.from({ length: n }, (_, index) => index + 1) : undefined;
 }
 
-/** Applies `--observers`, `--zxid` and `--epoch` to the scenario's servers. */
 function setFields(
   entries: readonly ServerEntry[],
   values: FlagValues,
@@ -167,7 +144,6 @@ function setFields(
   return known.map((server) => (isMapping(server) ? dropStaleAcceptedEpoch(server, epoch) : server));
 }
 
-/** Returns the servers with the given sids turned into observers. An observer loses its weight and group. */
 function withObservers(
   entries: readonly ServerEntry[],
   sids: readonly number[] = [],
@@ -184,20 +160,14 @@ function withObservers(
   });
 }
 
-/**
- * Returns a copy of a scenario's server with a new zxid or epoch. Setting the zxid also drops the server's `log` and
- * `snapshot` fields, because they describe the old zxid.
- */
+/** A new zxid drops `log` and `snapshot`, because they describe the old one. */
 function withField(server: Data, field: "zxid" | "epoch", value: unknown): Data {
   if (field === "epoch") return { ...server, epoch: value };
   const { log, snapshot, ...others } = server;
   return { ...others, zxid: value };
 }
 
-/**
- * Removes a server's `acceptedEpoch` from the scenario if it is lower than the server's current epoch, because
- * validation would reject it.
- */
+/** Validation would reject an `acceptedEpoch` below the new epoch. */
 function dropStaleAcceptedEpoch(server: Data, defaultEpoch: unknown): Data {
   const { acceptedEpoch, ...others } = server;
   const zxid = parseZxid(server.zxid ?? 0);
@@ -206,11 +176,9 @@ function dropStaleAcceptedEpoch(server: Data, defaultEpoch: unknown): Data {
 }
 
 /**
- * Applies `--leader` and step flags such as `--fail` to the scenario `data`. Steps from flags replace the steps that
- * the user wrote in the file.
- *
- * @param setupSteps generated steps that create the initial state, such as a `fail` step for a server marked as down.
- *   They normally run before the steps from flags. `--start` replaces them.
+ * Steps from flags replace those that the user wrote in the file.
+ * @param setupSteps generated steps, such as `fail` for a server marked as down. They run first, unless `--start`
+ * replaces them.
  * @returns the flag behind each resulting step, or undefined for a generated step
  */
 function setLeaderAndSteps(
@@ -222,11 +190,10 @@ function setLeaderAndSteps(
   const isStarted = (sid: unknown) => steps.some(({ step: { start } }) => Array.isArray(start) && start.includes(sid));
   const hadLeader = typeof data.leader === "number";
   if (leader !== undefined) data.leader = leader;
-  // An initial leader must already be running when the scenario begins. If `--start` starts the file's leader later,
-  // drop that leader.
+  // An initial leader runs from the beginning, so it cannot be started later.
   else if (isStarted(data.leader)) delete data.leader;
   const adaptedSetupSteps = adaptSetupSteps(data, setupSteps, hadLeader);
-  // True if the first step is `--partition` and there is no leader yet. The servers then start in the split network.
+  // The servers then start in the split network.
   const beginsWithPartition = steps[0]?.flag === "partition" && typeof data.leader !== "number";
   if (beginsWithPartition && !steps.some(({ flag }) => flag === "start")) {
     const starts =
@@ -241,18 +208,12 @@ function setLeaderAndSteps(
   return [...before.map(() => undefined), ...steps];
 }
 
-/**
- * Adjusts the generated setup steps if the scenario has an initial leader.
- *
- * With an initial leader, servers are running by default. So instead of starting the servers that are up, the setup
- * must crash those that are down. With three servers and `--leader 1`, `start: [1, 2]` becomes `fail: [3]`.
- */
+/** With an initial leader, servers run by default: for three servers, `start: [1, 2]` becomes `fail: [3]`. */
 function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLeader: boolean): readonly Data[] {
   const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];
   const start = steps.find((step) => Array.isArray(step.start))?.start;
   if (typeof leader !== "number" || !Array.isArray(start)) return steps;
-  // The input file already had a leader, so its steps already assume that servers are running by default. Just take
-  // `leader` out of the `start` step: an initial leader is running from the beginning.
+  // The file's steps already assume a leader, so only take the new one out of the `start` step.
   if (hadLeader) {
     const others = start.filter((sid) => sid !== leader);
     return steps.flatMap((step) => (step.start !== start ? [step] : others.length > 0 ? [{ start: others }] : []));
@@ -269,10 +230,7 @@ interface StepWithFlag {
   readonly step: Data;
 }
 
-/**
- * Converts flags such as `--start` and `--fail` to scenario steps, in command-line order. One exception: `--start`
- * always comes before the first `--fail`.
- */
+/** In command-line order, except that `--start` always comes before the first `--fail`. */
 function stepsOf(values: readonly StepValue[]): StepWithFlag[] {
   const firstFailure = values.findIndex(({ flag }) => flag === "fail");
   const late = values.filter(({ flag }, at) => flag === "start" && firstFailure !== -1 && at > firstFailure);
@@ -289,10 +247,7 @@ function setNetwork(data: Data, { latency, loss, seed }: FlagValues): void {
   if (given.length > 0 && isMapping(written)) data.network = { ...written, ...Object.fromEntries(given) };
 }
 
-/**
- * Finds the command-line flag to blame for an invalid scenario field. For example, the path `["network", "seed"]` gives
- * `--seed`. Returns undefined if the value did not come from a flag.
- */
+/** The flag to blame for an invalid field, if its value came from a flag. */
 function locateInFlags(
   values: FlagValues,
   steps: readonly (StepWithFlag | undefined)[],
@@ -323,10 +278,7 @@ function locateInFlags(
   }
 }
 
-/**
- * Returns the position in the input file of the scenario value at `path`. This also works after `--servers` has
- * reordered the servers.
- */
+/** Also works after `--servers` has reordered the servers. */
 function locateInFile(
   base: Description | undefined,
   path: Path,

@@ -1,5 +1,3 @@
-/** Applies `--protocol` and `--set` to a scenario. */
-
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { formatPath, type Path, parsePath } from "../../errors/field-path.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
@@ -15,15 +13,10 @@ interface Setting {
   readonly value: unknown;
 }
 
-/** The scenario field that `--set timing.NAME=…` changes. */
 const timing = "timing";
-/** The scenario field that `--set release=…` changes. */
 const release = "release";
 
-/**
- * Sets the scenario's protocol. Changing it also removes `expect` and `source`, which apply only to the original
- * protocol.
- */
+/** A new protocol removes `expect` and `source`, which apply only to the original one. */
 export function applyProtocol(base: Description, protocol: string): Description {
   if (!isMapping(base.data)) return base;
   const { protocol: originalProtocol = "zookeeper", ...data } = base.data;
@@ -35,11 +28,7 @@ export function applyProtocol(base: Description, protocol: string): Description 
   };
 }
 
-/**
- * Applies `--set` values such as `raft.preVote=true`, `timing.tickTime=500` or `release=3.9.3` to a scenario.
- *
- * @throws {InputError} if a setting is malformed or names a field that cannot be set
- */
+/** Applies `--set` values such as `raft.preVote=true`, `timing.tickTime=500` or `release=3.9.3`. */
 export function applySettings(
   base: Description,
   texts: readonly string[],
@@ -52,11 +41,6 @@ export function applySettings(
   return { ...base, data, place: (path, key) => locateInSettings(settings, path, key) ?? base.place(path, key) };
 }
 
-/**
- * Returns the protocol options among the `--set` values, such as `raft.preVote`.
- *
- * @throws {InputError} if a setting is malformed or names a field that cannot be set
- */
 export function findProtocolSettings(
   texts: readonly string[],
   extensions: ProtocolExtensions,
@@ -87,13 +71,11 @@ function readSetting(text: string, extensions: ProtocolExtensions): Setting {
   return { path, value: path[0] === release ? findEquivalentRelease(value) : value };
 }
 
-/** Parses the value as JSON if possible, and otherwise keeps it as a string. */
 function readValue(written: string): unknown {
   const value = parseShallowJson(written);
   return value === undefined ? written : value;
 }
 
-/** Returns a copy of `data` with `value` at the given path, creating missing objects along the path. */
 function withValueAt(data: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value;
   if (Array.isArray(data) && typeof key === "number") {
@@ -106,7 +88,7 @@ function withValueAt(data: unknown, [key, ...rest]: Path, value: unknown): unkno
   return { ...object, [key]: withValueAt(within, rest, value) };
 }
 
-/** Returns the last `--set` flag that affects the scenario value at `path`, for use in an error message. */
+/** The last `--set` that affects the value at `path`. */
 function locateInSettings(
   settings: readonly Setting[],
   path: Path,

@@ -5,7 +5,6 @@ interface ProtocolFlags {
   readonly set?: readonly string[] | undefined;
 }
 
-/** Converts scenario flags back to command-line arguments. */
 export function flagsToArgv(flags: ScenarioFlags, { protocol, set = [] }: ProtocolFlags): string[] {
   const { steps = [], ...others } = flags;
   return [

@@ -1,12 +1,11 @@
-/** Converts a cluster back to command-line flags. */
 import { epochOf, shortZxid } from "../../zxid.ts";
 import type { Cluster, Server, Step } from "../model/cluster.ts";
 import { hasDifferentData } from "../normalize/initial-leader.ts";
 import type { ScenarioFlags, StepFlag } from "./apply-flags.ts";
 
 /**
- * Converts a cluster to command-line flags, leaving out settings such as weights and timing. Returns undefined if the
- * cluster has slow or cut links, or a step that no flag can express.
+ * Leaves out settings such as weights and timing. Returns undefined if there are slow or cut links, or a step that no
+ * flag can express.
  */
 export function flagsFromCluster({ servers, leader, steps, network }: Cluster): ScenarioFlags | undefined {
   const sids = servers.map(({ sid }) => sid);
@@ -43,10 +42,7 @@ function withoutImplicitStart(steps: readonly Step[], servers: readonly Server[]
   return sids.length === servers.length && !needsFirstElection ? others : steps;
 }
 
-/**
- * Converts scenario steps to command-line flags. Consecutive start steps become one `--start`. Returns undefined if the
- * steps cannot be written as flags.
- */
+/** Consecutive start steps become one `--start`. Returns undefined if the steps cannot be written as flags. */
 function stepFlags(steps: readonly Step[]): StepFlag[] | undefined {
   const flags: StepFlag[] = [];
   for (const { action, forMs } of steps) {

@@ -1,8 +1,3 @@
-/**
- * Detects the format of a scenario's input (YAML, JSON, zoo.cfg, a table and so on) and passes it to the matching
- * importer.
- */
-
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { htmlTablesToText } from "../../formats/html-table.ts";
@@ -28,19 +23,13 @@ import { readYamlScenario } from "./yaml-scenario.ts";
 interface Importer {
   readonly name: string;
   /**
-   * Parses the input into an unvalidated scenario. Returns undefined if the input is not in this importer's format.
-   *
-   * @param text the input after `cleanText`
-   * @param original the input as the user gave it
-   * @throws {InputError} if the input has this format and is invalid
+   * Returns undefined if the input is not in this format, and throws an InputError if it is but is invalid. `text` is
+   * `original` after `cleanText`.
    */
   read(text: string, file: string, original: string): Description | undefined | Promise<Description | undefined>;
 }
 
-/**
- * The scenario input formats, in the order in which they are tried. YAML is last because nearly every text is valid
- * YAML.
- */
+/** Tried in this order. YAML is last, because nearly every text is valid YAML. */
 const importers: readonly Importer[] = [
   { name: "html-table", read: readHtmlTable },
   { name: "unsupported", read: rejectUnsupported },
@@ -52,7 +41,6 @@ const importers: readonly Importer[] = [
   { name: "yaml", read: async (text, file) => canonicalize(await readYamlScenario(extractObjectLiteral(text), file)) },
 ];
 
-/** Returns the result of the first importer that recognizes the input. */
 export async function importDescription(original: string, file: string): Promise<Description> {
   if (original.length > maxLength) rejectTooLong(original, file);
   const text = cleanText(original.replace(/^\ufeff/, ""));
@@ -80,39 +68,31 @@ function readListWithProse(text: string, file: string, original: string): Descri
   const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);
   const description = read(text);
   if (!description) return undefined;
-  // If the input has a Markdown code block, `text` may hold only the content of that block. But the sentences around
-  // the block may matter too. So parse the whole input again, with the fence lines blanked out.
+  // `text` may hold only a Markdown code block, but the sentences around the block may matter too.
   const unfenced = original.replace(fences, (line) => " ".repeat(line.length));
   return unfenced === original ? description : (read(cleanText(unfenced)) ?? description);
 }
 
 const fences = /^[^\S\n]*(?:```|~~~).*/gm;
 
-/** Joins table rows that span several lines because a quoted cell contains a line break. */
+/** A quoted cell may contain a line break. */
 function withWholeRows(text: string, file: string): string {
   const joined = joinQuotedLines(text);
   return joined !== text && readTable(joined, file) ? joined : text;
 }
 
-/** Reads a table of servers. Throws an InputError if other text in the input could change the scenario. */
 function readTableOnly(text: string, file: string): Description | undefined {
   const table = readTable(text, file);
   if (table) rejectUnparsedProse(text, file, table.tableLines);
   return table;
 }
 
-/**
- * Throws an InputError for a scenario input that is too long. If the input is recognized as something else, such as a
- * log, the error says so.
- *
- * Only the first 10,000 characters are examined, because regular expressions can overflow the stack on huge strings.
- */
+/** Examines only the start, because regular expressions can overflow the stack on huge strings. */
 function rejectTooLong(text: string, file: string): never {
   const fault = detectUnsupportedInput(cleanText(text.slice(0, 10_000))) ?? (["tooLong", maxLength] as const);
   throw new InputError([{ file, fault }]);
 }
 
-/** Rejects binary data, invalid UTF-8, and text that is clearly not a scenario, such as a log. */
 function rejectUnsupported(text: string, file: string): undefined {
   const reject = (...fault: ErrorCode): never => {
     throw new InputError([{ file, fault }]);

@@ -1,19 +1,13 @@
-/** Converts a JavaScript, JSON5 or Python object literal to text that the YAML parser accepts. */
-
-/** Matches the code before an object's opening brace: `const cluster =`, `module.exports =`, `return`. */
+/** The code before an object's opening brace: `const cluster =`, `module.exports =`, `return`. */
 const statement =
   /^\s*(?:(?:export\s+)?(?:const|let|var)\s[^\n={]{1,100}=|[\w$.]{1,100}\s*=|export\s+default|return)\s*(?=\{)/;
 
-/**
- * Matches JavaScript comments and Python's `None`. String literals are matched too, so that `//` or `None` inside a
- * string is left alone.
- */
+/** Strings are matched too, so that `//` or `None` inside one is left alone. */
 const stringsCommentsAndNone = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\/\/[^\n]*|\/\*[\s\S]*?\*\/|\bNone\b/g;
 
 /**
- * Extracts the object literal from JavaScript, JSON5 or Python code, so that it can be parsed as YAML. Comments and
- * code such as `const cluster =` are replaced with spaces, which keeps all offsets valid. Other input is returned
- * unchanged.
+ * Makes a JavaScript, JSON5 or Python object literal valid YAML, by replacing comments and code with spaces. Other
+ * input is returned unchanged.
  */
 export function extractObjectLiteral(text: string): string {
   if (!/^\s*(?:[{[]|\/[/*])/.test(text) && !statement.test(text)) return text;

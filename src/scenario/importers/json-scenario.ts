@@ -1,5 +1,3 @@
-/** Reads a scenario that is written in JSON. */
-
 import { type Path, pathToLocation } from "../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
@@ -9,27 +7,21 @@ import { maxZxid } from "../../zxid.ts";
 import type { Description } from "../model/description.ts";
 import { inexactZxidErrorCode } from "../schema/invalid-zxid-errors.ts";
 
-/** The scenario fields whose value is a zxid or a list of zxids. */
 const zxidFields: readonly unknown[] = ["zxid", "log", "snapshot", "committed"];
 
-/**
- * Checks whether the input should be parsed as JSON. An object with unquoted keys, such as `{ servers: 5 }`, is left to
- * the YAML parser unless the file name ends in `.json`.
- */
+/** `{ servers: 5 }`, with unquoted keys, is left to the YAML parser unless the file name ends in `.json`. */
 export function isJson(text: string, file: string): boolean {
   const begin = text.slice(0, 10_000).replace(/(?:\/\/[^\n]*|\/\*[\s\S]*?\*\/)\s*/g, "");
   return /^\s*(?:\{\s*["}]|\[\s*[{[\]])/.test(begin) || (/^\s*\{/.test(text) && /\.json$/i.test(file));
 }
 
-/** Parses JSON into an unvalidated scenario that keeps each value's line and column for error messages. */
 export function readJsonScenario(text: string, file: string): Description {
   const json = parseJson(text, file);
   const at = (offset: number, path: Path) => ({ file, ...positionAt(text, offset), ...pathToLocation(path) });
   const repeated = json.repeated.map(({ path, key, offset }): LocatedError => {
     return { ...at(offset, path), fault: ["givenTwice", quote(key)] };
   });
-  // Reject zxids above 2^53 that are written as JSON numbers. This parser keeps them exact, but most JSON readers round
-  // them.
+  // This parser keeps numbers above 2^53 exact, but most JSON readers round them.
   const rounded = json.bigints
     .filter(({ path, value }) => zxidFields.includes(fieldOf(path)) && value >= 0n && value <= maxZxid)
     .map(({ path, value, offset }) => ({ ...at(offset, path), fault: inexactZxidErrorCode(value) }));

@@ -1,5 +1,3 @@
-/** Reads a scenario that is written in YAML. */
-
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { pathToLocation } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
@@ -16,7 +14,7 @@ import { readProseOnly } from "./prose/scenario-from-sentences.ts";
 
 import { mentionsField } from "./unsupported-input.ts";
 
-/** Common scenario field names. They help to recognise broken YAML, and typos such as `servers:5`. */
+/** These help to recognise broken YAML, and typos such as `servers:5`. */
 const knownFields: ReadonlySet<string> = new Set([
   ...chineseFieldNames,
   ...`title source protocol servers epoch leader committed commitLogCount release until steps network timing expect sid zxid
@@ -24,31 +22,27 @@ const knownFields: ReadonlySet<string> = new Set([
   wait for at n reach latency loss seed slow from to between ms tickTime initLimit syncLimit`.split(/\s+/),
 ]);
 
-/** Detects an ordinary sentence that was mistaken for YAML's `key: value` because it contains a colon. */
+/** YAML takes such a sentence for `key: value`. */
 function isSentenceWithColon(data: unknown, text: string): boolean {
   const isField = (name: string) =>
     knownFields.has(name) || (!/\s/.test(name) && findClosestWord(name, [...knownFields]) !== undefined);
   return isMapping(data) && !Object.keys(data).some(isField) && isSentence(text);
 }
 
-/** Parses YAML into an unvalidated scenario. Input that turns out to be plain sentences goes to the sentence parser. */
+/** Input that turns out to be plain sentences goes to the sentence parser. */
 export async function readYamlScenario(text: string, file: string): Promise<Description> {
   const longList = blankLongList(text, "steps", maxSteps);
   const parsed = longList?.text ?? text;
   const typo = findPunctuationTypo(parsed, knownFields);
   const broken = { data: undefined, errors: typo ? [typo] : [], isBroken: true, offset: () => 0 };
   const { data, errors, isBroken, offset } = typo ? broken : await readYaml(parsed);
-  // The text is not valid YAML. If it also has no key such as `servers:`, the user probably wrote plain sentences.
   if (isBroken && !mentionsField(text, knownFields)) return readProseOnly(text, file);
   if (errors.length > 0) {
     throw new InputError(errors.map((error) => ({ file, ...positionAt(text, error.offset), fault: error.fault })));
   }
-  // Use the sentence parser if the input is really prose. YAML accepts a sentence as a string, or as `key: value` if it
-  // has a colon.
   if (typeof data === "string" || isSentenceWithColon(data, text)) return readProseOnly(text, file);
   return {
-    // If `steps` had too many items, it was removed before parsing. Put back a dummy list of the same length, so that
-    // validation reports "too many steps".
+    // Too many `steps` were removed before parsing. A dummy list of that length makes validation report them.
     data: longList && isMapping(data) ? { ...data, steps: new Array(longList.count).fill(null) } : data,
     faults: [],
     place: (path, key) => ({ file, ...positionAt(text, offset(path, key)), ...pathToLocation(path) }),

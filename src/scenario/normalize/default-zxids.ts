@@ -1,5 +1,3 @@
-/** Handles servers whose zxid is given as unknown (`-`). They are assumed to be fully up to date. */
-
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { hexZxid, parseZxid } from "../../zxid.ts";
 import type { Cluster } from "../model/cluster.ts";
@@ -7,7 +5,7 @@ import { unknownZxid } from "../model/defaults.ts";
 import type { ValidationIssue } from "../model/description.ts";
 import type { ServerData } from "../schema/cluster-schema.ts";
 
-/** Replaces each unknown zxid with the highest zxid of the other servers. */
+/** An unknown zxid (`-`) is assumed to be fully up to date. */
 export function fillUnknownZxids(
   servers: readonly ServerData[],
   report: (finding: ValidationIssue) => void,
@@ -24,12 +22,7 @@ export function fillUnknownZxids(
   });
 }
 
-/**
- * Finds the servers for which the user wrote `-` (unknown) as the zxid. Returns their sids and the zxid that was filled
- * in, or undefined if there are no such servers.
- *
- * @param data the scenario data from which the cluster was built
- */
+/** The servers whose zxid is unknown in `data`, and the zxid that was filled in. */
 export function findAssumedZxids(
   data: unknown,
   cluster: Cluster,

@@ -1,16 +1,9 @@
-/** Adapts scenario errors for users of command-line flags, so that the advice says `--restart` and not `restart:`. */
 import type { LocatedError } from "../../errors/input-error.ts";
 
-/**
- * Errors that the user can fix by adding another flag first. For example, `--restart 3` fails if S3 is up, and needs
- * `--fail 3` before it. Each value is `[error code to report, flag to add]`.
- */
+/** `[error code, flag to add first]`. For example, `--restart 3` needs `--fail 3` before it. */
 const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
 
-/**
- * Errors that mean the user chose the wrong flag, each with the right flag. For example, `--restart` on a paused server
- * should have been `--resume`.
- */
+/** The right flag. For example, `--restart` on a paused server should have been `--resume`. */
 const fixedByOtherFlag = {
   startInstead: "--start",
   resumeInstead: "--resume",
@@ -22,7 +15,7 @@ function isKey<T extends object>(key: PropertyKey, of: T): key is keyof T {
   return Object.hasOwn(of, key);
 }
 
-/** Rewrites scenario errors caused by command-line flags, so that they suggest the right flag. */
+/** Makes the advice say `--restart` and not `restart:`. */
 export function rewriteFlagErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
   return faults.flatMap((one): readonly LocatedError[] => {
     const { fault, path = "" } = one;

@@ -1,5 +1,3 @@
-/** Works out which servers run when a scenario begins. Also validates the `leader` and `expect.leader` fields. */
-
 import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
@@ -9,7 +7,6 @@ import { checkSidList, type ServerCondition } from "./step-preconditions.ts";
 
 type Report = (finding: ValidationIssue) => void;
 
-/** Maps each sid that is named in a `start` step to the index of the first such step. */
 function firstStartSteps(steps: readonly Step[]): Map<number, number> {
   const first = new Map<number, number>();
   for (const [index, { action }] of steps.entries()) {
@@ -19,7 +16,6 @@ function firstStartSteps(steps: readonly Step[]): Map<number, number> {
   return first;
 }
 
-/** How a scenario begins: its leader, the servers that are down, and the steps that the user wrote. */
 export interface InitialSetup {
   readonly leader: number | null;
   readonly down: readonly number[];
@@ -27,19 +23,13 @@ export interface InitialSetup {
   readonly steps: readonly Step[];
 }
 
-/**
- * Returns true if a scenario needs an automatic first step that starts the servers. This is the case if it has neither
- * an initial leader nor a `start` step. A `start` step that names only servers from the `down` list does not count.
- */
+/** True without an initial leader and a `start` step. One that names only servers from `down` does not count. */
 function startsImplicitly({ leader, down, steps }: InitialSetup): boolean {
   return leader === null && [...firstStartSteps(steps).keys()].every((sid) => down.includes(sid));
 }
 
 /**
- * Returns the automatic first step of a scenario, or `[]` if none is needed.
- * - With an initial leader, the servers are already running. The step crashes those in the `down` list.
- * - Without a leader, the step starts every server that is not in `down`. It is omitted if the user's own steps start
- *   any of these servers.
+ * With an initial leader, crashes the servers in `down`. Without one, starts the others, unless the user's steps do.
  */
 export function implicitFirstSteps(setup: InitialSetup): Step[] {
   const { leader, down, servers } = setup;
@@ -68,7 +58,7 @@ export function hasDifferentData(servers: readonly Server[]): boolean {
   return servers.some(({ zxid, epoch }) => zxid !== servers[0]?.zxid || epoch !== servers[0]?.epoch);
 }
 
-/** Returns whether each server is up, down or not yet started when the user's first step begins, in sid order. */
+/** When the user's first step begins, in sid order. */
 export function initialConditions(setup: InitialSetup): Map<number, ServerCondition> {
   const { leader, down, servers, steps } = setup;
   const started = firstStartSteps(steps);
@@ -80,10 +70,6 @@ export function initialConditions(setup: InitialSetup): Map<number, ServerCondit
   return new Map(servers.map(({ sid }) => [sid, conditionOf(sid)]));
 }
 
-/**
- * Validates a scenario's `down` list. Each sid must exist and appear only once, and at least one server must be left to
- * start.
- */
 export function checkDownServers(setup: InitialSetup, report: Report): void {
   const { down, servers } = setup;
   checkSidList(["down"], down, new Map(servers.map((server) => [server.sid, server])), report);
@@ -92,11 +78,6 @@ export function checkDownServers(setup: InitialSetup, report: Report): void {
   }
 }
 
-/**
- * Checks that `leader` can be the initial leader.
- *
- * @param describePath describes a path in the scenario, for use in an error message
- */
 export function checkInitialLeader(
   leader: number,
   servers: readonly Server[],
@@ -112,7 +93,6 @@ export function checkInitialLeader(
   report({ path, fault: ["leaderStarts", leader, describePath(["steps", started])] });
 }
 
-/** Checks that the scenario's expected leader (`expect.leader`) can lead and is up after the last step. */
 export function checkExpectedLeader(
   leader: number,
   servers: readonly Server[],
@@ -125,7 +105,6 @@ export function checkExpectedLeader(
   if (fault) report({ path: ["expect", "leader"], fault });
 }
 
-/** Returns an error code if the server can never lead: it does not exist, is an observer, or has weight 0. */
 function findReasonCannotLead(leader: number, servers: readonly Server[]): ErrorCode | undefined {
   const server = servers.find(({ sid }) => sid === leader);
   if (!server) return ["noServer", leader, summarizeSids([...new Set(servers.map(({ sid }) => sid))])];

@@ -1,17 +1,10 @@
-/** Validates the network links in a scenario and expands two-way links. */
-
 import type { Path } from "../../errors/field-path.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { LinkEnds } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/description.ts";
 
-/** A link as written in a scenario: one direction (`from`, `to`) or both (`between`). */
 export type NamedLink = LinkEnds | { readonly between: readonly [number, number] };
 
-/**
- * Converts a network link to a list of one-way links. For example, `{ between: [1, 2] }` becomes a link from 1 to 2 and
- * a link from 2 to 1.
- */
 export function expandLinkDirections(link: NamedLink): LinkEnds[] {
   if ("between" in link) {
     const [a, b] = link.between;
@@ -24,10 +17,6 @@ export function expandLinkDirections(link: NamedLink): LinkEnds[] {
   return [{ ...(from !== undefined && { from }), ...(to !== undefined && { to }) }];
 }
 
-/**
- * Validates a list of network links. Each link must name at least one server, its two ends must differ, and the servers
- * must exist. `path` is the list's location, for errors.
- */
 export function checkLinks(
   links: readonly NamedLink[],
   path: Path,

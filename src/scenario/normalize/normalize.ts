@@ -1,5 +1,3 @@
-/** Validates a scenario and converts it to a `Cluster`. */
-
 import type { Path } from "../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
@@ -33,12 +31,7 @@ import {
 } from "./validate-scenario-steps.ts";
 import { normalizeServers } from "./validate-servers.ts";
 
-/**
- * Validates a scenario and returns its cluster with all defaults applied.
- *
- * @param extensions the options and steps that protocols such as Raft add to the scenario format
- * @throws {InputError} listing the problems in input order
- */
+/** Validates a scenario and applies all defaults. Throws an InputError that lists the problems in input order. */
 export function normalize(description: Description, extensions: ProtocolExtensions): Cluster {
   const cluster = normalizeForAnyProtocol(description, extensions);
   // Run the protocol's own checks last, because they need the complete cluster.
@@ -46,12 +39,6 @@ export function normalize(description: Description, extensions: ProtocolExtensio
   return cluster;
 }
 
-/**
- * Checks that the selected protocol, such as Raft, can simulate this cluster.
- *
- * @param description the unvalidated scenario, used for error locations
- * @throws {InputError} if the protocol does not support the cluster
- */
 export function checkProtocolSupport(cluster: Cluster, description: Description, extensions: ProtocolExtensions): void {
   const findings: ValidationIssue[] = [];
   const steps = isMapping(description.data) ? description.data["steps"] : undefined;
@@ -60,17 +47,12 @@ export function checkProtocolSupport(cluster: Cluster, description: Description,
   throwIfInvalid(description, findings);
 }
 
-/**
- * Like `normalize`, but skips the checks of the selected protocol, such as Raft.
- *
- * @throws {InputError} if the scenario is invalid
- */
+/** Like `normalize`, but skips the checks of the selected protocol. */
 export function normalizeForAnyProtocol(description: Description, extensions: ProtocolExtensions): Cluster {
   const { data, broken, findings } = checkShape(description.data, extensions);
   const report = (finding: ValidationIssue) => findings.push(finding);
 
-  // Returns whether these scenario fields passed schema validation. Further checks of invalid fields would add
-  // duplicate or misleading errors.
+  // Further checks of fields that failed the schema would add duplicate or misleading errors.
   const areValid = (...fields: string[]) => !fields.some((field) => broken.has(field));
   const describePath = (path: Path) => describeLocation(description.place(path));
   const servers = areValid("servers") ? normalizeServers(data, describePath, report) : [];
@@ -115,12 +97,11 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
   };
 }
 
-/** Maximum number of errors reported for one scenario. There is a limit because finding each error's line is slow. */
+/** Finding each error's line is slow. */
 export const maxReportedErrors = 100;
 
 function throwIfInvalid(description: Description, findings: readonly ValidationIssue[]): void {
-  // An importer can add scenario fields that the user never wrote, such as `steps`. An error in such a field may be
-  // only a side effect of a mistake elsewhere. So prefer the errors in the fields that the user did write.
+  // An error in a field that an importer added may be only a side effect of a mistake elsewhere.
   const written = findings.filter(({ path }) => !description.implied?.some((field) => field === path[0]));
   const relevant = written.length > 0 ? written : findings;
   const reported = relevant.slice(0, maxReportedErrors).map((finding) => locateIssue(finding, description));
@@ -143,7 +124,6 @@ function normalizeTitle(title: LocalizedText): LocalizedText {
   };
 }
 
-/** Masks secrets, collapses the text to one line, and removes control characters that could affect a terminal. */
 function oneLine(text: string): string {
   return maskSecrets(stripColours(text))
     .replace(/[\s\p{Cc}]+/gu, " ")
@@ -154,7 +134,7 @@ function locateIssue({ path, key, fault }: ValidationIssue, description: Descrip
   return { ...description.place(path, key), fault };
 }
 
-/** Removes duplicate errors and sorts the rest by line and column. Errors without a line come first. */
+/** Also removes duplicates. Errors without a line come first. */
 function sortErrors(faults: readonly LocatedError[]): LocatedError[] {
   const distinct = new Map(faults.map((fault) => [JSON.stringify(fault), fault]));
   return [...distinct.values()].sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0));

@@ -1,5 +1,3 @@
-/** Finds impossible scenario steps before the simulation runs, by tracking which servers are up, paused or down. */
-
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
@@ -7,18 +5,16 @@ import type { Action, Step } from "../model/cluster.ts";
 import type { ValidationIssue } from "../model/description.ts";
 import { collectStepCommands, type ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 
-/** A server's process state between steps. `absent` means not started yet, and `down` means crashed. */
+/** `absent` means not started yet, and `down` means crashed. */
 export type ServerCondition = "absent" | "up" | "paused" | "down";
 
 type ServerStepKind = Extract<Action, { sids: number[] }>["kind"];
 
-/** The state (up, down or paused) of a server after each kind of step. `wipe` does not change the state. */
 const conditionAfterStep: Record<ServerStepKind, ServerCondition | undefined> = {
   ...{ start: "up", fail: "down", restart: "up", pause: "paused", resume: "up" },
   wipe: undefined,
 };
 
-/** The error codes for an impossible scenario step, such as "alreadyDown". Each error names one server. */
 type ImpossibleStepCode = Extract<
   ErrorCode[0],
   | `already${"Up" | "Down" | "Paused"}`
@@ -26,7 +22,6 @@ type ImpossibleStepCode = Extract<
   | ("startInstead" | "resumeInstead" | "restartCrashed" | "restartDown")
 >;
 
-/** Error codes by kind of step and server state. Example: `fail` on a server that is down gives "alreadyDown". */
 const impossibleSteps: Record<ServerStepKind, Partial<Record<ServerCondition, ImpossibleStepCode>>> = {
   start: { up: "alreadyUp", paused: "alreadyUp", down: "restartCrashed" },
   fail: { absent: "notStarted", down: "alreadyDown" },
@@ -37,11 +32,8 @@ const impossibleSteps: Record<ServerStepKind, Partial<Record<ServerCondition, Im
 };
 
 /**
- * Reports impossible steps, such as restarting a running server. After an error, it continues as if the step had
- * worked, so that one mistake gives one error.
- *
- * @param before each server's initial state; not modified
- * @returns each server's state after the last step
+ * Reports impossible steps, and returns each server's state after the last one. After an error, it continues as if the
+ * step had worked, so that one mistake gives one error.
  */
 export function checkStepPreconditions(
   before: ReadonlyMap<number, ServerCondition>,
@@ -56,7 +48,7 @@ export function checkStepPreconditions(
     if (action.kind === "partition") {
       for (const [group, sids] of action.groups.entries()) checkSidList([...path, group], sids, conditions, report);
     } else if (action.kind === "cut") {
-      // A step that cuts network links needs no check here, because `checkCuts` validates it.
+      // `checkCuts` validates it.
     } else if (action.kind === "write") {
       checkSidList([...path, "reach"], action.reach ?? [], conditions, report);
     } else if ("sids" in action) {
@@ -72,7 +64,7 @@ export function checkStepPreconditions(
         conditions.set(sid, "down");
       }
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
-      // A command such as Kafka's `shut-down` stops servers. Mark them as down, so that a later step may restart them.
+      // Such as Kafka's `shut-down`. A later step may restart these servers.
       for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");
     }
   }

@@ -1,4 +1,3 @@
-/** Converts a validated cluster back to scenario JSON, for example for the header of a trace. */
 import { hexZxid } from "../../zxid.ts";
 import type {
   Cluster,
@@ -13,7 +12,6 @@ import type {
 } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../model/defaults.ts";
 
-/** A server's settings for JSON output. `acceptedEpoch` is optional here, and is omitted if it equals `epoch`. */
 export interface CompactServer extends Omit<Server, "acceptedEpoch"> {
   /** The highest epoch that the server has accepted from a leader. Present only if it differs from `epoch`. */
   acceptedEpoch?: number;
@@ -71,10 +69,7 @@ export interface ClusterJson {
   [part: string]: unknown;
 }
 
-/**
- * Converts a cluster to scenario JSON. Reading that JSON back gives an equal cluster. The result shares no objects with
- * the argument.
- */
+/** Reading the JSON back gives an equal cluster. The result shares no objects with the argument. */
 export function serializeCluster(cluster: Cluster): ClusterJson {
   const { title, source, protocol, committed, commitLogCount, release, expect, parts } = cluster;
   const network = serializeNetwork(cluster.network);
@@ -119,7 +114,6 @@ function serverJson(server: Server): ServerJson {
   };
 }
 
-/** Converts a step to its JSON form, such as `{ fail: [3, 5] }`. */
 export function serializeStep(step: Step): StepJson {
   const { action, forMs } = step;
   return { ...serializeAction(action), ...(forMs !== undefined && { for: forMs }) };

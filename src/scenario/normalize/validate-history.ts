@@ -1,5 +1,3 @@
-/** Checks that the servers' epochs, logs and snapshots, and the committed zxid, are consistent. */
-
 import type { Path } from "../../errors/field-path.ts";
 import { majorityOf } from "../../trace/cluster/quorum.ts";
 import { counterOf, epochOf, firstOfEpoch, readZxid, shortZxid } from "../../zxid.ts";
@@ -9,12 +7,7 @@ import type { ServerData } from "../schema/cluster-schema.ts";
 
 type Report = (finding: ValidationIssue) => void;
 
-/**
- * Checks that one server's epochs, log and snapshot are consistent with each other.
- *
- * @param written the same server before defaults were applied
- * @param path the server's position in the scenario, for error messages
- */
+/** `written` is the same server before defaults were applied. */
 export function checkHistory(server: Server, written: ServerData, path: Path, report: Report): void {
   const { zxid, epoch, acceptedEpoch, log, snapshot } = server;
   // A real server refuses to start if its acceptedEpoch is lower than its currentEpoch (QuorumPeer.loadDataBase).
@@ -28,7 +21,6 @@ export function checkHistory(server: Server, written: ServerData, path: Path, re
   if (snapshot !== undefined) checkSnapshot(snapshot, server, [...path, "snapshot"], report);
 }
 
-/** Checks that the log's zxids ascend without gaps, and that each new epoch starts at counter 1. */
 function checkLog(log: readonly bigint[], path: Path, report: Report): void {
   for (const [index, zxid] of log.entries()) {
     const before = log[index - 1];
@@ -56,15 +48,13 @@ function checkSnapshot(snapshot: bigint, { zxid, log }: Server, path: Path, repo
     return;
   }
   const first = log?.[0];
-  // The snapshot must include the transaction just before the log's first entry. If that entry is the first of its
-  // epoch, the previous zxid cannot be calculated, so skip the check.
+  // The snapshot must reach the transaction before the log's first. Before an epoch's first, that one is unknown.
   if (first === undefined || counterOf(first) <= 1 || snapshot >= first - 1n) return;
   report({ path, fault: ["snapshotGap", shortZxid(first - 1n), shortZxid(first), shortZxid(snapshot)] });
 }
 
 /**
- * Validates a scenario's `committed` zxid. A majority of the participants must have that transaction, and so must the
- * initial leader. The majority check is skipped for hierarchical quorums.
+ * A majority of the participants must have the transaction (unless there are groups), and so must the initial leader.
  */
 export function checkCommitted(
   committed: bigint,
@@ -87,7 +77,7 @@ export function checkCommitted(
   }
 }
 
-/** Returns true if the server has the transaction. Anything older than its log is assumed to be in a snapshot. */
+/** Anything older than the log is assumed to be in a snapshot. */
 function hasTransaction({ zxid, log }: Server, committed: bigint): boolean {
   const first = log?.[0];
   return log === undefined || first === undefined || committed < first ? zxid >= committed : log.includes(committed);

@@ -1,5 +1,3 @@
-/** Validates the network and timing settings and applies their defaults. */
-
 import type { Path } from "../../errors/field-path.ts";
 import type { Cluster, Network, SlowLink, Timing } from "../model/cluster.ts";
 import { defaultNetwork, defaultTiming } from "../model/defaults.ts";
@@ -9,11 +7,7 @@ import { checkLinks, expandLinkDirections } from "./network-links.ts";
 
 type Report = (finding: ValidationIssue) => void;
 
-/**
- * Validates the network settings and applies the defaults.
- *
- * @param sids the servers' sids; pass undefined to skip checking the links
- */
+/** Without `sids`, the links are not checked. */
 export function normalizeNetwork(
   data: ClusterData["network"] = {},
   sids: readonly number[] | undefined,

@@ -1,5 +1,3 @@
-/** Validates a scenario's steps and converts them to actions. */
-
 import { formatPath, type Path } from "../../errors/field-path.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
@@ -8,10 +6,7 @@ import type { ValidationIssue } from "../model/description.ts";
 import type { StepData } from "../schema/step-schema.ts";
 import { checkLinks, expandLinkDirections } from "./network-links.ts";
 
-/**
- * Adds the unlisted servers to each `partition` step as one more group.
- * Example with 5 servers: `[[1, 2]]` becomes `[[1, 2], [3, 4, 5]]`.
- */
+/** Adds the unlisted servers as one more group: with 5 servers, `[[1, 2]]` becomes `[[1, 2], [3, 4, 5]]`. */
 export function completePartitions(steps: readonly Step[], servers: readonly Server[]): Step[] {
   return steps.map((step) => {
     const { action } = step;
@@ -22,7 +17,6 @@ export function completePartitions(steps: readonly Step[], servers: readonly Ser
   });
 }
 
-/** Converts a step such as `{ fail: [3], for: 100 }` to an action and a time limit. */
 export function normalizeStep(data: StepData): Step {
   const action = toAction(data);
   return data.for === undefined ? { action } : { action, forMs: data.for };
@@ -53,10 +47,7 @@ function toWrite(written: Extract<StepData, { write: unknown }>["write"]): Actio
   return { kind: "write", count: written.n, ...(written.reach && { reach: written.reach }) };
 }
 
-/**
- * Reports observers in the `reach` list (the receivers) of a `write` step. A leader sends proposals only to
- * participants (Leader.sendPacket).
- */
+/** A leader sends proposals only to participants (Leader.sendPacket). */
 export function checkWriteTargets(
   steps: readonly Step[],
   servers: readonly Server[],
@@ -73,10 +64,7 @@ export function checkWriteTargets(
   }
 }
 
-/**
- * Checks that a `fail` step with a crash point, such as `at: "epoch-written"`, crashes only one server. Several servers
- * would not reach that point at the same moment.
- */
+/** Several servers would not reach a crash point at the same moment. */
 export function checkCrashPoints(steps: readonly Step[], report: (finding: ValidationIssue) => void): void {
   for (const [index, { action }] of steps.entries()) {
     if (action.kind !== "fail" || !action.at || action.sids.length === 1) continue;
@@ -95,7 +83,6 @@ export function checkCuts(
   }
 }
 
-/** Finds the scenario steps that run the command `name`, and returns each one's argument and path. */
 export function findStepCommands(steps: readonly Step[], name: string): { argument: unknown; path: Path }[] {
   return steps.flatMap(({ action }, index) =>
     action.kind === "command" && action.name === name
@@ -104,7 +91,6 @@ export function findStepCommands(steps: readonly Step[], name: string): { argume
   );
 }
 
-/** Returns an error for each sid that is not one of the `servers`. `path` locates the list in the scenario. */
 export function findUnknownSids(path: Path, sids: readonly number[], servers: readonly Server[]): LocatedError[] {
   const known = servers.map(({ sid }) => sid);
   return sids.flatMap((sid, at): LocatedError[] =>

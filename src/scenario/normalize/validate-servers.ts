@@ -1,5 +1,3 @@
-/** Validates a scenario's servers and applies their defaults. */
-
 import type { MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import { epochOf, readZxid } from "../../zxid.ts";
@@ -9,20 +7,13 @@ import type { ClusterData, ServerData } from "../schema/cluster-schema.ts";
 import { fillUnknownZxids } from "./default-zxids.ts";
 import { checkHistory } from "./validate-history.ts";
 
-/** Expands a server count to a list: `5` means sids 1 to 5. */
 function listServers(servers: ClusterData["servers"]): ServerData[] {
   return typeof servers === "number" ? Array.from({ length: servers }, (_, index) => ({ sid: index + 1 })) : servers;
 }
 
 /**
- * Validates a scenario's servers, fills in their defaults, and sorts them by sid. The defaults are:
- * - `epoch`: the scenario's `epoch`, or else the upper 32 bits of the zxid
- * - `electionEpoch`: 0 (FastLeaderElection.logicalclock)
- *
- * If the scenario begins with a leader, the running servers have already been through one election. Their
- * `electionEpoch` then defaults to 1. An epoch taken from the zxid is raised to at least the leader's epoch.
- *
- * @param describePath describes a path in the scenario, for use in an error message
+ * Returns the servers sorted by sid. Those that run under an initial leader have been through one election, so their
+ * `electionEpoch` defaults to 1, and an epoch taken from the zxid is raised to the leader's.
  */
 export function normalizeServers(
   description: Partial<ClusterData>,
@@ -56,12 +47,9 @@ export function normalizeServers(
 
 interface Defaults {
   epoch: number | undefined;
-  /**
-   * The lowest default epoch. A server with no configured epoch gets the epoch of its zxid, but at least this value.
-   */
+  /** For an epoch that is taken from the zxid. */
   minEpoch: number;
   electionEpoch: number;
-  /** The default voting weight of a server that belongs to a quorum group (`group.N`). */
   weight?: number;
 }
 
@@ -83,7 +71,7 @@ function normalizeServer(data: ServerData, defaults: Defaults): Server {
   };
 }
 
-/** Returns the server's log, last zxid and snapshot. An empty log means that all of its data is in the snapshot. */
+/** An empty log means that all data is in the snapshot. */
 function diskOf(data: ServerData): Pick<Server, "log" | "zxid" | "snapshot"> {
   const log = data.log?.map(readZxid);
   const snapshot = data.snapshot === undefined ? {} : { snapshot: readZxid(data.snapshot) };
@@ -107,12 +95,7 @@ function checkSids(
   }
 }
 
-/**
- * Validates the servers' groups and weights. Returns true if there are groups (a hierarchical quorum).
- *
- * The rules come from QuorumHierarchical.parse. A server with a weight needs a group. If one participant has a group,
- * all need one.
- */
+/** Follows QuorumHierarchical.parse. Returns true if there are groups. */
 function checkGroups(list: readonly ServerData[], report: (finding: ValidationIssue) => void): boolean {
   const hierarchical = list.some((server) => isVoter(server) && server.group !== undefined);
   const sidsWithoutGroup = list

@@ -1,5 +1,3 @@
-/** This file parses votes that are written as tuples, such as `(1, 8)`, and their legends, such as `(sid, zxid)`. */
-
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Cell, Row } from "../../formats/text-table-rows.ts";
@@ -8,27 +6,24 @@ import { mergeNotices } from "../model/description.ts";
 import { sidFromName } from "../model/server-names.ts";
 import { type Column, matchColumnName } from "./table-column-names.ts";
 
-/** Pattern for one number in a vote: hexadecimal, decimal, or epoch:counter. */
 export const voteNumberPattern = String.raw`(?:0x[\da-f]+|\d+(?::\d+)?)`;
 const open = String.raw`[(<⟨[]\s*`;
 const close = String.raw`\s*[)>⟩\]]`;
 
-/** Matches two or three numbers in brackets. The text must be NFKC-normalized. */
+/** Two or three numbers in brackets. The text must be NFKC-normalized. */
 export const votePattern = new RegExp(
   `${open}(${voteNumberPattern}(?:\\s*[,、]\\s*${voteNumberPattern}){1,2})${close}`,
   "giu",
 );
 const singleVote = new RegExp(`^${votePattern.source}$`, "iu");
 
-/** Matches a label in brackets that names the numbers of a vote: `(EPOCH, ZXID, SID)`. */
+/** Names the numbers of a vote: `(EPOCH, ZXID, SID)`. */
 export const headingPattern = /[(<⟨[]([^()<>⟨⟩[\]\d]+(?:[,、][^()<>⟨⟩[\]\d]+){1,2})[)>⟩\]]/gu;
 
-/** Returns the numbers of a vote if the whole text is one vote, and undefined otherwise. */
 export function parseVoteTuple(text: string): readonly string[] | undefined {
   return singleVote.exec(text.normalize("NFKC").trim())?.[1]?.split(/\s*[,、]\s*/);
 }
 
-/** Finds a label such as `vote (myid, ZXID)` and returns the fields that it names, or undefined if there is none. */
 export function parseTupleHeading(text: string): readonly Column[] | undefined {
   for (const [, names = ""] of text.normalize("NFKC").matchAll(headingPattern)) {
     const columns = names.split(/[,、]/).map((name) => matchColumnName(name.trim())?.column);
@@ -38,7 +33,7 @@ export function parseTupleHeading(text: string): readonly Column[] | undefined {
   return undefined;
 }
 
-/** The orders in which articles about ZooKeeper write the numbers of a vote, such as (sid, zxid). */
+/** As articles about ZooKeeper write them. */
 const commonOrders: readonly (readonly Column[])[] = [
   ["sid", "zxid"],
   ["zxid", "sid"],
@@ -47,11 +42,9 @@ const commonOrders: readonly (readonly Column[])[] = [
 ];
 
 /**
- * Works out which number is the sid, the zxid or the epoch in votes such as `(1, 8)`. Returns undefined if that is
- * unclear.
- *
+ * Works out which number of the votes is the sid, the zxid or the epoch. Returns undefined if that is unclear.
  * @param sids the sid of each vote, if known. Otherwise the sid must be a number that differs in every vote.
- * @param heading the order that the input states, such as `(sid, zxid)`. By default, the common orders are tried.
+ * @param heading the order that the input states
  */
 export function detectTupleOrder(
   votes: readonly (readonly string[])[],
@@ -65,8 +58,7 @@ export function detectTupleOrder(
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
-  // `fitting` lists the possible meanings of the numbers in a vote, such as (sid, zxid). If there is only one, use it.
-  // If the sids are known, every candidate already agrees with them, so take the first.
+  // If the sids are known, every candidate already agrees with them.
   if (sids || !second) return first;
   if (first?.length !== 2 || first[0] !== "sid") return undefined;
   // The votes could be (sid, zxid) or (zxid, sid). Prefer the order that gives the sids 1, 2, 3 and so on.
@@ -77,7 +69,7 @@ export function detectTupleOrder(
   return orderWithSidsOneToN ?? first;
 }
 
-/** Adds a note for the user that says how votes with three numbers were read, for example as (epoch, zxid, sid). */
+/** Adds a note that says how votes with three numbers were read. */
 export function recordAssumedOrder(
   description: Description,
   vote: readonly string[],
@@ -88,7 +80,6 @@ export function recordAssumedOrder(
   return { ...description, notices: mergeNotices(description.notices, [notice]) };
 }
 
-/** Returns the error for votes whose field order cannot be determined. */
 export function tupleOrderErrorCode(found: string): ErrorCode {
   return ["expected", ["columnNames", "(epoch, zxid, sid)"], ["written", quote(found)]];
 }
@@ -98,17 +89,14 @@ interface Columns {
   readonly rows: readonly Row[];
 }
 
-/**
- * Splits a table column of votes such as `(1, 8)` into separate columns, such as sid and zxid. If the table already has
- * a sid column, no second one is added. The same goes for the other fields.
- */
+/** Splits a column of votes such as `(1, 8)` into the columns that the table does not have yet. */
 export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number): Table {
   const { header, rows } = table;
   const known = header.cells.map(({ text }) => matchColumnName(text)?.column);
   const textAt = (row: Row, at: number) => row.cells[at]?.text ?? "";
   for (const [at, cell] of header.cells.entries()) {
     const heading = parseTupleHeading(cell.text);
-    // Do not split a column that is headed "zxid". There, `(1, 3)` only looks like a vote: it means epoch 1, counter 3.
+    // Under "zxid", `(1, 3)` only looks like a vote: it means epoch 1, counter 3.
     const isZxid = known[at] === "zxid" && !heading;
     if (sidAt === -1 || at === sidAt || (known.includes("zxid") && known.indexOf("zxid") !== at) || isZxid) continue;
     const given = rows.filter((row) => textAt(row, at) !== "");

@@ -1,20 +1,11 @@
-/** Derives the servers' start order from the way Kubernetes starts their pods. */
-
 import { fieldsOf } from "../../formats/object-type-guards.ts";
 import type { Description, PodOrder } from "../model/description.ts";
 import { maxServers } from "../model/limits.ts";
 
-/**
- * Matches Kubernetes probe commands that fail until a leader exists, such as `zkServer.sh status`. A port check or
- * `ruok` succeeds without a leader.
- */
+/** These probes fail until a leader exists. A port check or `ruok` succeeds without one. */
 const asksForLeader = /zkServer(?:\.sh)?\s+status|zkCli|grep\b[^|]*(?:Mode|leader|follower|not currently serving)/i;
 
-/**
- * Returns the start order of a StatefulSet's pods, or undefined if they all start together.
- *
- * @param spec the StatefulSet's `spec`
- */
+/** Takes a StatefulSet's `spec`. Returns undefined if the pods all start together. */
 export function podOrderOf(spec: unknown): PodOrder | undefined {
   const { podManagementPolicy = "OrderedReady", template } = fieldsOf(spec);
   if (podManagementPolicy !== "OrderedReady") return undefined;
@@ -26,10 +17,6 @@ export function podOrderOf(spec: unknown): PodOrder | undefined {
   return asksForLeader.test(probes.join("\n")) ? "firstAlone" : "inOrder";
 }
 
-/**
- * Converts the order in which Kubernetes starts pods to scenario fields: either a list of `start` steps, or an initial
- * leader.
- */
 export function startStepsFor(
   order: PodOrder,
   sids: readonly unknown[],
@@ -40,7 +27,6 @@ export function startStepsFor(
   return { steps: (order === "inOrder" ? sorted : sorted.slice(0, 1)).map((sid) => ({ start: [sid] })) };
 }
 
-/** Sets a scenario's `steps` or `leader`, so that its servers start in the same order as their Kubernetes pods. */
 export function applyPodOrder(order: PodOrder | undefined, description: Description): Description {
   const data = fieldsOf(description.data);
   const { servers } = data;

@@ -1,4 +1,3 @@
-/** Converts strings with units or server names, such as `30s`, `10%` and `S3`, to numbers. */
 import { parseCellValue } from "./table-column-names.ts";
 
 const fields = {
@@ -10,10 +9,8 @@ const fields = {
 
 type Kind = keyof typeof fields;
 
-/** The scenario fields whose values stay strings and are never converted to numbers. */
 const unconvertedFields: readonly string[] = ["command", "at"];
 
-/** The time units and their length in ms. */
 const timeUnits: readonly (readonly [unit: RegExp, ms: number])[] = [
   [/^(?:ms|milliseconds?|毫秒)$/i, 1],
   [/^(?:s|secs?|seconds?|秒)$/i, 1000],
@@ -35,7 +32,6 @@ const readers: Readonly<Record<Kind, (text: string) => unknown>> = {
   count: plainNumber,
 };
 
-/** Converts a string such as "2" or "0.1" to a number. Returns any other string unchanged. */
 function plainNumber(text: string): number | string {
   return /^\d{1,15}(?:\.\d+)?$/.test(text.trim()) ? Number(text) : text;
 }
@@ -48,21 +44,13 @@ function kindOf(field: string): Kind | undefined {
   return kindsByField.get(field);
 }
 
-/**
- * Parses text such as `30s`, `10%` or `S3` as a number, if the scenario field takes that kind of value. Text that
- * cannot be parsed is returned unchanged.
- */
+/** Parses `30s`, `10%` or `S3`, if the field takes that kind of value. Other text is returned unchanged. */
 export function parseNumberWithUnit(field: string, text: string): unknown {
   const kind = kindOf(field);
   return kind ? readers[kind](text) : text;
 }
 
-/**
- * Converts the strings in a scenario field to numbers, including nested ones. For example, the duration "30s" becomes
- * 30000 (ms), and the server name "S3" becomes the sid 3.
- *
- * @param cache a cache of converted objects, because YAML aliases can repeat one object many times
- */
+/** Also converts nested values. It needs a `cache` because YAML aliases can repeat one object many times. */
 export function convertUnits(field: string, value: unknown, cache = new Map<string, Map<object, unknown>>()): unknown {
   if (typeof value === "string") return parseNumberWithUnit(field, value);
   if (typeof value !== "object" || value === null) return value;

@@ -1,5 +1,3 @@
-/** Builds scenario servers from name/value pairs, which may come from a table, a list or an object. */
-
 import { parseZxid } from "../../zxid.ts";
 import { unknownZxid } from "../model/defaults.ts";
 import {
@@ -12,18 +10,13 @@ import {
 import { type Column, parseCellValue } from "./table-column-names.ts";
 import { convertZxidPairs } from "./zxid-pair.ts";
 
-/** One name/value pair that describes a server in the user's input, such as its zxid in a table row. */
 export interface ServerField {
   readonly column: Column;
-  /** The name of a server's field or table column, as the user wrote it. */
+  /** As the user wrote it. */
   readonly name: string;
   readonly value: unknown;
 }
 
-/**
- * One server from the user's table or list. `server` has values such as its sid and zxid. `status` has its role, and
- * whether it is down or LOOKING.
- */
 export interface ParsedServer {
   readonly server: Readonly<Record<string, unknown>>;
   readonly status: ReportedStatus;
@@ -33,7 +26,7 @@ export function isStatusColumn(column: Column | undefined): column is StatusColu
   return statusColumns.some((statusColumn) => statusColumn === column);
 }
 
-/** Builds a server from its fields. An invalid value is copied as it is, so that the schema check reports it later. */
+/** An invalid value is copied as it is, so that the schema check reports it. */
 export function buildServerFromFields(fields: readonly ServerField[]): ParsedServer {
   const server: Record<string, unknown> = {};
   let counter: unknown;
@@ -56,13 +49,8 @@ export function buildServerFromFields(fields: readonly ServerField[]): ParsedSer
 }
 
 /**
- * Converts the servers of a table or list to a scenario's `servers`, `leader` and `steps`.
- *
- * The steps reproduce the states in the table. For a server marked "down":
- * - If the scenario has a leader, all servers begin running, so a step crashes this server.
- * - If the scenario has no leader, a step starts only the other servers.
- *
- * @param hasLeaderElsewhere true if another part of the scenario names the leader
+ * The steps reproduce the servers' states. With a leader, a step crashes those that are down. Without one, a step
+ * starts only the others.
  */
 export function serversToDescription(
   parsed: readonly ParsedServer[],
@@ -76,8 +64,7 @@ export function serversToDescription(
   const written = convertZxidPairs(parsed.map(({ server }) => server));
   const servers = parsed.map((one, at) => {
     const { role } = one.status;
-    // "leader" is not a valid role in a scenario, so the leader gets the role "participant". If the input has a second
-    // leader, that server keeps the invalid role, and validation reports it.
+    // A second leader keeps the invalid role "leader", so that validation reports it.
     if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
     return { ...written[at], ...(role && { role }) };
   });
@@ -86,8 +73,7 @@ export function serversToDescription(
   const [down, up] = [sids(true), sids(false)];
   const voters = parsed.filter(({ status }) => status.role !== "observer");
   const looking = voters.filter(({ status }) => status.isLooking && !status.isDown);
-  // The input may list a leader and also some LOOKING servers. To simulate this, the LOOKING servers start later and
-  // join that leader. This works only if the other voters form a majority, which the leader needs in the meantime.
+  // LOOKING servers start later and join the leader, which needs a majority of the others in the meantime.
   const hasLeader = hasLeaderElsewhere || leader !== undefined;
   const canJoinLater = hasLeader && (voters.length - looking.length) * 2 > voters.length;
   const steps = [

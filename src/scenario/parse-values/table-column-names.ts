@@ -1,10 +1,7 @@
-/** Recognizes the column names of a server table and parses its cells. */
-
 import { unknownZxid } from "../model/defaults.ts";
 import { sidFromName } from "../model/server-names.ts";
 import { type StatusColumn, statusColumns } from "../model/server-states.ts";
 
-/** The server fields that can be table columns. */
 const fields = [
   "sid",
   "zxid",
@@ -19,14 +16,11 @@ const fields = [
 export type Field = (typeof fields)[number];
 export const columnFields: readonly Field[] = fields;
 
-/** The meaning of a table column: a server field, a zxid's counter (its lower 32 bits), or a status. */
+/** "counter" is the lower half of a zxid. */
 export type Column = Field | "counter" | StatusColumn;
 const columns: readonly Column[] = [...fields, "counter", ...statusColumns];
 
-/**
- * Other names for each table column, such as "myid" for `sid`. They are in lower case, without spaces or punctuation.
- * Order matters: if a table has both "myid" and "id", "myid" is used.
- */
+/** In lower case, without spaces or punctuation. Order matters: if a table has both "myid" and "id", "myid" is used. */
 const columnAliases: Readonly<Partial<Record<Column, readonly string[]>>> = {
   sid: `myid id serverid nodeid 服务器id 伺服器id 节点id 節點id 编号 編號 服务器编号 server node 服务器 伺服器 节点 節點 机器 機器 machine`.split(
     " ",
@@ -46,7 +40,7 @@ const columnAliases: Readonly<Partial<Record<Column, readonly string[]>>> = {
 const newest = "last|latest|newest|max|highest|logged|committed|最大|最新|最后|最後|最近|已?提交|的";
 const write = "zxid|txn|tx|transaction|write|事务|事務|交易|写入|寫入";
 const idSuffix = "id|number|no|value|值|编号|編號|序号|序號|号|號";
-/** Matches the many names for the last zxid: `last txn`, `最大事务编号`, `transaction id`. */
+/** `last txn`, `最大事务编号`, `transaction id` */
 const lastZxidNamePattern = new RegExp(
   `^(?:(?:${newest})+(?:${write})(?:${idSuffix})?|(?:${write})(?:${idSuffix}))s?$`,
 );
@@ -55,10 +49,10 @@ function normalizeColumnName(name: string): string {
   return name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
 }
 
-/** Splits a column name from its explanation in brackets: "zxid (last write)", "服务器 ID（myid）". */
+/** "zxid (last write)", "服务器 ID（myid）" */
 const bracketedExplanation = /^(.*)[(（]([^()（）]*)[)）]$/su;
 
-/** Returns the field that a table column's name means, such as `sid` for "myid". A lower `rank` is a better match. */
+/** A lower `rank` is a better match. */
 export function matchColumnName(name: string): { readonly column: Column; readonly rank: number } | undefined {
   for (const part of [name, ...(bracketedExplanation.exec(name) ?? []).slice(1)].map(normalizeColumnName)) {
     const column = columns.find((one) => one.toLowerCase() === part);
@@ -70,21 +64,16 @@ export function matchColumnName(name: string): { readonly column: Column; readon
   return undefined;
 }
 
-/** Matches columns that do not affect an election, such as host names, ports and comments. */
 export const ignoredColumnPattern =
   /^(?:(?:.*\W)?(?:name|host|hostname|ip|address|port)|comment|notes?|remarks?|description|名称|主机|端口|备注|说明)$/i;
 
-/** Matches a column name such as "zxid (hex)". */
 const hexadecimal = /zxid.*(?:\bhex|十六进制|十六進位|16\s*进制)/i;
 
-/** Matches the placeholders for an unknown value, including an empty cell. */
 const unknown = /^(?:|[-–—?？/]|n\/?a|null|none|unknown|未知|不详|不明)$/i;
 
 /**
- * Parses one cell of a server table. It accepts numbers as spreadsheets format them, such as `4,294,967,304`. In the
- * sid column, a name such as `zk3` becomes 3. Text that is not recognized stays a string.
- *
- * @param name the column's heading; a heading such as "zxid (hex)" makes the numbers hexadecimal
+ * Accepts numbers as spreadsheets format them, and server names as sids. Other text stays a string.
+ * @param name the column's heading; one such as "zxid (hex)" makes the numbers hexadecimal
  */
 export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const text = cell.normalize("NFKC").trim();
@@ -92,13 +81,13 @@ export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const named = field === "sid" ? sidFromName(text) : field === "epoch" ? labelledEpoch.exec(text)?.[1] : undefined;
   const digits = wholeNumber(text) ?? named;
   if (hexadecimal.test(name) && /^[\da-f]+$/i.test(digits ?? text)) return `0x${digits ?? text}`;
-  // The cell is not an integer, so it stays a string. In a zxid, `1-3` is corrected to `1:3` (epoch:counter).
+  // In a zxid, `1-3` means `1:3`.
   if (digits === undefined) return field === "zxid" ? text.replace(/^(\d+)\s?[-–]\s?(\d+)$/, "$1:$2") : cell;
   const number = Number(digits);
   return Number.isSafeInteger(number) ? number : BigInt(digits);
 }
 
-/** Matches an epoch with a label: `e1`, `epoch 1`, `第1届`. */
+/** `e1`, `epoch 1`, `第1届` */
 const labelledEpoch = /^(?:e|epoch|第|纪元|紀元)\s*(\d{1,10})(?:届|屆|代|个?纪元)?$/i;
 
 /**

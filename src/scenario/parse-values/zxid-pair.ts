@@ -1,8 +1,3 @@
-/**
- * This file converts a zxid that the user wrote in brackets to the usual form. For example, `(1, 3)` normally becomes
- * "1:3" (epoch 1, counter 3). The brackets can also hold a whole vote, such as (sid, zxid).
- */
-
 import { detectTupleOrder, parseVoteTuple } from "./parse-vote-tuples.ts";
 import { parseCellValue } from "./table-column-names.ts";
 

@@ -66,16 +66,12 @@ const zxid = dualSchema(
   () => writtenZxid,
 );
 
-/**
- * The schema of a server's last zxid. It also accepts `-` for "unknown", because users often copy examples that give no
- * zxid for a crashed server.
- */
+/** Users often copy examples that give no zxid for a crashed server. */
 const lastZxid = dualSchema(
   v.union([zxid, required(v.literal(unknownZxid), "Unknown: the highest zxid of the other servers is assumed")]),
   (input) => (input === unknownZxid ? v.literal(unknownZxid) : writtenZxid),
 );
 
-/** Builds the error message for an invalid server `role`, listing the accepted values. */
 const invalidRoleMessage = issueMessage(({ input }: { input: unknown }) => {
   const isKnown = typeof input !== "string" || parseStatusWords(input) !== undefined;
   return ["expected", isKnown ? ["either", "participant", "observer"] : ["oneOf", statusWords], describeValue(input)];
@@ -178,7 +174,7 @@ function protocolSchema(names: readonly string[]) {
   );
 }
 
-/** Builds the schema of a whole scenario. The generated JSON Schema lists the fields in the order below. */
+/** The JSON Schema lists the fields in the order below. */
 function clusterSchema(extensions: ProtocolExtensions, step: ReturnType<typeof stepSchema>["step"]) {
   const protocolFields = Object.entries(extensions).map(([name, { schema }]) => [
     name,
@@ -233,8 +229,7 @@ function clusterSchema(extensions: ProtocolExtensions, step: ReturnType<typeof s
       timing: optional(timing, "Timeouts in ms and ticks, with ZooKeeper's own names and defaults"),
       expect: optional(expect, "The expected result. zk-elect exits with code 1 if the result is different"),
       $schema: optional(text, "The location of this schema, for editors"),
-      // Add one field per protocol, such as `raft`. The cast hides these fields from TypeScript, because their types
-      // are not known here.
+      // The cast hides the protocols' fields from TypeScript, because their types are not known here.
       ...(Object.fromEntries(protocolFields) as Record<never, v.GenericSchema>),
     },
     { servers: ["serversOrCount"] },
@@ -272,14 +267,12 @@ type DescriptionSchema = ReturnType<typeof descriptionSchema>;
 
 const schemaCache = new WeakMap<ProtocolExtensions, DescriptionSchema>();
 
-/** Returns the cached scenario schema, including each protocol's own fields. */
 export function buildClusterSchema(extensions: ProtocolExtensions): DescriptionSchema {
   const schema = schemaCache.get(extensions) ?? descriptionSchema(extensions);
   schemaCache.set(extensions, schema);
   return schema;
 }
 
-/** Scenario data that has passed the schema check. */
 export type ClusterData = v.InferOutput<DescriptionSchema["cluster"]>;
 
 export type ServerData = v.InferOutput<typeof server>;

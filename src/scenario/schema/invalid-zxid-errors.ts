@@ -2,11 +2,10 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import { describeValue, formatScalar } from "../../errors/quote-value.ts";
 import { hexZxid, maxEpoch, maxZxid, parseZxid } from "../../zxid.ts";
 
-/** Returns the error code that explains why a value is not a valid zxid. */
 export function invalidZxidErrorCode(value: unknown): ErrorCode {
   switch (parseZxid(value)) {
     case "tooLarge":
-      // Convert a number to a bigint, so that the error shows all its digits and not "1e+30".
+      // A bigint shows all its digits, and not "1e+30".
       return ["largeZxid", formatScalar(typeof value === "number" ? BigInt(value) : value), hexZxid(maxZxid)];
     case "largeHalf":
       return ["largeHalf", formatScalar(value), maxEpoch];
@@ -17,7 +16,6 @@ export function invalidZxidErrorCode(value: unknown): ErrorCode {
   }
 }
 
-/** Returns the error for a zxid that is too large to be exact as a JSON number. It suggests the hexadecimal string. */
 export function inexactZxidErrorCode(value: bigint): ErrorCode {
   return ["inexactZxid", String(value), hexZxid(value)];
 }

@@ -1,4 +1,3 @@
-/** The schema of a network link in a scenario. */
 import * as v from "valibot";
 import { describeValue } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
@@ -9,12 +8,7 @@ const pair = v.strictTuple([sid, sid]);
 const invalidPair = reject((input) => ["expected", ["sidPair", "[1, 2]"], describeValue(input)]);
 const twoSids = dualSchema(pair, (input) => (Array.isArray(input) && input.length === 2 ? pair : invalidPair));
 
-/**
- * Returns the schema of a link: one direction with `from` and `to`, or both directions with `between`.
- *
- * @param example a valid link, shown in error messages
- * @param extraFields additional fields of the link
- */
+/** `example` is shown in error messages. */
 export function linkSchema<More extends v.ObjectEntries>(example: string, extraFields: More) {
   const oneWay = objectSchema(["objectSuchAs", example], {
     from: optional(sid, "The sid of the sending server. Default: every server"),

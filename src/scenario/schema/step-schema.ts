@@ -1,4 +1,3 @@
-/** The schema of a scenario step: an object with one action and an optional `for`. */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { MessagePart } from "../../errors/error-codes.ts";
@@ -23,10 +22,7 @@ import {
 } from "./valibot-helpers.ts";
 
 const sids = listSchema(sid, ["sidList", "[3]"], maxServers);
-/**
- * A schema that rejects a step such as `start: 1,2`. It is unclear whether those servers start together or one after
- * another.
- */
+/** In `start: 1,2`, it is unclear whether the servers start together or one after another. */
 const ambiguousStart = reject((input) => ["startUnclear", describeValue(input)]);
 const started = dualSchema(sids, (input) => (typeof input === "string" && /[,+]/.test(input) ? ambiguousStart : sids));
 const groups = listSchema(sids, ["sidLists", "[[1, 2], [3]]"], maxServers);
@@ -61,7 +57,6 @@ const forMs = optional(
 
 const stepExample: MessagePart = ["step", "{ fail: [3] }"];
 
-/** The schema of each kind of step that all protocols share, keyed by action name. */
 const commonShapes = {
   start: objectSchema(stepExample, {
     start: required(started, "Starts these servers together, in the LOOKING state"),
@@ -114,7 +109,6 @@ const commonShapes = {
   wait: objectSchema(stepExample, { wait: required(ms, "Lets this much virtual time pass, in ms"), for: forMs }),
 };
 
-/** Builds the schema of a `command` step's value: exactly one of the given commands, with its argument. */
 function commandSchema(commands: Readonly<Record<string, StepCommand>>) {
   const names = Object.keys(commands);
   const oneCommand: MessagePart = ["objectSuchAs", `{ ${names[0]}: … }`];
@@ -132,7 +126,6 @@ function commandSchema(commands: Readonly<Record<string, StepCommand>>) {
   }) as v.GenericSchema<Readonly<Record<string, unknown>>>;
 }
 
-/** Returns the schemas of all kinds of step, including `command` if any protocol defines commands. */
 function buildStepSchemas(extensions: ProtocolExtensions) {
   const commands = collectStepCommands(extensions);
   if (Object.keys(commands).length === 0) return commonShapes;
@@ -140,14 +133,13 @@ function buildStepSchemas(extensions: ProtocolExtensions) {
   return { ...commonShapes, command: objectSchema(stepExample, { command, for: forMs }) };
 }
 
-/** Returns the schema of one step, and the sub-schemas that JSON Schema lists under `$defs`. */
+/** `named` are the schemas that JSON Schema lists under `$defs`. */
 export function stepSchema(extensions: ProtocolExtensions) {
   const shapes = buildStepSchemas(extensions);
   const byKind = new Map(Object.entries(shapes));
   const kinds = [...byKind.keys()];
   const step = dualSchema(v.union([...byKind.values()]), (input) => {
     const named = isMapping(input) ? kinds.filter((kind) => Object.hasOwn(input, kind)) : [];
-    // A step must have exactly one action, such as `fail`. Validate it against that action's schema.
     return (named.length === 1 && byKind.get(named[0] ?? "")) || notOneAction(kinds);
   });
   return { step, named: { written, limitedWrite, cutLink: cutLinkSchema, ...shapes } };

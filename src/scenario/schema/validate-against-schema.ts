@@ -1,4 +1,3 @@
-/** Checks scenario data against the schema and reports every mismatch. */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { formatPath } from "../../errors/field-path.ts";
@@ -13,9 +12,7 @@ import { errorCodeOfIssue } from "./valibot-helpers.ts";
 interface ShapeCheck {
   /** The top-level fields that passed the schema check. They may still contain unknown nested fields. */
   data: Partial<ClusterData>;
-  /**
-   * The names of the scenario's top-level fields that failed schema validation. These fields are left out of `data`.
-   */
+  /** The top-level fields that failed, and are left out of `data`. */
   broken: ReadonlySet<string>;
   findings: ValidationIssue[];
 }
@@ -26,8 +23,7 @@ export function checkShape(data: unknown, extensions: ProtocolExtensions): Shape
     return { data: {}, broken: new Set(["servers"]), findings: [{ path: [], fault }] };
   }
   if (hasTooManySteps(data)) {
-    // There are too many steps. Report that here, and validate only the other fields. Passing `steps` to the schema
-    // would waste time on checking every step.
+    // Checking every step would waste time.
     const { steps, ...others } = data;
     const rest = checkShape(others, extensions);
     const tooMany: ValidationIssue = { path: ["steps"], fault: ["tooManySteps", maxSteps, steps.length] };
@@ -47,11 +43,7 @@ export function checkShape(data: unknown, extensions: ProtocolExtensions): Shape
   };
 }
 
-/**
- * Reduces the schema errors to the useful ones:
- * - A misspelt field is reported as unknown, but not as missing too.
- * - If all fields are unknown, a single error says that the input is not a scenario.
- */
+/** A misspelt field is not reported as missing too. If all fields are unknown, the input is not a scenario. */
 function mergeRelatedIssues(
   findings: readonly ValidationIssue[],
   data: Readonly<Record<string, unknown>>,
@@ -73,10 +65,9 @@ function mergeRelatedIssues(
   return findings.filter(({ path, fault: [kind] }) => kind !== "missingField" || !misspelt.has(formatPath(path)));
 }
 
-/** Maximum number of field names shown when the input is not a scenario. */
 const maxNamesShown = 3;
 
-/** The fields inside each top-level scenario field, so that an error can say where a misplaced field belongs. */
+/** Lets an error say where a misplaced field belongs. */
 const nestedFields: Readonly<Record<string, readonly string[]>> = {
   servers: ["sid", "zxid", "role", "weight", "group", "log", "snapshot", "electionEpoch", "acceptedEpoch"],
   steps: ["start", "fail", "restart", "wipe", "pause", "resume", "partition", "cut", "heal", "write", "wait"],

@@ -1,4 +1,3 @@
-/** Detects an impossible initial state: followers that have newer data than their leader. */
 import { compareZxids } from "../../zxid.ts";
 import type { Cluster } from "../model/cluster.ts";
 
@@ -8,10 +7,7 @@ export interface FollowersAhead {
   readonly by: "epoch" | "zxid";
 }
 
-/**
- * Finds the followers that have newer data than their leader when the scenario begins. Epochs are compared first. Zxids
- * are compared only if no follower has a higher epoch.
- */
+/** An initial state that is impossible. Zxids are compared only if no follower has a higher epoch. */
 export function findFollowersAhead({ leader, servers, steps }: Cluster): FollowersAhead | undefined {
   const initialLeader = servers.find(({ sid }) => sid === leader);
   if (!initialLeader) return undefined;

@@ -1,11 +1,7 @@
 import { isMapping } from "../../formats/object-type-guards.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 
-/**
- * Returns the names of the scenario's fields, steps and commands that the selected protocol ignores.
- *
- * @param data scenario data that has passed the schema check
- */
+/** The fields, steps and commands of validated `data` that the protocol ignores. */
 export function findIgnoredFields(data: unknown, protocol: string, extensions: ProtocolExtensions): string[] {
   const extension = extensions[protocol];
   const used = collectUsedNames(data);
@@ -13,7 +9,6 @@ export function findIgnoredFields(data: unknown, protocol: string, extensions: P
   return [...(extension?.ignores ?? []).filter((word) => used.has(word)), ...new Set(commands)];
 }
 
-/** Collects all field and step names that the scenario uses, plus `observer` if it has an observer. */
 function collectUsedNames(data: unknown): Set<string> {
   if (!isMapping(data)) return new Set();
   const servers = mappings(data.servers);

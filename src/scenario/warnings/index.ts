@@ -1,4 +1,3 @@
-/** Collects the warnings about a valid scenario: what was assumed, and what is probably a mistake. */
 import type { Cluster } from "../model/cluster.ts";
 import type { Description, PodOrder } from "../model/description.ts";
 import { findNotice, type ImportNotice } from "../model/description.ts";
@@ -10,7 +9,6 @@ import { findMissingServers } from "./missing-servers.ts";
 import { findRedundantStart } from "./redundant-start-step.ts";
 import { detectSidsAsEpochs } from "./server-id-mistaken-for-epoch.ts";
 
-/** The return type of a function such as `findMissingServers`, without `undefined`. */
 type Found<Check extends (...args: never[]) => unknown> = NonNullable<ReturnType<Check>>;
 
 export type ScenarioNotice =
@@ -28,7 +26,7 @@ export type ScenarioNotice =
   | { readonly kind: "external-servers"; readonly sids: readonly number[]; readonly local: readonly number[] }
   | ({ readonly kind: "sids-as-epochs" } & Found<typeof detectSidsAsEpochs>);
 
-/** Returns the warnings about a valid scenario, in the order in which they are printed. */
+/** The warnings about a valid scenario, in the order in which they are printed. */
 export function findScenarioNotices(description: Description, cluster: Cluster): ScenarioNotice[] {
   const { data, notices, pods, off = [] } = description;
   const sidsExcept = (others: readonly number[]) =>

@@ -1,5 +1,3 @@
-/** Applies `--what-if` changes to a cluster. */
-
 import type { Path } from "../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
@@ -11,12 +9,7 @@ import { serializeCluster } from "../normalize/to-json.ts";
 import { applyChangesToSteps } from "./change-steps.ts";
 import { whatIfFlag } from "./parse-changes.ts";
 
-/**
- * Returns the cluster with the changes applied. Drops `expect`, `title` and `source`, which describe the original.
- *
- * @param extensions the options and steps that protocols such as Raft add to the scenario format
- * @throws {InputError} listing every problem if the changed cluster is invalid
- */
+/** Drops `expect`, `title` and `source`, which describe the original. Throws an InputError if the result is invalid. */
 export function applyChanges(cluster: Cluster, changes: readonly Change[], extensions: ProtocolExtensions): Cluster {
   const { title, source, expect, ...rest } = cluster;
   checkServers(cluster, changes);
@@ -42,7 +35,6 @@ function checkServers({ servers }: Cluster, changes: readonly Change[]): void {
 function changeServer(server: Server, changes: readonly Change[]): Server {
   const own = changes.filter((change) => change.field !== "start" && change.sid === server.sid);
   const becomesObserver = own.some((change) => change.field === "role" && change.value === "observer");
-  // A server that becomes an observer loses its weight and group, because observers cannot have them.
   const { weight, group, ...withoutWeightAndGroup } = server;
   const values = own.flatMap((change) => ("value" in change ? [[change.field, change.value] as const] : []));
   return updateDependentFields(
@@ -51,7 +43,6 @@ function changeServer(server: Server, changes: readonly Change[]): Server {
   );
 }
 
-/** Updates the fields that depend on a server's zxid and epoch, after `--what-if` has changed those. */
 function updateDependentFields(changed: Server, before: Server): Server {
   const { log, snapshot, ...others } = changed;
   const acceptedEpoch =
@@ -59,10 +50,7 @@ function updateDependentFields(changed: Server, before: Server): Server {
   return { ...(changed.zxid === before.zxid ? changed : others), acceptedEpoch };
 }
 
-/**
- * Finds the `--what-if` change that caused a validation error, given the error's path such as `["servers", 3, "zxid"]`.
- * Returns a label such as "--what-if: 4.zxid=9", or undefined if no change set that field.
- */
+/** Returns a label such as "--what-if: 4.zxid=9" if a change set the field. */
 function describeChangeAt(
   [list, index, field]: Path,
   servers: readonly Server[],

@@ -1,14 +1,8 @@
-/** Applies the `--what-if` changes that affect steps: the start order, `up` and `down`. */
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster, Step } from "../model/cluster.ts";
 import type { Change } from "../model/what-if-change.ts";
 import { whatIfFlag } from "./parse-changes.ts";
 
-/**
- * Returns the cluster's steps with the changes applied.
- *
- * @throws {InputError} if no server would start, or if there is no start step to reorder
- */
 export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]): Step[] {
   const { leader } = cluster;
   let { steps } = cluster;
@@ -23,8 +17,7 @@ export function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]
   if (leader === null && !steps.some(({ action }) => action.kind === "start")) {
     throw new InputError([{ path: whatIfFlag, fault: ["nobodyToStart"] }]);
   }
-  // A scenario with an initial leader begins with its servers running. To apply `--what-if 4.down` there, add a first
-  // step that crashes S4.
+  // With an initial leader, the servers begin running, so `4.down` needs a first step that crashes S4.
   return leader === null || down.length === 0 ? steps : [{ action: { kind: "fail", sids: down } }, ...steps];
 }
 
@@ -44,10 +37,7 @@ function withoutFailed(step: Step, sids: readonly number[]): Step {
   return { ...step, action: { ...start, ...(others.length > 0 && { failed: others }) } };
 }
 
-/**
- * Rewrites a scenario's `start` steps to start the servers in the given order. With `[[1], [2, 3]]`, the first `start`
- * step starts S1, and the second starts S2 and S3. Steps are added or removed as needed.
- */
+/** Gives each `start` step the next group of `order`. Steps are added or removed as needed. */
 function reorder(steps: readonly Step[], order: readonly (readonly number[])[], leader: number | null): Step[] {
   const last = steps.findLastIndex(({ action }) => action.kind === "start");
   if (last < 0) {
@@ -61,12 +51,7 @@ function reorder(steps: readonly Step[], order: readonly (readonly number[])[], 
   });
 }
 
-/**
- * Rewrites a scenario's steps so that server `sid` starts and never crashes, as for `--what-if 5.up`.
- *
- * The server is removed from all `fail`, `restart` and `wipe` steps. If there is an initial leader, the server is also
- * removed from the `start` steps, so that it runs from the beginning.
- */
+/** With an initial leader, the server also leaves the `start` steps, so that it runs from the beginning. */
 function keepServerUp(steps: readonly Step[], sid: number, leader: number | null): Step[] {
   if (leader !== null) return removeServerFromSteps(steps, sid, ["start", "fail", "restart", "wipe"]);
   const kept = removeServerFromSteps(steps, sid, ["fail", "restart", "wipe"]).map((step) => withoutFailed(step, [sid]));
@@ -81,7 +66,6 @@ function keepServerUp(steps: readonly Step[], sid: number, leader: number | null
 
 type Kind = Extract<Step["action"], { sids: number[] }>["kind"];
 
-/** Removes the server from all steps of the given kinds. */
 function removeServerFromSteps(steps: readonly Step[], sid: number, kinds: readonly Kind[]): Step[] {
   return steps.flatMap((step, index) => {
     const { action } = step;
@@ -91,10 +75,7 @@ function removeServerFromSteps(steps: readonly Step[], sid: number, kinds: reado
   });
 }
 
-/**
- * Returns the replacement for a scenario step whose only server was removed by `--what-if`. Usually the step is simply
- * dropped. But if this step or the previous one has a time limit, a `wait` step preserves the timing.
- */
+/** If this step or the previous one has a time limit, a `wait` step preserves the timing. */
 function replaceEmptyStep({ forMs }: Step, previous: Step | undefined): Step[] {
   if (forMs !== undefined) return [{ action: { kind: "wait", ms: forMs }, forMs }];
   return previous?.forMs === undefined ? [] : [{ action: { kind: "wait", ms: 0 } }];

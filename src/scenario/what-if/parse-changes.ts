@@ -1,5 +1,3 @@
-/** Parses the value of `--what-if`. */
-
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { MessagePart } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
@@ -15,21 +13,13 @@ export const whatIfFlag = "--what-if";
 const fields = ["zxid", ...numberFields, "role", "up", "down"] as const;
 type Field = (typeof fields)[number];
 
-/**
- * Matches the separator between `--what-if` changes: `;`, or a space or comma before the next change. `start=1,2` is
- * not split.
- */
+/** `;`, or a space or comma before the next change. `start=1,2` is not split. */
 const changeSeparator = /\s*;\s*|(?:\s*,\s*|\s+)(?=\d+\.|[a-z])/i;
-/** Matches the server names in a `--what-if` value, such as `S4` in `S4.zxid=9` and `A,B` in `start=A,B`. */
+/** `S4` in `S4.zxid=9`, and `A,B` in `start=A,B`. */
 const namesOfServers = /[\p{L}\p{N}_-]+(?=\.[a-z])|(?<=\bstart=)[\p{L}\p{N}+,_-]+/giu;
 const example = "4.zxid=9";
 
-/**
- * Parses the value of `--what-if`. For example, `4.zxid=9 5.up` has two changes: set S4's zxid to 9, and keep S5
- * running. `applyChanges` later checks the changes against the scenario.
- *
- * @throws {InputError} listing every problem in the text
- */
+/** Parses a value such as `4.zxid=9 5.up`. `applyChanges` later checks the changes against the scenario. */
 export function parseChanges(text: string): Change[] {
   const faults: LocatedError[] = [];
   const changes: Change[] = [];

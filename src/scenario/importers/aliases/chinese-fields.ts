@@ -1,14 +1,11 @@
-/**
- * Translates the Chinese field and step names of a scenario to English. The fields inside a server are translated
- * elsewhere, by `matchColumnName`.
- */
+/** The fields inside a server are translated by `matchColumnName` instead. */
 
 import { isMapping } from "../../../formats/object-type-guards.ts";
 import type { Description } from "../../model/description.ts";
 
 type Data = Readonly<Record<string, unknown>>;
 
-/** The Chinese aliases of each scenario field. Ambiguous words such as 恢复 (restart, resume or heal) are left out. */
+/** Ambiguous words such as 恢复 (restart, resume or heal) are left out. */
 const names: Readonly<Record<string, string>> = {
   title: "标题 標題",
   servers: "服务器 伺服器 服务器列表 节点 節點 节点列表",
@@ -32,14 +29,13 @@ const fieldByAlias = new Map(
   Object.entries(names).flatMap(([name, all]) => all.split(" ").map((one) => [one, name] as const)),
 );
 
-/** All Chinese field names, used to detect that an input is a scenario. */
 export const chineseFieldNames: readonly string[] = [...fieldByAlias.keys()];
 
 function translateName(name: string): string {
   return fieldByAlias.get(name) ?? name;
 }
 
-/** Renames a scenario's Chinese fields to English. Error messages still show the names that the user wrote. */
+/** Error messages still show the names that the user wrote. */
 export function translateChineseFields(description: Description): Description {
   const { data: written } = description;
   if (!isMapping(written)) return description;
@@ -69,9 +65,7 @@ export function translateChineseFields(description: Description): Description {
   };
 }
 
-/**
- * Translates the Chinese verb of a scenario step that is given as a string. For example, `宕机 3,5` becomes `fail 3,5`.
- */
+/** `宕机 3,5` becomes `fail 3,5`. */
 function translateStepString(step: unknown): unknown {
   return typeof step === "string" ? step.replace(/^\s*\p{Script=Han}+/u, (word) => translateName(word.trim())) : step;
 }
@@ -80,8 +74,7 @@ function translateKeys(object: Data): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(object).map(([name, value]) => {
       const other = translateName(name);
-      // The user may have given the same field twice, in Chinese and in English. Translating would then silently
-      // overwrite one value. So keep the Chinese name, and let validation report it as unknown.
+      // If the field is also given in English, keep the Chinese name, so that validation reports it.
       return [other !== name && Object.hasOwn(object, other) ? name : other, value];
     }),
   );

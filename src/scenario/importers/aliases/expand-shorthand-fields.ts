@@ -1,5 +1,3 @@
-/** Expands the shorthand that a scenario may use, such as `S3` for sid 3, before the scenario is validated. */
-
 import type { Path } from "../../../errors/field-path.ts";
 import { isMapping } from "../../../formats/object-type-guards.ts";
 import { findEquivalentRelease } from "../../model/cluster.ts";
@@ -15,13 +13,12 @@ import { canonicalizeServers, looksLikeServer } from "./server-field-shorthand.t
 type Data = Record<string, unknown>;
 
 /**
- * Expands the shorthand in a scenario. Examples: `servers: [1, 2]` becomes `servers: [{ sid: 1 }, { sid: 2 }]`, and
- * `30s` becomes 30000. Unrecognized values are left for the schema check to report.
+ * Expands shorthand: `servers: [1, 2]` becomes `servers: [{ sid: 1 }, { sid: 2 }]`, and `30s` becomes 30000.
+ * Unrecognized values are left for the schema check to report.
  */
 export function canonicalize(original: Description): Description {
   if (!isMapping(original.data) || !hasTooManySteps(original.data)) return canonicalizeAll(original);
-  // The scenario has too many steps, so process only its other fields. Do not report an error yet: command-line flags
-  // may still replace the steps.
+  // Too many steps are no error yet, because flags may still replace them.
   const others = canonicalizeAll({ ...original, data: { ...original.data, steps: [] } });
   return { ...others, data: { ...(others.data as Data), steps: original.data["steps"] } };
 }

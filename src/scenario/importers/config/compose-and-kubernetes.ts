@@ -1,5 +1,3 @@
-/** Reads an ensemble from a Docker Compose file or from Kubernetes manifests. */
-
 import { pathToLocation } from "../../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
 import { looksLikeCompose, readCompose } from "../../../formats/containers/compose-servers.ts";
@@ -31,7 +29,7 @@ export async function readContainers(text: string, file: string): Promise<Descri
     const servers = await readCompose(text);
     if (servers.length === 0 && !looksLikeZooCfg(text, file)) await refuseBrokenYaml(text, file);
     const settings = servers.map((server) => server.settings);
-    // Prefer the settings of a container with `server.N` lines, because the others run standalone.
+    // Containers without `server.N` lines run standalone.
     const described = settings.find(hasServerLines) ?? settings[0] ?? [];
     return servers.length > 0
       ? applyContainerState(matchContainers(servers, file), propertiesToDescription(described, file))
@@ -40,7 +38,7 @@ export async function readContainers(text: string, file: string): Promise<Descri
   return looksLikeManifest(text) ? readManifests(text, file) : undefined;
 }
 
-/** Throws an InputError if a Compose file has YAML syntax errors, so that it is not parsed as English sentences. */
+/** Otherwise the file would be parsed as sentences. */
 async function refuseBrokenYaml(text: string, file: string): Promise<void> {
   const { errors } = await readYaml(text);
   if (errors.length === 0) return;
@@ -55,7 +53,6 @@ function looksLikeManifest(text: string): boolean {
 
 async function readManifests(text: string, file: string): Promise<Description | undefined> {
   const objects = await parseKubernetesObjects(text);
-  // Find the objects that run numbered pods, such as StatefulSets.
   const sets = objects.flatMap((object) => podsOf(object) ?? []);
   // Kafka's StatefulSet also mentions ZooKeeper, so prefer an object with "zoo" or "zk" in its name.
   const set = sets.find(({ name }) => /zoo|zk/i.test(name)) ?? sets[0];
@@ -84,10 +81,6 @@ async function readManifests(text: string, file: string): Promise<Description | 
   return applyPodOrder(set.order, { data, faults: [], place: (path) => ({ ...place, ...pathToLocation(path) }) });
 }
 
-/**
- * Adds what a Compose or Kubernetes file says to a scenario: which servers never start, the start order, and any
- * errors.
- */
 function applyContainerState(
   { faults, off, externalSids }: ContainerEnsemble,
   description: Description,
@@ -106,7 +99,7 @@ function applyContainerState(
   return applyPodOrder(order, { ...merged, ...(off.length > 0 && { off }), notices });
 }
 
-/** Returns the replica count and start order of a Kubernetes object, or undefined if it runs no ZooKeeper pods. */
+/** Returns undefined if the object runs no ZooKeeper pods. */
 function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
   const { kind, metadata } = fields;
   const spec = fieldsOf(fields["spec"]);
@@ -116,8 +109,7 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
     const { start } = fieldsOf(spec["ordinals"]);
     return { ...own, replicas: spec["replicas"], ...(typeof start === "number" && { start }), ...(order && { order }) };
   }
-  // Kubernetes operators can also run ZooKeeper. The Strimzi operator uses a `Kafka` object. The Pravega operator uses
-  // a `ZookeeperCluster` object, and its servers join the running ensemble one by one.
+  // The Strimzi operator uses a `Kafka` object. Pravega's uses `ZookeeperCluster`, whose servers join one by one.
   if (kind === "Kafka" && "zookeeper" in spec) {
     const line = lineOf(["spec", "zookeeper"], "replicas");
     return { ...own, replicas: fieldsOf(spec["zookeeper"])["replicas"], line };
@@ -128,13 +120,12 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
 interface Pods {
   readonly name: string;
   readonly replicas: unknown;
-  /** The number of a StatefulSet's first pod, such as the 0 in `zk-0` (`spec.ordinals.start`). Default: 0. */
+  /** The number of the first pod, such as the 0 in `zk-0` (`spec.ordinals.start`). */
   readonly start?: number;
   readonly line: number;
   readonly order?: PodOrder;
 }
 
-/** Compares the pods named in the `server.N` lines with the StatefulSet's replica count. */
 function matchPods(
   { name, replicas, line, start = 0 }: Pods,
   settings: readonly Property[],

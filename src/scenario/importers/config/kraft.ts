@@ -1,33 +1,26 @@
-/**
- * Recognizes configuration files of Kafka KRaft and ClickHouse Keeper. Both systems elect their leader with Raft, so
- * these files are not ZooKeeper scenarios. The user gets an error that suggests `--protocol raft`.
- */
+/** Kafka KRaft and ClickHouse Keeper elect with Raft, so their files get an error that suggests `--protocol raft`. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 
-/** Patterns for KRaft settings in server.properties, container variables, manifests and Helm charts. */
+/** In server.properties, container variables, manifests and Helm charts. */
 const kraftPatterns = [
   /\b(?:process[._]roles|controller[._]quorum[._](?:voters|bootstrap[._]servers))["']?\s*[:=]/i,
   /\bKAFKA_(?:CFG_)?(?:PROCESS_ROLES|CONTROLLER_QUORUM_\w+)\b/,
   /strimzi\.io\/kraft["']?\s*:\s*["']?enabled|^[^\S\n]*kind\s*:\s*KafkaNodePool\b/m,
   /^[^\S\n]*kraft\s*:\s*(?:#[^\n]*)?\n\s+enabled\s*:\s*true/m,
 ];
-/** Matches one controller in a voter list: `1@kafka-1:9093`. */
 const voter = /\b(\d{1,9})@[\w.${}-]+:\d+/g;
 
-/** Matches a ClickHouse Keeper configuration in XML or YAML. */
 const keeper = /<keeper_server\b|^[^\S\n]*keeper_server\s*:/m;
 const member = /<server>|^[^\S\n]*(?:-[^\S\n]*)?hostname\s*:/gm;
 
-/** Returns an error that suggests `--protocol raft` if the text is a ClickHouse Keeper configuration. */
 export function detectKeeperConfig(text: string): ErrorCode | undefined {
   if (!keeper.test(text)) return undefined;
   const count = text.match(member)?.length ?? 3;
   return ["isKeeper", `zk-elect simulate --servers ${count} --protocol raft`];
 }
 
-/** Returns an error that suggests `--protocol raft` if the text is a Kafka KRaft configuration. */
 export function detectKraftConfig(text: string): ErrorCode | undefined {
-  // Remove `#` comments before searching, because a comment in an ordinary scenario may mention KRaft.
+  // A comment in an ordinary scenario may mention KRaft.
   const withoutComments = text.replace(/^[^\S\n]*#.*/gm, "");
   if (
     !kraftPatterns.some((pattern) => pattern.test(withoutComments)) ||

@@ -1,27 +1,20 @@
-/** Matches the containers of a deployment file to the `server.N` lines in their settings, and reports mismatches. */
-
 import type { LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import type { ComposeServer } from "../../../formats/containers/compose-servers.ts";
 import type { Property } from "../../../formats/java-properties.ts";
 import { groupBy } from "../../../trace/lists.ts";
 
-/** A container with its ZooKeeper settings and server id. */
 export type ConfiguredContainer = Pick<ComposeServer, "name" | "settings" | "myid" | "copies" | "setup">;
 
 export interface ContainerEnsemble {
-  /** Errors for mismatches between the containers and their `server.N` lines, such as duplicate ids. */
   readonly faults: readonly LocatedError[];
-  /** The sids of the servers that are configured but never started, because their container has 0 replicas. */
+  /** The sids whose container has 0 replicas. */
   readonly off: readonly number[];
   /** The sids that have a `server.N` line but no container in this file. Empty if any container's id is unknown. */
   readonly externalSids: readonly number[];
 }
 
-/**
- * Checks the containers of a deployment file against the `server.N` lines in their settings. If the file defines
- * several ensembles, only the first is checked.
- */
+/** Checks the containers against their `server.N` lines. Of several ensembles, only the first is checked. */
 export function matchContainers(all: readonly ConfiguredContainer[], file: string): ContainerEnsemble {
   const members = findEnsembleMembers(all.find(hasServerList), all.filter(hasServerList));
   const [first] = members;
@@ -45,10 +38,7 @@ export function hasServerLines(settings: readonly Property[]): boolean {
   return settings.some(({ key }) => key.startsWith("server."));
 }
 
-/**
- * Returns the containers in the same ensemble as `first`, since one file may define several ensembles. Two containers
- * belong together if they mention the same host.
- */
+/** Two containers belong to one ensemble if they mention the same host. */
 function findEnsembleMembers(
   first: ConfiguredContainer | undefined,
   all: readonly ConfiguredContainer[],
@@ -71,16 +61,13 @@ function findEnsembleMembers(
   }
 }
 
-/**
- * Returns the container's own name and the hosts in its `server.N` lines. 0.0.0.0 is left out, because every server may
- * use that address for itself.
- */
+/** Leaves out 0.0.0.0, because every server may use that address for itself. */
 function hostsOf({ name, settings }: ConfiguredContainer): string[] {
   const named = settings.flatMap(({ key, value }) => (key.startsWith("server.") ? value.replace(/:.*$/s, "") : []));
   return [name, ...named.filter((host) => host !== "0.0.0.0")];
 }
 
-/** Maps each sid in the container's server list to "observer", or to "" for a voter. */
+/** By sid: "observer", or "" for a voter. */
 function rolesIn({ settings }: ConfiguredContainer): Map<number, string> {
   const lines = settings.filter(({ key }) => key.startsWith("server."));
   return new Map(
@@ -115,8 +102,6 @@ function findUnlistedIds(members: readonly ConfiguredContainer[]): LocatedError[
   return members.flatMap((one): LocatedError[] => {
     const { name, myid, setup } = one;
     const sids = [...rolesIn(one).keys()];
-    // Skip a container if its server id is unknown or was never set. Also skip it if its id appears in a `server.N`
-    // line, as it should.
     if (!myid || setup?.isIdSet === false || sids.includes(Number(myid.text))) return [];
     const id = /^\d+$/.test(myid.text) ? myid.text : quote(myid.text);
     return [{ line: myid.line, fault: ["idNotListed", name, id, sids] }];

@@ -15,18 +15,17 @@ import { maxSid } from "../../model/limits.ts";
 type ServerField = "sid" | "role" | "group" | "weight";
 type ServerData = { sid: number; role?: string; group?: number; weight?: number | string };
 
-/** The tickTime that ZooKeeper uses if zoo.cfg has none, in ms (ZooKeeperServer.DEFAULT_TICK_TIME). */
+/** ZooKeeperServer.DEFAULT_TICK_TIME, in ms. */
 const defaultTickTime = 3000;
 
 const timings: readonly string[] = ["tickTime", "initLimit", "syncLimit"];
 
-/** The zoo.cfg settings that can affect the election but are not simulated. The user is told if one of them is set. */
+/** These can affect the election, so the user is told if one is set. */
 const unsimulated = ["oraclePath", "reconfigEnabled", "observerMasterPort"];
 
-/** Scenario fields that a user might put into a zoo.cfg by mistake. */
+/** A user might put these into a zoo.cfg by mistake. */
 const scenarioFields = ["leader", "epoch", "zxid", "steps", "network", "expect", "protocol", "committed"];
 
-/** Detects a zoo.cfg by its `server.N` or `group.N` lines, or by the file extension. */
 export function looksLikeZooCfg(text: string, file: string): boolean {
   if (/^[^\S\n]*servers["']?\s*[:=]/m.test(text)) return false;
   return (
@@ -36,7 +35,6 @@ export function looksLikeZooCfg(text: string, file: string): boolean {
   );
 }
 
-/** Whether the file name ends in `.cfg` or similar. */
 function hasConfigExtension(file: string): boolean {
   return /\.(?:cfg|conf|properties|dynamic)$/i.test(file);
 }
@@ -45,14 +43,13 @@ export function readZooCfg(text: string, file: string): Description {
   return propertiesToDescription(readProperties(text), file);
 }
 
-/** Builds a scenario from zoo.cfg properties, which may also come from container variables. */
+/** The properties may also come from container variables. */
 export function propertiesToDescription(written: readonly Property[], file: string): Description {
   const grouped = hasConfigExtension(file) ? [] : written.filter(({ key }) => key.startsWith("group."));
   const hasServers = written.some(({ key }) => key.startsWith("server."));
   if (!hasServers && grouped.length === 0) throw new InputError([noServersError(written, file)]);
   const reader = new ZooCfgReader(file);
-  // If the input has no `server.N` lines, take the servers from its `group.N` lines. Examples in documentation often
-  // show only those.
+  // Examples in documentation often show only the `group.N` lines.
   if (!hasServers) for (const property of grouped) reader.addGroupMembers(property);
   const properties = written.map((property) => reader.withoutComment(property));
   for (const prefix of ["server", "group", "weight"] as const) {
@@ -68,16 +65,12 @@ export function propertiesToDescription(written: readonly Property[], file: stri
   return { ...reader.description(), notices: names.length > 0 ? [{ kind: "unsimulated-settings", names }] : [] };
 }
 
-/** Whether the property is set, and its value is not `false`. */
 function isOn(name: string, properties: readonly Property[]): boolean {
   const value = properties.findLast(({ key }) => key === name)?.value.trim() ?? "";
   return value !== "" && value.toLowerCase() !== "false";
 }
 
-/**
- * Detects a misspelt zoo.cfg key, such as `sever.1` or `ticktime`, and returns the correct spelling. ZooKeeper would
- * silently ignore such a key.
- */
+/** ZooKeeper would silently ignore a misspelt key, such as `sever.1` or `ticktime`. */
 function findIntendedKey({ key, value }: Property): string | undefined {
   const [, id] = /^(?!(?:server|group|weight)\.)\w+\.(\d+)$/.exec(key) ?? [];
   if (id !== undefined && parseServerRole(value)) return `server.${id}`;
@@ -96,7 +89,6 @@ function noServersError(properties: readonly Property[], file: string): LocatedE
   return { file, line, column, path, fault: ["serversElsewhere", quote(value)] };
 }
 
-/** Collects the servers and timing from zoo.cfg properties, and remembers the source line of each value. */
 class ZooCfgReader {
   private readonly file: string;
   private readonly servers = new Map<number, ServerData>();
@@ -109,10 +101,7 @@ class ZooCfgReader {
     this.file = file;
   }
 
-  /**
-   * Removes a trailing `#` comment from a setting that affects the election. Also reports an error, because ZooKeeper
-   * would read the comment as part of the value.
-   */
+  /** Also reports the comment, because ZooKeeper would read it as part of the value. */
   withoutComment(property: Property): Property {
     const [comment] = /(?<!\s)\s+[#!](?:\s.*)?$/.exec(property.value) ?? [];
     const matters = /^(?:(?:server|group|weight)\..*|tickTime|initLimit|syncLimit)$/.test(property.key);
@@ -122,13 +111,12 @@ class ZooCfgReader {
   }
 
   server(property: Property, id: string): void {
-    // Report full-width punctuation, such as ： in place of a colon. ZooKeeper does not accept it in a `server.N` line.
+    // ZooKeeper does not accept full-width punctuation.
     const [sign] = /[＝：；．]/.exec(id + property.value) ?? [];
     if (sign !== undefined) {
       this.report(property, ["fullWidthSign", sign, sign.normalize("NFKC")]);
       const meant = Number.parseInt(id, 10);
-      // Register the server although its line is invalid, to avoid further errors for the `group` and `weight` lines
-      // that name it.
+      // Register the server anyway, to avoid further errors in the `group` and `weight` lines that name it.
       if (!Number.isNaN(meant)) this.servers.set(meant, { sid: meant, role: "participant" });
       return;
     }
@@ -149,7 +137,6 @@ class ZooCfgReader {
     this.remember(sid, "role", property);
   }
 
-  /** Adds the members of a `group.N` line as servers. Used when the input has no `server.N` lines. */
   addGroupMembers(property: Property): void {
     for (const id of property.value.split(":")) {
       const sid = readId(id.trim());
@@ -201,9 +188,6 @@ class ZooCfgReader {
     this.written.set(formatPath(["timing", property.key]), property);
   }
 
-  /**
-   * Reports a key that ZooKeeper would silently ignore: a misspelt zoo.cfg key, or a scenario field such as `leader`.
-   */
   checkIgnoredKey(property: Property): void {
     if (scenarioFields.includes(property.key)) this.report(property, ["notInZooCfg"]);
     const meant = findIntendedKey(property);
@@ -229,7 +213,6 @@ class ZooCfgReader {
     return { data: { servers, timing }, faults: this.faults, place, implied };
   }
 
-  /** Looks up a server by the sid in `id`. Reports an error if the sid is malformed or unknown. */
   private findServer(property: Property, id: string): ServerData | undefined {
     const sid = readId(id);
     const server = sid === undefined ? undefined : this.servers.get(sid);
@@ -258,7 +241,7 @@ function readId(text: string): number | undefined {
   return Number.isSafeInteger(id) ? id : undefined;
 }
 
-/** Parses an integer. Any other string is returned unchanged, so that the schema check reports it. */
+/** Any other string than an integer is left for the schema check to report. */
 function readNumber(text: string): number | string {
   return /^-?\d+$/.test(text) ? Number(text) : text;
 }

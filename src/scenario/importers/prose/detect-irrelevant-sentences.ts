@@ -1,38 +1,33 @@
-/**
- * Detects general statements about elections, such as "If the leader fails, the others elect a new one". They do not
- * describe the scenario, so they can be ignored.
- */
 import { isServerNameToken } from "./sentence/parse-server-reference.ts";
 import type { Token, TokenKind } from "./sentence/tokenize.ts";
 
-/** The kinds of word in a user's sentence that can affect the simulation. Examples are "crashes" and "splits". */
+/** The kinds of word that can affect the simulation. */
 const eventKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "failure", "back", "pause", "resume", "wipe", "observer", "cut", "split", "heal"] as const),
   ...(["network", "weight", "start", "inTurn", "last"] as const),
 ]);
 
-/** Matches words that introduce a hypothetical event, such as "if" or the 当 in `当 Leader 宕机后`. */
+/** Words that introduce a hypothetical event, such as the 当 in `当 Leader 宕机后`. */
 const condition =
   /\b(?:if|when(?:ever)?|once|unless|until|while|in case|as soon as|(?:every|each) time|after|before)\b|如果|假如|要是|若|一旦|每当|当(?![前选])|只要|只有/;
 const sequencePhrase = /\b(?:after|before) (?:a while|some time|this|that|the election)\b/g;
 const chineseTimeClause = /时|[之以]?[后後]|期间|的话|前/;
 
-/** Matches words such as "can", "must" and "usually", which indicate a general rule rather than an event. */
+/** Words that indicate a general rule rather than an event. */
 const rule =
   /\b(?:can|could|may|might|must|should|would|always|usually|normally|typically|often|needs?|needed|requires?|required|enough|allows?|allowed|tolerates?|tolerated|survives?|withstands?|prevents?|avoids?|at most|odd number|recommended)\b|可以|可能|必须|只能|只会|就会|将会|最多|需要|需|允许|容忍|能够|不能|通常|一般|总是|避免|防止|适合|才能|建议|最好|推荐|奇数/;
 
-/** Matches the start of a sentence about servers in general, such as `A server that restarts`. */
+/** As in `A server that restarts`. */
 const relativeClause =
   /^\s*(?:an?|any|every|each|servers|nodes|followers|observers|leaders)\b.*\b(?:that|which|who|with)\b/;
-/** Matches a conditional prediction: `It will rejoin when it comes back`. */
+/** As in `It will rejoin when it comes back`. */
 const prediction = /\b(?:will|would|can)\b.*\b(?:if|when|once|after)\b/;
 const chineseAttributive = /^(?:的|后的|的时候)/;
 
-/** Matches words such as "protocol" or "phase", which show that a sentence explains a concept. */
 const explanationWords =
   /\b(?:modes|protocols?|mechanisms?|phases?|algorithms?|(?:two|three|four|following) (?:cases|situations|states)|roles?|types|called|means?|refers?|concepts?)\b|模式|协议|機制|机制|阶段|算法|[种類类]情况|角色|状态有|类型|[两三四二]种|称为|叫做|[指是]指|概念|原理/;
 
-/** Matches a glossary entry about observers: `OBSERVING: the state of an observer`. */
+/** As in `OBSERVING: the state of an observer`. */
 const observerGlossaryEntry = /^[\s*-]*(?:observing|observers?|观察者)\s*[:(](?=\s*\S)/;
 
 interface Clause {
@@ -75,12 +70,10 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
     hasEvent = true;
     const before = clause.text.slice(0, first.at - clause.at).replace(sequencePhrase, "");
     const after = clause.text.slice(last.at + last.text.length - clause.at);
-    // Remove the phrases that describe events, such as "can no longer reach". The rest is searched for words like
-    // "can", which mark a general rule. A "can" inside an event phrase must not count.
+    // The "can" of an event such as "can no longer reach" must not count as the mark of a rule.
     const others = events.reduce((rest, { text: event }) => rest.replace(event, " "), clause.text);
     const isCondition = condition.test(before) || (chineseTimeClause.test(after) && /\p{Script=Han}/u.test(after));
-    // In "use an odd number, for example 3 servers", the 3 only illustrates the advice. It is not the size of the
-    // user's ensemble.
+    // In "use an odd number, for example 3 servers", the 3 is not the size of the user's ensemble.
     const isExample = followsRule && events.every(({ kind }) => kind === "number");
     const hasGeneralWording =
       isCondition ||
@@ -89,11 +82,6 @@ export function isGeneralStatement(text: string, words: readonly Token[]): boole
       relativeClause.test(before) ||
       prediction.test(clause.text) ||
       chineseAttributive.test(after);
-    // Decide whether this part of the user's sentence describes elections in general, not an actual event. It does in
-    // any of these cases:
-    // - It has words such as "if" or "usually".
-    // - It follows an "if" clause.
-    // - The sentence explains a concept, and this part mentions no crash.
     const isRule =
       hasGeneralWording || isHypothetical || (isExplained && !clause.words.some(({ kind }) => kind === "down"));
     isHypothetical ||= isCondition && events.some(({ kind }) => kind !== "start");
@@ -107,7 +95,7 @@ function listsAllRoles({ words }: Clause): boolean {
   return ["leader", "follower", "observer"].every((role) => words.some(({ kind }) => kind === role));
 }
 
-/** Returns true for a general statement about observers, such as `Observers do not vote`. */
+/** As in `Observers do not vote`. */
 function describesObservers({ words }: Clause): boolean {
   const [first, next] = words.filter(({ kind }) => kind !== "fill");
   return first?.kind === "observer" && next !== undefined && !/^(?:is|sign|number|and)$/.test(next.kind);

@@ -1,7 +1,6 @@
 const sentence = /(?:\S+\s+){4}\S|\p{Script=Han}{3}.*[，。？、,?]/u;
 const otherLine = /[{}[\]\\]|\/\w|\.[a-z]{2,4}$/;
 
-/** Whether some line of the text looks like a sentence, rather than a name, a setting or a path. */
 export function isSentence(text: string): boolean {
   return text.split("\n", 100).some((line) => sentence.test(line) && !otherLine.test(line));
 }

@@ -1,8 +1,3 @@
-/**
- * Handles texts that describe an election step by step: "Server 1 starts and votes for itself. Server 2 starts, …".
- * Sentences about who wins are ignored, because the simulation computes the winner.
- */
-
 import type { ParsedSentence } from "./sentence/parse-sentence.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 
@@ -10,11 +5,7 @@ interface WithParseResult {
   readonly parsed: ParsedSentence;
 }
 
-/**
- * The kinds of statement to keep from a textbook-style walkthrough of an election, such as crashes and zxids. Claims
- * such as "S2 leads" are not kept, because the simulation computes the winner itself. Statements that start a server
- * are checked separately.
- */
+/** What to keep from a walkthrough of an election, besides the starts. */
 const keptFactKinds: ReadonlySet<Fact["says"]> = new Set([
   "event",
   "split",
@@ -35,11 +26,8 @@ function startedSids({ parsed }: WithParseResult): readonly number[] {
 }
 
 /**
- * Drops claims such as "S2 becomes the leader" from a textbook-style walkthrough of an election. The simulation works
- * out such results itself.
- *
- * A text counts as a walkthrough if it has at least two sentences like "Server 1 starts". Other texts are returned
- * unchanged.
+ * Drops claims such as "S2 becomes the leader" from a walkthrough of an election, because the simulation works them out
+ * itself. A walkthrough has at least two sentences like "Server 1 starts".
  */
 export function dropOutcomes<Sentence extends WithParseResult>(sentences: readonly Sentence[]): readonly Sentence[] {
   const begin = sentences.findIndex(startOf);
@@ -53,9 +41,8 @@ export function dropOutcomes<Sentence extends WithParseResult>(sentences: readon
   return sentences.map((sentence, at) => {
     const { parsed } = sentence;
     if (!isNarration(sentence, at)) return sentence;
-    // In a walkthrough of an election, a phrase such as "2 servers" usually counts the servers started so far, and can
-    // be ignored. But "5 servers" may be the ensemble size if the text starts only S1 to S3. Mark such a number as not
-    // understood.
+    // "2 servers" usually counts those started so far. But "5 servers" may be the ensemble's size if only S1 to S3
+    // start.
     const hasUnknownNumbers =
       !hasServerCount && parsed.facts.some((fact) => fact.says === "count" && fact.count > highestSid);
     const facts = parsed.facts.filter((fact) =>

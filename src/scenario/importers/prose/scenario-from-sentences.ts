@@ -1,5 +1,3 @@
-/** Reads a scenario that is described only in sentences, such as an exercise or an interview question. */
-
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
@@ -20,10 +18,8 @@ import {
 import { collectFacts, factsToFlags } from "./to-flags.ts";
 
 /**
- * Reads a text that consists only of sentences.
- *
- * @throws {InputError} if a part that may affect the election is not understood, or if the text does not say which
- *   servers there are
+ * Reads a text that consists only of sentences, such as an exercise. Throws an InputError if a part that may affect the
+ * election is not understood, or if the text does not say which servers there are.
  */
 export function readProseOnly(text: string, file: string): Description {
   const plain = text.normalize("NFKC");

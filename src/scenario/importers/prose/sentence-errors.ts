@@ -1,4 +1,3 @@
-/** Builds the error for a scenario written in sentences that the parser does not fully understand. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
@@ -7,10 +6,9 @@ import type { Fact } from "./sentence/statement-types.ts";
 import { maxSentenceLength, type Sentence, type TextFragment } from "./split-sentences.ts";
 import { maxProseServers } from "./to-flags.ts";
 
-/** Maximum length of a sentence that an error message quotes in full. */
 const maxQuotedLength = 60;
 
-/** Chooses the part of a long sentence to quote in an error, so that the word at `offset` stays visible. */
+/** Keeps the word at `offset` visible. */
 function fragmentToQuote({ text, at }: TextFragment, offset: number): TextFragment {
   if (text.trim().length <= maxQuotedLength) return { text, at };
   const clause = text.lastIndexOf(",", offset - 1) + 1;
@@ -18,13 +16,7 @@ function fragmentToQuote({ text, at }: TextFragment, offset: number): TextFragme
   return { text: text.slice(from), at: at + from };
 }
 
-/**
- * Finds the first part of the user's text that zk-elect cannot use, to quote it in an error. Returns undefined if the
- * whole text is usable.
- *
- * @param unused statements that were parsed but do not fit the scenario, such as the crash of a server that does not
- *   exist
- */
+/** `unused` are facts that do not fit the scenario, such as the crash of a server that does not exist. */
 export function findNotUnderstood(sentences: readonly Sentence[], unused: readonly Fact[]): TextFragment | undefined {
   const hasFailure = sentences.some(({ parsed }) =>
     parsed.facts.some((fact) => fact.says === "event" && fact.event === "fail"),
@@ -33,12 +25,9 @@ export function findNotUnderstood(sentences: readonly Sentence[], unused: readon
   const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.hasQuestion);
   for (const [index, sentence] of sentences.entries()) {
     const { facts, unparsedWords, isUnknownSentence } = sentence.parsed;
-    // The parser understood nothing in this sentence, but it may describe an important event. Report it if it comes
-    // after a fact ("There are 3 servers") and before a question ("Who leads?"). Elsewhere it is probably just a title
-    // or an instruction.
+    // Between a fact and a question, an unknown sentence may matter. Elsewhere it is probably a title.
     if (isUnknownSentence && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
-    // Find the first word that the parser did not understand. A noun such as "the crash" is harmless if the text
-    // describes a crash elsewhere, because the noun only refers to that event.
+    // A noun such as "the crash" is harmless if the text describes a crash elsewhere.
     const gap = unparsedWords.find(({ word }) => word.kind !== "failure" || !hasFailure);
     const offset = gap?.word.at ?? facts.find((fact) => unused.includes(fact))?.at;
     if (offset !== undefined) return fragmentToQuote(sentence, offset);
@@ -57,7 +46,6 @@ export function sentenceFault(text: string): ErrorCode {
     : ["unclearSentence", quote(text.trim())];
 }
 
-/** Throws an InputError if a statement could not be used because it is about too many servers. */
 export function rejectTooManyServers(sentences: readonly Sentence[], unused: readonly Fact[], file: string): void {
   // In a text that is not understood, a large number may be anything, such as a port.
   if (sentences.some(({ parsed }) => parsed.unparsedWords.length > 0)) return;

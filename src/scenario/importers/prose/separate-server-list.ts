@@ -1,4 +1,3 @@
-/** Separates the ordinary sentences of a text from the list of servers that it contains. */
 import { InputError } from "../../../errors/input-error.ts";
 import { sidFromName } from "../../model/server-names.ts";
 import { parseStatusWords } from "../../model/server-states.ts";
@@ -21,33 +20,25 @@ import { toSimplifiedChinese } from "./to-simplified.ts";
 
 export const listFactKinds: ReadonlySet<Fact["says"]> = new Set(["zxid", "epoch", "members"]);
 
-/**
- * Returns true if the text looks like an ordinary sentence or a title. Text with `=`, `|` or a tab is treated as data
- * instead.
- */
+/** A sentence or a title, rather than data. */
 export function isProse(text: string): boolean {
   if (/[=|\t]/.test(text)) return false;
   const words = text.trim().split(/\s+/).length;
   const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
-  // True if the text looks like a glossary entry, such as `LOOKING: seeks a leader`.
+  // A glossary entry, such as `LOOKING: seeks a leader`.
   const isEntry = /:\s*\S/.test(text) && !/\d/.test(text);
   const minLength = isEntry || /[.!?。;:]$/.test(text.trimEnd()) ? 3 : 5;
   return words >= minLength || characters >= minLength || /^\s*[A-Z][a-z]+ [A-Za-z ]+$/.test(text);
 }
 
-/**
- * Tells ordinary sentences apart from server data, in input that mixes both. Returns true for "S2 crashes", "Who wins?"
- * or unrelated prose. Returns false for data such as "S1 has zxid 8".
- */
+/** True for "S2 crashes", "Who wins?" or unrelated prose. False for data such as "S1 has zxid 8". */
 function isOutsideList({ text, parsed, generalRuleFacts }: Sentence, textHasVotes = false): boolean {
   const { facts, hasQuestion, hasUnreadEvent, hasUnknownNumbers, mentionsVoting, namedSids } = parsed;
-  // True if the sentence can safely be ignored. Examples are a general rule ("If the leader fails, the others vote")
-  // and a comment on the voting ("S1 votes for S2").
+  // A general rule, or a comment on the voting.
   const hasNoEffect =
     generalRuleFacts !== undefined ||
     (!hasUnknownNumbers && !hasUnreadEvent && (mentionsVoting || namedSids.length === 0));
   if (facts.length === 0 && !hasQuestion && hasNoEffect) return isProse(text);
-  // True if the user's sentence names the leader or describes an event, such as a crash.
   const hasLeaderOrEvent = facts.some(({ says }) => says === "leader" || says === "event");
   const repeatsListData = (says: Fact["says"]) =>
     hasLeaderOrEvent && (textHasVotes || (says === "members" && /下表|table|below/i.test(text)));
@@ -60,7 +51,7 @@ function isOutsideList({ text, parsed, generalRuleFacts }: Sentence, textHasVote
 const separators = [/[,;]/, /\s+/] as const;
 const number = /^(?:0x[\da-f]+|\d+(?:[:.-]\d+)?)$/i;
 
-/** Returns true if the line is a table header, or a table row whose cells are names, numbers and states. */
+/** A header, or a row whose cells are names, numbers and states. */
 export function isTableRow(written: string): boolean {
   const line = written.trim();
   if (/[\t|│┃]/.test(written)) return true;
@@ -77,10 +68,7 @@ export function isTableRow(written: string): boolean {
   });
 }
 
-/**
- * Returns a function that checks whether a fragment of `text` is part of a semicolon-separated table row, such as
- * `1;8;leader`.
- */
+/** For rows such as `1;8;leader`. */
 function semicolonRowTest(text: string): (part: TextFragment) => boolean {
   let line = { from: 0, to: -1, isRow: false };
   return ({ text: part, at }) => {
@@ -95,10 +83,7 @@ function semicolonRowTest(text: string): (part: TextFragment) => boolean {
   };
 }
 
-/**
- * Extracts the ordinary sentences, such as "S2 crashes", from input that also lists server data such as zxids. If one
- * sentence contains both, only the parts without server data are returned.
- */
+/** Returns the sentences, or their parts, that hold no server data. */
 export function splitProseFromList(text: string): readonly Sentence[] {
   const isInRow = semicolonRowTest(text);
   const textHasVotes = text.search(votePattern) !== -1;
@@ -116,8 +101,7 @@ export function splitProseFromList(text: string): readonly Sentence[] {
     });
     const from = clauses.lastIndexOf(undefined) + 1;
     const [first] = clauses.slice(from);
-    // The sentence may go on after the server data, as in "…, S2 is the leader, and it crashes". Parse that whole
-    // remainder at once, so that "it" can be linked to S2.
+    // Parse the whole remainder at once, so that "it" is S2 in "…, S2 is the leader, and it crashes".
     const trailing = first
       ? [
           (whole?.parsed.namedSids.length ? readAsRealEvent : readSentence)({
@@ -130,10 +114,7 @@ export function splitProseFromList(text: string): readonly Sentence[] {
   });
 }
 
-/**
- * Extracts an event from the start of a sentence that goes on to give server data. For "When it crashes, S1 has zxid
- * 8", it returns "When it crashes,".
- */
+/** For "When it crashes, S1 has zxid 8", returns "When it crashes,". */
 function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   const [title] = /^\D*[,:]/.exec(text) ?? [];
   if (title === undefined) return [];
@@ -144,7 +125,6 @@ function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
   return isEvent && !facts.some(({ says }) => listFactKinds.has(says)) ? [sentence] : [];
 }
 
-/** Returns the words before and after the votes in an input such as "The votes are: (1, 8), (2, 9), who wins?" */
 function findProseAroundVotes({ text, at }: TextFragment): readonly Sentence[] {
   const votes = [...text.matchAll(votePattern)];
   const [first, last] = [votes[0], votes.at(-1)];
@@ -165,12 +145,7 @@ function findProseAroundVotes({ text, at }: TextFragment): readonly Sentence[] {
     );
 }
 
-/**
- * Checks that the lines around a table are only titles or other text that cannot affect the scenario.
- *
- * @param lines the table's line numbers, starting at 1
- * @throws {InputError} if a sentence outside the table could change the scenario
- */
+/** Throws an InputError if a sentence outside the table's `lines` (from 1) could change the scenario. */
 export function rejectUnparsedProse(text: string, file: string, lines: ReadonlySet<number> = new Set()): void {
   for (const [index, line] of text.normalize("NFKC").split("\n").entries()) {
     if (lines.has(index + 1) || line.trim() === "") continue;

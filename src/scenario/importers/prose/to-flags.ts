@@ -1,4 +1,3 @@
-/** Converts the statements parsed from sentences (`Fact`, such as "S3 crashes") to scenario flags (`--fail 3`). */
 import { InputError } from "../../../errors/input-error.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import type { ScenarioFlags, StepFlag } from "../../flags/parse-flags.ts";
@@ -7,37 +6,29 @@ import type { ServerReference } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/statement-types.ts";
 import type { Sentence } from "./split-sentences.ts";
 
-/**
- * What the user's server list or table says about the servers. It gives the context for sentences in the same input,
- * such as "the leader crashes".
- */
+/** What a list or table in the same input says about the servers. */
 export interface KnownServers {
   readonly sids: readonly number[];
   readonly leader?: number | undefined;
-  /** The sids of the servers that the user's server list or table marks as down. */
   readonly down: readonly number[];
-  /** The unparsed zxid of each server, in the order of `sids`. */
+  /** Unparsed, in the order of `sids`. */
   readonly zxids: readonly unknown[];
   readonly hasEpochs: boolean;
 }
 
 export interface FlagConversion {
   readonly flags: ScenarioFlags;
-  /**
-   * The parsed statements, such as "S9 crashes", that could not be turned into command-line flags such as `--fail`. If
-   * there are any, the user's input is rejected.
-   */
+  /** The facts that could not be turned into flags. If there are any, the input is rejected. */
   readonly unused: readonly Fact[];
 }
 
 type FactOfKind<Says extends Fact["says"]> = Extract<Fact, { readonly says: Says }>;
 
-/** Maximum number of servers in a scenario that is described in sentences. */
 export const maxProseServers = 99;
 
 const isStep = ({ says }: Fact) => says === "event" || says === "split" || says === "heal";
 
-/** Builds scenario flags from parsed statements, in text order: "S3 crashes" becomes `--fail 3`. */
+/** Builds flags from facts, in text order: "S3 crashes" becomes `--fail 3`. */
 class FlagBuilder {
   private readonly unused: Fact[] = [];
   private readonly steps: StepFlag[] = [];
@@ -45,16 +36,13 @@ class FlagBuilder {
   private readonly known: KnownServers | undefined;
   private readonly sids: readonly number[];
   private leader: number | undefined;
-  /** The sids of the servers that the text mentioned most recently. A following "it" or "they" refers to them. */
+  /** The servers that a following "it" or "they" refers to. */
   private last: readonly number[] = [];
   private readonly down: Set<number>;
-  /** The servers that are down from the beginning and never start. */
+  /** These never start. */
   private readonly absent = new Set<number>();
   private hasStarted = false;
-  /**
-   * True once the user's text has described an event that may cause a new election. In later sentences, "the leader"
-   * could mean the old leader or the new one.
-   */
+  /** From then on, "the leader" could mean the old leader or the new one. */
   private mayHaveNewLeader = false;
 
   constructor(facts: readonly Fact[], known: KnownServers | undefined) {
@@ -73,7 +61,6 @@ class FlagBuilder {
     this.unused.push(fact);
   }
 
-  /** Works out which servers exist from the user's description. For example, "There are 3 servers" gives [1, 2, 3]. */
   private members(): readonly number[] {
     const [members] = this.all("members");
     if (members) return members.sids;
@@ -91,14 +78,13 @@ class FlagBuilder {
     return Array.from({ length: Math.min(size, maxProseServers) }, (_, at) => at + 1);
   }
 
-  /** Resolves a reference such as "the leader" or "the others" to sids. Returns undefined if it is ambiguous. */
+  /** Returns undefined if the reference is ambiguous. */
   private resolveReference({ sids, roleOrPronoun, any }: ServerReference): readonly number[] | undefined {
     const { leader } = this;
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
     if (any !== undefined) {
-      // The user gave only a number, as in "two servers crash". We may pick the servers ourselves only if they are
-      // interchangeable. That is the case if the input gives no server list, leader, zxids or epochs.
+      // For "two servers crash", we may pick the servers ourselves only if they are interchangeable.
       const areServersAlike =
         !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
       return any === up.length ? up : areServersAlike && any < up.length ? up.slice(-any) : undefined;
@@ -157,14 +143,10 @@ class FlagBuilder {
     };
   }
 
-  /**
-   * Sets `this.leader` to the server that leads when the scenario begins. A server that only wins a later election does
-   * not count.
-   */
+  /** Finds the initial leader. A server that only wins a later election does not count. */
   private findLeader(hasStartOrder: boolean): void {
     if (hasStartOrder) {
-      // The user describes the order in which the servers start, so there cannot be a leader before that. If an earlier
-      // statement names a leader, reject it.
+      // There cannot be a leader before the servers start.
       const before = this.facts.slice(
         0,
         this.facts.findIndex(({ says }) => says === "start"),
@@ -175,13 +157,11 @@ class FlagBuilder {
     const firstEvent = this.facts.findIndex(({ says }) => says === "event");
     for (const [at, fact] of this.facts.entries()) {
       if (fact.says !== "leader" || fact.sid === this.leader) continue;
-      // "S3 was elected" normally states a result, which the simulation computes itself. But if the user goes on with
-      // "Now S3 crashes", the election is only background. S3 then becomes the scenario's initial leader.
+      // "S3 was elected" states a result. But before "Now S3 crashes", it makes S3 the initial leader.
       const fails = (other: Fact) =>
         other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
       if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
-        // In "S3 wins. Then S1 crashes.", the user expects S3 to lead when S1 crashes. Without an initial leader, the
-        // simulation runs its own election, which S3 might lose. So reject such a text.
+        // "S3 wins. Then S1 crashes." expects S3 to lead, but S3 might lose the simulated election.
         if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
         continue;
       }
@@ -207,12 +187,11 @@ class FlagBuilder {
       } else if (!who?.every(isAbsent) || fact.who.roleOrPronoun === "all") this.markUnused(fact);
       else for (const sid of who) this.absent.add(sid);
     } else if (fact.says === "start") {
-      // Reject a start that follows another event, as in "S1 crashes, then S4 starts". This importer puts all starts at
-      // the beginning of the scenario, so the events would run in the wrong order.
+      // All starts are put at the beginning, so "S1 crashes, then S4 starts" would run in the wrong order.
       const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
       if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.roleOrPronoun ?? ""))
         this.markUnused(fact);
-      // "Then S3 starts" implies that other servers started earlier. Reject it if the user has not said which ones.
+      // "Then S3 starts" implies that others started earlier, and the user has not said which.
       const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
       if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);
       this.hasStarted = true;
@@ -238,8 +217,7 @@ class FlagBuilder {
     this.last = who;
     if (event === "fail" || event === "pause") this.mayHaveNewLeader ||= who.includes(this.leader ?? -1);
     if (event === "fail") {
-      // A text may mention one crash twice: "S3 crashes. After it crashes, who leads?" So ignore the servers that are
-      // already down.
+      // A text may mention one crash twice: "S3 crashes. After it crashes, who leads?"
       const sids = who.filter((sid) => !isDown(sid));
       if (sids.length === 0) {
         if (fact.isFurther) this.markUnused(fact);
@@ -272,19 +250,13 @@ class FlagBuilder {
     this.steps.push({ flag: event, text: who.join(",") });
   }
 
-  /**
-   * Returns true if the user calls an event the "first" or "last", but the text lists it in another position. Example:
-   * "S1 crashes. S2 crashes first."
-   */
+  /** As in "S1 crashes. S2 crashes first." */
   private isMisplaced(fact: FactOfKind<"event">): boolean {
     const steps = this.facts.filter(isStep);
     return fact.when !== undefined && fact !== (fact.when === "first" ? steps[0] : steps.at(-1));
   }
 
-  /**
-   * Returns true if it is unclear which servers the event affects. For example, "the leader" is unclear after a new
-   * election.
-   */
+  /** For example, "the leader" is unclear after a new election. */
   private isAmbiguous({ who, event, isBackReference }: FactOfKind<"event">): boolean {
     if (who.any !== undefined) return event === "fail" && this.steps.length > 0;
     if (!this.mayHaveNewLeader || (who.roleOrPronoun !== "leader" && who.roleOrPronoun !== "followers")) return false;
@@ -292,10 +264,7 @@ class FlagBuilder {
     return !(isOldLeader && (event === "restart" || isBackReference)) && event !== "resume";
   }
 
-  /**
-   * Adds the steps for `The whole cluster restarts`: the running servers crash, then all servers restart. A cluster
-   * that has not started yet needs no steps.
-   */
+  /** The running servers crash, then all restart. A cluster that has not started yet needs no steps. */
   private restartAll(sids: readonly number[]): void {
     const up = sids.filter((sid) => !this.down.has(sid));
     if (this.leader === undefined && this.steps.length === 0) return;
@@ -304,7 +273,7 @@ class FlagBuilder {
     this.down.clear();
   }
 
-  /** Rejects a statement such as `Servers 1 and 2 are left` if it disagrees with the crashes described so far. */
+  /** Rejects `Servers 1 and 2 are left` if it disagrees with the crashes so far. */
   private checkStillUp(fact: FactOfKind<"up">): void {
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const { any, sids, roleOrPronoun } = fact.who;
@@ -316,10 +285,6 @@ class FlagBuilder {
     if (!isSame || (!isAll && roleOrPronoun === undefined)) this.markUnused(fact);
   }
 
-  /**
-   * Returns true if nothing has happened yet in the scenario that is being built from sentences. The input gives the
-   * servers' data, such as zxids, but so far there is no leader, start or other event.
-   */
   private isBeforeFirstElection(): boolean {
     return this.leader === undefined && this.hasServerData() && this.steps.length === 0 && !this.hasStarted;
   }
@@ -352,9 +317,6 @@ class FlagBuilder {
     else this.markUnused(fact);
   }
 
-  /**
-   * Returns the statements that give a start order, such as "S1 starts, then S2", or undefined if there is no order.
-   */
   private startOrder(): readonly FactOfKind<"start">[] | undefined {
     const starts = this.all("start").filter(
       ({ who, inOrder }) => inOrder || who.sids.length > 0 || who.roleOrPronoun === "others",
@@ -398,8 +360,7 @@ class FlagBuilder {
       const isMisplaced =
         (fact.when === "first" && starts.slice(0, at).some(({ when }) => when !== "first")) ||
         (fact.when === "later" && starts.slice(at).some((other) => !isLate(other)));
-      // Suppose that there are three servers and the user writes "S1 starts first, then S2". It is unclear whether S3
-      // ever starts, so such a text is rejected.
+      // With three servers, "S1 starts first, then S2" does not say whether S3 ever starts.
       const isRestUnclear =
         between.length > 0 && starts.length > 1 && (fact.when === undefined || fact.when === "later");
       if (isMisplaced || isRestUnclear) this.markUnused(fact);
@@ -407,15 +368,11 @@ class FlagBuilder {
     const groups = [...before, ...between, ...after].filter(
       (group, at, all) => group !== "" && all.indexOf(group) === at,
     );
-    // If the scenario has an initial leader, the servers are already running. A start step is needed only for a late
-    // server, as in "S3 starts later".
+    // With an initial leader, only a late server needs a start step.
     return (this.leader === undefined ? groups : after).join(",") || undefined;
   }
 
-  /**
-   * Converts the zxids or epochs in the user's sentences to the value of `--zxid` or `--epoch`: one number per server,
-   * or one for all.
-   */
+  /** Returns the value of `--zxid` or `--epoch`: one number per server, or one for all. */
   private values(says: "zxid" | "epoch"): string | undefined {
     const facts = this.all(says);
     if (facts.length === 0) return undefined;
@@ -424,7 +381,7 @@ class FlagBuilder {
       const of = fact.of.length > 0 ? fact.of : this.sids;
       const isOne = fact.values.length === 1;
       const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
-      // Allow a server's own zxid or epoch to override a shared one, as in "All zxids are 8. S3 has zxid 9."
+      // As in "All zxids are 8. S3 has zxid 9."
       const overridesSharedValue =
         fact.of.length > 0 &&
         facts
@@ -439,8 +396,7 @@ class FlagBuilder {
       else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
     }
     if (this.known) {
-      // The input has a list of servers with zxids, in addition to its sentences. A sentence may repeat a zxid from
-      // that list, but must not give a different one.
+      // A sentence may repeat a zxid from the list, but must not give a different one.
       const given = this.known.zxids;
       const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
       const contradictsList = this.sids.some(
@@ -463,23 +419,13 @@ class FlagBuilder {
   }
 }
 
-/**
- * Converts parsed statements to scenario flags. Returns undefined if it is unclear which servers exist.
- *
- * @param known the servers from a list or table in the same input
- */
 function buildFlags(facts: readonly Fact[], known?: KnownServers): FlagConversion | undefined {
   return new FlagBuilder(facts, known).conversion();
 }
 
-/** Maximum number of statements, such as "S3 crashes", that the sentences of one input may contain. */
 export const maxFacts = 200;
 
-/**
- * Returns the statements parsed from all sentences, as one list.
- *
- * @throws {InputError} if there are too many, because dropping some would simulate the wrong scenario
- */
+/** Throws an InputError if there are too many, because dropping some would simulate the wrong scenario. */
 export function collectFacts(sentences: readonly Sentence[], text: string, file: string): readonly Fact[] {
   const facts: Fact[] = [];
   for (const { parsed, at, text: found } of sentences) {
@@ -491,10 +437,8 @@ export function collectFacts(sentences: readonly Sentence[], text: string, file:
 }
 
 /**
- * Converts statements parsed from the user's text, such as "S3 crashes", to command-line flags such as `--fail 3`.
- *
- * A general rule such as "If the leader fails, a new one is elected" is normally ignored. But suppose that the input
- * names a leader, asks a question and has no other event. Then the leader's crash is simulated.
+ * Returns undefined if it is unclear which servers exist. A rule such as "If the leader fails, …" is ignored, unless
+ * the input names a leader, asks a question and has no other event.
  */
 export function factsToFlags(
   sentences: readonly Sentence[],

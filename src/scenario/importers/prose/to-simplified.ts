@@ -1,7 +1,4 @@
-/**
- * A table for converting traditional Chinese to simplified Chinese. The two strings correspond character by character.
- * They cover only the characters that users need to describe an election.
- */
+/** The two strings correspond character by character. They cover only what is needed to describe an election. */
 const characters = {
   traditional:
     "務啟啓動節點機選舉領導觀從隨當潰斷網開關號臺個為爲與這誰麼麽後於們結獲勝發較續狀態還會時現員復連線離電壞掛數據權組寫餘順編紀輪過沒無請問幾樣給將讓並併達贊處協運轉進間隻兩叢報義總屬邏輯應變嗎誤殺陸舊檢測廣確該題僅場區損鏈層檔擔認設試響訊優級別來",
@@ -14,7 +11,7 @@ const simplifiedByTraditional = new Map(
 );
 const traditionalPattern = new RegExp(`[${characters.traditional}]`, "gu");
 
-/** Converts known traditional characters to simplified ones. The length does not change, so offsets stay valid. */
+/** The length does not change, so offsets stay valid. */
 export function toSimplifiedChinese(text: string): string {
   return text.replace(traditionalPattern, (one) => simplifiedByTraditional.get(one) ?? one);
 }

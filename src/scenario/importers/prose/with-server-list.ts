@@ -1,7 +1,3 @@
-/**
- * Reads a list of servers with sentences around it: "S1 (1, 8), S2 (2, 9). S2 is the leader and crashes. Who is next?"
- */
-
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import { isMapping } from "../../../formats/object-type-guards.ts";
@@ -28,10 +24,9 @@ import {
 } from "./split-sentences.ts";
 import { collectFacts, factsToFlags, type KnownServers, maxProseServers } from "./to-flags.ts";
 
-/** Matches input that is a YAML or JSON scenario rather than prose. */
 const scenarioSyntax = /^[^\S\n]*(?:- )?["']?(?:servers|steps|服务器|步骤)["']?[^\S\n]*[:=：]|^[^\S\n]*[{[]\s*["{\w]/m;
 
-/** Replaces the given fragments with spaces, so that the remaining text keeps its offsets. */
+/** The remaining text keeps its offsets. */
 function blankOut(text: string, parts: readonly TextFragment[]): string {
   const pieces: string[] = [];
   let begin = 0;
@@ -42,14 +37,11 @@ function blankOut(text: string, parts: readonly TextFragment[]): string {
   return (pieces.join("") + text.slice(begin)).trimEnd();
 }
 
-/** A function that parses a list of servers, or returns undefined if the text is not one. */
 type ReadList = (list: string) => Description | undefined;
 
 /**
- * Parses input that combines a list of servers with sentences such as "S2 crashes". Returns undefined if the text
- * contains no list.
- *
- * @throws {InputError} if a sentence is not understood or contradicts the list
+ * Reads a list with sentences around it: "S1 (1, 8), S2 (2, 9). S2 is the leader and crashes." Returns undefined if the
+ * text contains no list. Throws an InputError if a sentence is not understood or contradicts the list.
  */
 export function readProseWithList(text: string, file: string, readList: ReadList): Description | undefined {
   const plain = text.normalize("NFKC");
@@ -68,22 +60,14 @@ export function readProseWithList(text: string, file: string, readList: ReadList
   return undefined;
 }
 
-/**
- * Blanks out `sentences` in the input text, and parses the rest as a list of servers. Returns undefined if the rest is
- * not such a list.
- */
 function readListWithout(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
-  // Some sentences explain the list's format, such as `Votes are written (sid, zxid)`. First try to parse the list with
-  // only those sentences left in. If that fails, try again with all sentences removed.
+  // Some sentences explain the list, such as `Votes are written (sid, zxid)`, so first try with those left in.
   const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
   const headed = others.length < sentences.length ? tryReadList(blankOut(plain, others), readList) : undefined;
   return headed?.faults.length === 0 ? headed : tryReadList(blankOut(plain, sentences), readList);
 }
 
-/**
- * Gives a more helpful error when the user's server list could not be parsed. Tries again without the sentences that
- * were not understood. If the list then parses, throws an InputError that quotes the first such sentence.
- */
+/** If the list parses without the sentences that were not understood, blames the first of them. */
 function rejectUnclearSentence(
   text: string,
   file: string,
@@ -126,10 +110,6 @@ function tryReadList(text: string, readList: ReadList): Description | undefined 
   }
 }
 
-/**
- * Combines the two parts of the user's input into one scenario. `list` was parsed from a list of servers, and
- * `sentences` add events such as "S2 crashes".
- */
 function applySentences(list: Description, sentences: readonly Sentence[], text: string, file: string): Description {
   const facts = collectFacts(sentences, text, file);
   const whole = addMentionedServers(list, facts);
@@ -153,10 +133,7 @@ function applySentences(list: Description, sentences: readonly Sentence[], text:
   return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
 }
 
-/**
- * Throws an InputError if the text does not say which server is meant. Examples: "two servers crash", or "the leader
- * crashes" without a known leader.
- */
+/** Refuses "two servers crash", and "the leader crashes" without a known leader. */
 function refuseIncomplete(
   sentences: readonly Sentence[],
   fact: Fact | undefined,
@@ -171,7 +148,7 @@ function refuseIncomplete(
   if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quote(found.trim())] }]);
 }
 
-/** Throws an InputError for a remark such as "S9 votes for S1" if S9 is not in the server list. */
+/** Refuses a remark such as "S9 votes for S1" if S9 is not in the list. */
 function rejectUnknownServers(
   sentences: readonly Sentence[],
   sids: readonly number[],
@@ -186,10 +163,6 @@ function rejectUnknownServers(
   throw notUnderstoodError(invalidSentence, text, file);
 }
 
-/**
- * Extracts the sids, zxids, leader and crashed servers from a partly built scenario. They are needed to interpret the
- * user's sentences, for example to know who is meant by "the leader crashes".
- */
 function findKnownServers({ data }: Description): KnownServers {
   const { servers, leader, steps } = isMapping(data) ? data : {};
   const all = Array.isArray(servers) ? servers.filter(isMapping) : [];
@@ -208,7 +181,7 @@ function findKnownServers({ data }: Description): KnownServers {
   };
 }
 
-/** Adds servers that the user's sentences mention but the server list leaves out, such as crashed ones. */
+/** Adds the servers that the sentences mention but the list leaves out, such as crashed ones. */
 function addMentionedServers(list: Description, facts: readonly Fact[]): Description {
   const { data } = list;
   const { sids, leader, down } = findKnownServers(list);
@@ -225,10 +198,7 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
   const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
   if (others.length === 0 || others.length > maxProseServers) return list;
-  // `others` are the servers that the server list omits, but that the user's sentences name or imply, as in "5
-  // servers". They are assumed to be down from the start (`off`), with two exceptions:
-  // - a server that the user names as the leader
-  // - a server that the user says crashes, if the scenario has a leader
+  // They are down from the start, except the leader, and those that crash under a leader.
   const hasLeader = leader !== undefined || leads.length > 0;
   const off = others.filter((sid) => !leads.includes(sid) && !(hasLeader && failing.includes(sid)));
   const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));

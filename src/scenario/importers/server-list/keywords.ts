@@ -1,14 +1,6 @@
-/**
- * Detects words that could change the result of an election, such as "crashed" or "observer". An importer must not skip
- * text with such words, or it would simulate the wrong scenario.
- */
-
 const counts = ["一二三四五六七八九", "one two three four five six seven eight nine ten".split(" ")] as const;
 
-/**
- * Converts spelled-out server counts, such as `三台` or `three servers`, to digits. Also converts full-width characters
- * to ASCII.
- */
+/** `三台` or `three servers` get digits, and full-width characters become ASCII. */
 export function countWordsToDigits(text: string): string {
   return text
     .normalize("NFKC")
@@ -20,9 +12,7 @@ export function countWordsToDigits(text: string): string {
     });
 }
 
-/**
- * The prefixes of English words that could affect an election. For example, "observ" covers "observer" and "observing".
- */
+/** Prefixes of English words that could affect an election. */
 const prefixes =
   `lead follow observ learner non-?vot fail crash down dead dies? dying kill stop shut paus froz freez hang hung lost lose
   losing miss leav unreach isolat partition split link network connect cut switch restart recover return rejoin start boot join
@@ -37,10 +27,7 @@ const significantEnglish = new RegExp(
 const significantChinese =
   /[领領]导|[领領]導|主节点|主節點|leader|follower|observer|learner|epoch|zxid|[跟追][随隨]|[观觀]察|故障|宕|[当當]机|挂|掛|崩|死|停|[断斷]|失|[离離]|分[区區]|[网網]|机房|機房|重[启啟]|恢[复復]|[启啟][动動]|加入|新|旧|移除|[权權]重|分[组組]|[纪紀]元|任期|事[务務]|[写寫]|落后|落後|其[他它余餘]|[都均各每除不没沒未]/i;
 
-/**
- * Returns true if a text may describe the cluster, so that an importer must not skip it. That is the case if it
- * contains a digit, or a word such as "crashed" or "observer".
- */
+/** An importer must not skip such a text, or it could simulate the wrong scenario. */
 export function hasSignificantWords(text: string): boolean {
   return /\d/.test(text) || significantEnglish.test(text) || significantChinese.test(text);
 }

@@ -1,4 +1,3 @@
-/** Parses one entry of a server list, such as `SID=1 ZXID=8 Leader`, `Server A (1, 8)` or `服务器1，zxid=8，宕机`. */
 import { sidFromName } from "../../model/server-names.ts";
 import { markFormerLeaderDown, parseStatusCell, parseStatusWords, statusColumns } from "../../model/server-states.ts";
 import { voteNumberPattern } from "../../parse-values/parse-vote-tuples.ts";
@@ -6,11 +5,10 @@ import { columnFields, matchColumnName } from "../../parse-values/table-column-n
 import { readAsRealEvent } from "../prose/split-sentences.ts";
 
 export interface ServerEntry {
-  /** The server's values by field name, such as "sid" or "zxid". */
   readonly values: ReadonlyMap<string, string>;
-  /** The numbers in brackets after the server's name, such as 1 and 8 in `S1 (1, 8)`. */
+  /** The numbers in brackets, such as 1 and 8 in `S1 (1, 8)`. */
   readonly numbers: readonly string[];
-  /** The first text in this server list entry that the parser did not understand, and its offset. */
+  /** The first text that was not understood. */
   readonly unknown?: { readonly text: string; readonly at: number };
 }
 
@@ -28,28 +26,24 @@ const bareZxid = new RegExp(
   String.raw`^(?:\s*(?:=|:\s|->?|→|,)?\s*(0x[\da-f]+)|\s*(?:=|:\s|->|→)\s*(${voteNumberPattern}))(?![\w:]|\.\S)`,
   "iu",
 );
-/** Matches a number with four or five digits. In `S1:2181`, such a number is a port and not a zxid. */
+/** In `S1:2181`, the number is a port and not a zxid. */
 const port = /^(?:[1-9]\d{3,4})$/;
 const counter = /^:(\d+)(?![\w:]|\.\S)/;
 const namedWordPattern = /(\p{L}+)\s*[=:]\s*(\p{L}+)/gu;
-/** Matches the punctuation and the words such as "and" that separate the values of one server. */
 const separators = /[,;:=()、。>→]|\s-(?=\s)|(?<!\S)(?:的|and|has|had|with|its|和|以及)(?!\S)|\.(?=\s|$)|^\s*[*•-]+/giu;
 
-/** Maximum length of one entry in a server list. The regular expressions would be too slow on longer input. */
+/** The regular expressions would be too slow on longer input. */
 const maxEntryLength = 500;
 
 const blank = (text: string) => " ".repeat(text.length);
 
-/**
- * Parses one entry of a plain-text server list, such as `S1 zxid=8 leader`. Returns undefined if the text names no
- * server.
- */
+/** Parses `SID=1 ZXID=8 Leader`, `Server A (1, 8)` or `服务器1，zxid=8，宕机`. Returns undefined if no server is named. */
 export function parseServerEntry(text: string): ServerEntry | undefined {
   if (text.length > maxEntryLength) return undefined;
   const values = new Map<string, string>();
   const [bullet = ""] = /^(?:[\s*•,-]|and\s|和|以及)*/i.exec(text) ?? [];
   const [first = ""] = /^\p{L}+\s+/u.exec(text.slice(bullet.length)) ?? [];
-  // The server's name may not be the first word. In `leader S3 (3, 8)`, look for the name after "leader".
+  // In `leader S3 (3, 8)`, the name is not the first word.
   const begin = bullet.length + (parseStatusWords(first) ? first.length : 0);
   const name = findLeadingName(text.slice(begin));
   if (name !== undefined) values.set("sid", name);
@@ -64,8 +58,7 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   rest = rest.replace(namedNumberPattern, (all: string, title: string, given: string) => {
     const own = findColumnSuffix(title);
     const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
-    // Ignore a `field=value` pair if the field is unknown or already has a value. The exception is a sid that was only
-    // guessed from the server's name: `zk1 myid=3` has sid 3, not 1.
+    // A field is taken only once, except a sid guessed from the name: `zk1 myid=3` has sid 3.
     if (own === undefined || column === undefined || (values.has(column) && !(column === "sid" && isSidFromName)))
       return all;
     if (column === "sid") isSidFromName = false;
@@ -74,8 +67,7 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
     return all.slice(0, before) + blank(all.slice(before));
   });
   const [zxid = "", hex, given] = bareZxid.exec(rest.slice(end)) ?? matchZxidAfterColon(name, rest.slice(end)) ?? [];
-  // In `zk1: 8`, the 8 has no label and is read as the zxid. This requires a digit in the server's name, because a line
-  // such as `a: 8` could come from any configuration file.
+  // `zk1: 8` gives a zxid. The name needs a digit, because `a: 8` could come from any configuration file.
   if (zxid !== "" && /\d/.test(name ?? "") && !values.has("zxid") && numbers.length === 0) {
     values.set("zxid", hex ?? given ?? "");
     rest = rest.slice(0, end) + blank(zxid) + rest.slice(end + zxid.length);
@@ -100,24 +92,22 @@ export function parseServerEntry(text: string): ServerEntry | undefined {
   }
   const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
   if (all !== "") values.set("state", all);
-  // A server's status can have several parts, and one part may not parse by itself. For example, "former leader" is
-  // accepted only together with "down". So report the `unknown` part only if the combined status also fails to parse.
+  // A part may not parse by itself: "former leader" is accepted only together with "down".
   return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
 
-/** Matches the zxid in `S1:8`, but not the port in `S1:2181`. Returns the same groups as the regex `bareZxid`. */
+/** Matches the zxid in `S1:8`, with the same groups as `bareZxid`. */
 function matchZxidAfterColon(name = "", text: string): readonly (string | undefined)[] | undefined {
   const [all, digits = ""] = counter.exec(text) ?? [];
   return all !== undefined && /^s\d+$/i.test(name) && !port.test(digits) ? [all, undefined, digits] : undefined;
 }
 
-/** Returns the longest known field name at the end of `title`. For example, "with last zxid" gives "last zxid". */
+/** The longest known field name at the end: "with last zxid" gives "last zxid". */
 function findColumnSuffix(title: string): string | undefined {
   const starts = [0, ...[...title.matchAll(/\s+|^的/g)].map(({ 0: spaces, index }) => index + spaces.length)];
   return starts.map((at) => title.slice(at)).find((part) => matchColumnName(part));
 }
 
-/** Returns the server name at the start of the text, such as `S1` or `Server A`, if there is one. */
 function findLeadingName(text: string): string | undefined {
   const found = [/^[^\s,;:=(的]+(?=的)/, /^[^\s,;:=(]+\s[^\s,;:=(]+/, /^[^\s,;:=(]+/].flatMap(
     (form) => form.exec(text)?.[0] ?? [],

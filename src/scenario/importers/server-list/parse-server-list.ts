@@ -1,4 +1,3 @@
-/** Reads a plain-text list of servers, such as `S1 (1, 8), S2 (2, 8) leader` or `myid=1 zxid=8; myid=2 zxid=8 down`. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
@@ -11,11 +10,10 @@ import { detectTupleOrder, recordAssumedOrder, tupleOrderErrorCode } from "../..
 import { tableToDescription } from "../table/rows-to-servers.ts";
 import { parseServerEntry, type ServerEntry } from "./parse-server-entry.ts";
 
-/** Matches input that looks like a JSON or YAML scenario, and so is not a plain list. */
 const scenarioSyntax = /[{}[\]]|^[^\S\n]*servers["']?\s*[:=]/m;
 export const maxLength = 100_000;
 
-/** The possible separators between the servers of a plain-text list, most reliable first. */
+/** Most reliable first. */
 const separators = [/\n/, /[\n;]/, /[\n;。]|\.(?=\s|$)/, /[\n;,、]|\s(?:and|和|以及)\s/] as const;
 
 interface ListFragment {
@@ -28,9 +26,8 @@ interface ParsedFragment extends ListFragment {
 }
 
 /**
- * Reads input that consists of a list of servers and an optional title. Returns undefined for any other input.
- *
- * @throws {InputError} if the input is such a list but part of it cannot be parsed
+ * Reads `S1 (1, 8), S2 (2, 8) leader` or `myid=1 zxid=8; myid=2 zxid=8 down`, with an optional title. Returns undefined
+ * for other input, and throws an InputError if a part of such a list cannot be parsed.
  */
 export function readServerList(text: string, file: string): Description | undefined {
   if (text.length > maxLength) return undefined;
@@ -72,7 +69,6 @@ export function readServerList(text: string, file: string): Description | undefi
   return recordAssumedOrder(description, entriesWithVotes[0]?.numbers ?? [], order);
 }
 
-/** Splits the text at a separator, ignoring separators inside parentheses. */
 function splitAtSeparator(text: string, separator: RegExp): readonly ListFragment[] {
   const parts: ListFragment[] = [];
   let begin = 0;
@@ -87,22 +83,21 @@ function splitAtSeparator(text: string, separator: RegExp): readonly ListFragmen
 /** Matches the first server name in a list, such as `sid=1`, and captures its prefix (`sid`). */
 const firstName = /^(?:[^\n\d:]*[:\n])?\W*?(?:(\p{L}{1,20})[\s_=:#-]*\d|[a-j](?=\s*[(:=]))/iu;
 
-/** Splits a list before each server name, for input such as `sid=1, zxid=8, sid=2, zxid=8`. */
+/** For input such as `sid=1, zxid=8, sid=2, zxid=8`. */
 function splitBeforeNames(text: string): readonly ListFragment[] {
   const [first, word] = firstName.exec(text) ?? [];
   if (first === undefined) return [];
   const name = word === undefined ? String.raw`[a-j]\s*[(:=]` : String.raw`${word}[\s_=:#-]*\d`;
-  // Decide where a list item can begin. If the list has separators, an item may have a word before the server's name.
-  // For example, `S1 (1, 8), leader S2 (2, 8)` must be split before "leader", not before "S2".
+  // With separators, an item may have a word before the name: `S1 (1, 8), leader S2 (2, 8)`.
   const hasSeparators = /[,;、]/.test(text.replace(/\([^()]*\)/g, ""));
   const before = hasSeparators ? String.raw`(?<=^|[,;、:)\n]\s*|\d\s+|\sand\s+)` : String.raw`(?<![\p{L}\d])`;
-  // Find where each server name begins. The lookahead is only for speed.
+  // The lookahead is only for speed.
   const begins = [...text.matchAll(new RegExp(`(?=${name})${before}${name}`, "giu"))].map(({ index }) => index);
   const ends = [0, ...begins.slice(1), text.length];
   return begins.map((_, index) => ({ text: text.slice(ends[index], ends[index + 1]), at: ends[index] ?? 0 }));
 }
 
-/** Parses each item of a plain-text server list. Returns undefined if too few items look like servers. */
+/** Returns undefined if too few items look like servers. */
 function parseFragments(parts: readonly ListFragment[]): readonly ParsedFragment[] | undefined {
   const all = parts.flatMap(({ text, at }): readonly ListFragment[] => {
     const indent = text.length - text.trimStart().length;
@@ -112,8 +107,7 @@ function parseFragments(parts: readonly ListFragment[]): readonly ParsedFragment
   const entries: (ListFragment & { readonly phrase: ServerEntry | undefined })[] = [];
   for (const part of all) {
     const phrase = parseServerEntry(part.text);
-    // The first item may be a title such as `Servers:`. Every later item must describe a server, or the text is not a
-    // server list.
+    // Only the first item may be a title such as `Servers:`.
     if (!phrase && entries.length > 0) return undefined;
     entries.push({ ...part, phrase });
   }
@@ -126,10 +120,7 @@ function parseFragments(parts: readonly ListFragment[]): readonly ParsedFragment
   return isList ? servers : undefined;
 }
 
-/**
- * Parses the first item of a server list without its title. For example, `Servers: S1 (1, 8)` is parsed as `S1 (1, 8)`.
- * Returns `[]` if the item has no digits, as it is then only a title.
- */
+/** `Servers: S1 (1, 8)` is parsed as `S1 (1, 8)`. An item without digits is only a title. */
 function withoutTitle(part: ListFragment): readonly (ListFragment & { readonly phrase: ServerEntry | undefined })[] {
   if (!/\d/.test(part.text)) return [];
   const [title = ""] = /^[^\d:]*:\s*/.exec(part.text) ?? [];

@@ -1,4 +1,3 @@
-/** Reads servers from a list of votes, such as `(1,8,1) (1,8,2)`, with any separators between them. */
 import { InputError } from "../../../errors/input-error.ts";
 import { rowFromCells } from "../../../formats/text-table-rows.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
@@ -16,16 +15,12 @@ import {
 import { tableToDescription } from "../table/rows-to-servers.ts";
 import { countWordsToDigits, hasSignificantWords } from "./keywords.ts";
 
-/** Maximum length of a pasted list of votes such as `(1, 8) (2, 9)`, in characters. Real lists are much shorter. */
+/** In characters. Real lists are much shorter. */
 export const maxLength = 10_000;
 
 /**
- * Builds a scenario from a pasted list of votes such as `(1, 8) (2, 9)`. Each distinct vote becomes one server.
- *
- * Returns undefined if there are fewer than two votes. Also returns undefined if the text says more than the votes do,
- * such as "S2 crashes".
- *
- * @throws {InputError} if the input has only votes, and is too long or does not show which number is the sid
+ * Reads votes such as `(1, 8) (2, 9)`, each as one server. Returns undefined if there are fewer than two, or if the
+ * text says more, such as "S2 crashes".
  */
 export function readVoteList(text: string, file: string): Description | undefined {
   if (text.length > maxLength) {
@@ -38,7 +33,7 @@ export function readVoteList(text: string, file: string): Description | undefine
     numbers: parseVoteTuple(vote) ?? [],
     at: index,
   }));
-  // Remove duplicate votes, because a pasted list may show the same vote in several rounds.
+  // A pasted list may show the same vote in several rounds.
   const votes = written.filter(
     ({ numbers }, at) => written.findIndex((other) => other.numbers.join() === numbers.join()) === at,
   );
@@ -63,31 +58,26 @@ export function readVoteList(text: string, file: string): Description | undefine
   return heading ? description : recordAssumedOrder(description, first.numbers, order);
 }
 
-/** Matches a label such as `(elected)`, which diagrams in articles put next to a vote. */
+/** Diagrams in articles put a label such as `(elected)` next to a vote. */
 const outcome =
   /[[(]\s*(?:(?:not |un)?elected|(?:new |the )?leader|winner|wins|loses|lost|[未没]?(?:被?选中|当选)(?:为?新?的?\s*(?:leader|领导者))?|落选|胜出)\s*[\])]/giu;
 
-/** Matches the filler words that the parser may skip in a list of votes, such as "and" in `(1, 8) and (2, 9)`. */
 const harmlessWords =
   /(?:server|node|zk|sid|myid|votes?|voted|for|and|or|round|服务器|伺服器|节点|節點|机器|機器|投票|投给|选票|選票|第?[一二三四]?[次轮輪]|还是|[和与或])/gi;
 
 const voter =
   /(?<![\p{L}\d])(?:server|node|s|服务器|节点)\s*(\d+)(?=\s*(?:votes?|voted|的?投票|投给?)(?![\p{L}\d]))/giu;
 
-/**
- * Returns true if a pasted list of votes comes with text that must not be ignored, such as "S2 crashes". `around` is
- * the input without the votes.
- */
+/** `around` is the input without the votes. */
 function hasOtherInformation(around: string, sids: readonly string[]): boolean {
   const counted = /(\d+)(\s*(?:[台个個]|servers?\b|nodes?\b|votes?\b))?/gi;
-  // Remove "Server 1" from `Server 1 votes (1, 8)`. It only repeats a sid that is already in one of the votes.
+  // "Server 1" in `Server 1 votes (1, 8)` only repeats a sid.
   const unnamed = around.replace(voter, (all, sid: string) => (sids.includes(sid) ? " " : all));
   const others = countWordsToDigits(unnamed).replace(counted, (all, number: string, of?: string) =>
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
   const afterFirstVote = others.slice(others.indexOf("\0")).replace(harmlessWords, " ");
-  // The last test detects servers that are named by a letter. In `A (7, 1)`, the A identifies the server, so it would
-  // be wrong to assume that 7 is the sid.
+  // In `A (7, 1)`, the A identifies the server, so it would be wrong to assume that 7 is the sid.
   return (
     hasSignificantWords(others) ||
     /\p{L}{2}/u.test(afterFirstVote) ||

@@ -1,4 +1,3 @@
-/** Finds a table of servers in a text: CSV, cells pasted from a spreadsheet, Markdown, or space-separated columns. */
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
@@ -7,14 +6,12 @@ import type { Description } from "../../model/description.ts";
 import { matchColumnName, parseCellValue } from "../../parse-values/table-column-names.ts";
 import { findSidColumn, type Table, tableToDescription } from "./rows-to-servers.ts";
 
-/** The header of a table must be within this many non-empty lines from the start. Lines above it are titles. */
+/** Counts non-empty lines. Those above the header are titles. */
 const maxHeaderSearchLines = 20;
 
 /**
- * Reads a table with one server per row or per column. Its header must include a sid field. Returns undefined if the
- * text has no such table.
- *
- * @throws {InputError} if the text is a table of numbers without a header
+ * Finds a table with one server per row or per column: CSV, cells from a spreadsheet, Markdown, or space-separated
+ * columns. Its header must include a sid field. Throws an InputError for numbers without a header.
  */
 export function readTable(text: string, file: string): Description | undefined {
   if (/^[^\S\n]*servers["']?[^\S\n]*[:：=]/m.test(text)) return undefined;
@@ -23,7 +20,7 @@ export function readTable(text: string, file: string): Description | undefined {
   for (const separator of separators) {
     const rowAt = (line: string, at: number) => parseRow(line, at + 1, separator);
     const below = (line: number) => withoutComments(lines, line).map((one, at) => rowAt(one, line + at));
-    // Ignore a leading `#`, because a table's header may be written as a comment.
+    // The header may be written as a comment.
     const head = firstLineIndexes.map((at) => rowAt((lines[at] ?? "").replace(/^\s*#+/, blanked), at));
     const header = head.find(isHeader);
     const table = header && { header, rows: below(header.line).filter(({ cells }) => cells.length > 0) };
@@ -53,13 +50,10 @@ function blanked(text: string): string {
   return " ".repeat(text.length);
 }
 
-/**
- * Matches a line that starts with a spreadsheet error such as `#DIV/0!`, `#N/A` or `####`. Such a line is a table row
- * and not a `#` comment.
- */
+/** A line that starts with `#DIV/0!`, `#N/A` or `####` is a row and not a comment. */
 const spreadsheetError = /^\s*(?:#(?:N\/A\b|[A-Z][A-Z/0_]+[!?])|#{3,}[,;\t])/;
 
-/** Returns an error for each line, such as `#3,9`, that could be either a comment or the table row of server #3. */
+/** `#3,9` could be a comment, or the row of server #3. */
 function findUnclearComments(
   { header, rows }: Table,
   lines: readonly string[],
@@ -78,10 +72,7 @@ function findUnclearComments(
   });
 }
 
-/**
- * Returns the lines from index `from` on, with comments removed. If all lines start with `#`, they are kept: the
- * servers are probably named `#1`, `#2` and so on.
- */
+/** If all lines start with `#`, they are kept: the servers are probably named `#1`, `#2` and so on. */
 function withoutComments(lines: readonly string[], from: number): readonly string[] {
   const below = lines.slice(from);
   const isComment = (line: string) => /^\s*(?:#|\/\/)/.test(line) && !spreadsheetError.test(line);
@@ -89,7 +80,6 @@ function withoutComments(lines: readonly string[], from: number): readonly strin
   return below.map((line) => (isComment(line) ? "" : line));
 }
 
-/** Returns true if the row is a header: it has a sid column, and at least half of its cells are known column names. */
 function isHeader({ cells }: Row): boolean {
   if (cells.length < 2 || !cells.every(({ text }) => /^(?:$|[(（]?\p{L}[^:={}[\]]*$)/u.test(text))) return false;
   const known = cells.flatMap(({ text }) => matchColumnName(text)?.column ?? []);
@@ -100,16 +90,13 @@ function startsWithSid(table: Table): boolean {
   return typeof parseCellValue("sid", table.rows[0]?.cells[findSidColumn(table.header)]?.text ?? "") === "number";
 }
 
-/** Returns true for a row such as `sid, 1, 2, 3`: the header of a table with one server per column. */
+/** `sid, 1, 2, 3`: the header of a table with one server per column. */
 function isSidHeader({ cells: [first, ...others] }: Row): boolean {
   const isName = first?.text === "" || matchColumnName(first?.text ?? "")?.column === "sid";
   return isName && others.length > 1 && others.every(({ text }) => typeof parseCellValue("sid", text) === "number");
 }
 
-/**
- * Adds an empty first cell to a table header that starts with a server name, such as `S1 S2 S3`. Such a table has a
- * blank top-left corner, which splitting the line at spaces does not detect.
- */
+/** Splitting `S1 S2 S3` at spaces does not detect the blank top-left corner. */
 function withCornerCell(row: Row): Row {
   const { cells, line } = row;
   const [first] = cells;
@@ -117,16 +104,13 @@ function withCornerCell(row: Row): Row {
   return startsWithServer ? { ...row, cells: [{ text: "", line, column: 1 }, ...cells] } : row;
 }
 
-/**
- * Returns true if every row starts with a field name such as "zxid" and has `length` cells. This distinguishes a
- * space-separated table from ordinary sentences.
- */
+/** Distinguishes a space-separated table from ordinary sentences. */
 function areFieldRows(rows: readonly Row[], length: number): boolean {
   const written = rows.filter(({ cells }) => cells.length > 0);
   return written.every(({ cells }) => cells.length === length && matchColumnName(cells[0]?.text ?? "") !== undefined);
 }
 
-/** Transposes a table with one server per column. Returns undefined if no row starts with a field name. */
+/** Returns undefined if no row starts with a field name. */
 function transpose(rows: readonly Row[]): Table | undefined {
   const named = rows.filter(({ cells, isSeparated }) => isSeparated && cells.length > 0);
   if (!named.slice(1).some(({ cells }) => matchColumnName(cells[0]?.text ?? ""))) return undefined;
@@ -144,10 +128,9 @@ function transpose(rows: readonly Row[]): Table | undefined {
   };
 }
 
-/** Maximum number of columns in a table that was pasted with each cell on its own line. */
 const maxStackedColumns = 9;
 
-/** Reads a table with one cell per line, header first. Some programs copy tables from web pages this way. */
+/** Some programs copy tables from web pages this way, header first. */
 function readOneCellPerLine(lines: readonly string[]): Table | undefined {
   const cells = lines.flatMap((line, at): Cell[] =>
     line.trim() === "" ? [] : [{ text: line.trim(), line: at + 1, column: 1 }],
@@ -159,8 +142,7 @@ function readOneCellPerLine(lines: readonly string[]): Table | undefined {
       return { cells: own, line: own[0]?.line ?? 1, isSeparated: true };
     });
     const [header, ...servers] = rows;
-    // `count` is a guess at the number of columns. The guess is too low if the next cell is still a column name, such
-    // as "zxid".
+    // The guessed number of columns is too low if the next cell is still a column name.
     if (matchColumnName(cells[count]?.text ?? "")) continue;
     const isServer = (row: Row) => header && startsWithSid({ header, rows: [row] });
     if (header && isHeader(header) && servers.every(isServer)) return { header, rows: servers };
@@ -168,7 +150,6 @@ function readOneCellPerLine(lines: readonly string[]): Table | undefined {
   return undefined;
 }
 
-/** Throws an InputError if the input is only rows of numbers, without a header that names the columns. */
 function rejectMissingHeader(lines: readonly string[], file: string): void {
   for (const separator of separators) {
     const isNumbers = ({ cells }: Row) =>

@@ -1,5 +1,3 @@
-/** Converts a table to a scenario. Each row is a server, and each column is a server field or a yes/no status. */
-
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { pathToLocation } from "../../../errors/field-path.ts";
@@ -23,11 +21,11 @@ import {
 
 export interface Table {
   readonly header: Row;
-  /** The table's non-empty rows below the header. */
+  /** Only those that are not empty. */
   readonly rows: readonly Row[];
 }
 
-/** The meaning of each table column, such as "sid" or "zxid". It is undefined for an unknown or duplicate column. */
+/** Undefined for an unknown or duplicate column. */
 type Columns = readonly (Column | undefined)[];
 
 function columnsOf({ cells }: Row): Columns {
@@ -54,7 +52,6 @@ export function tableToDescription(written: Table, file: string): Description {
     const isDuplicate = matchColumnName(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
     if (isDuplicate) report(cell, ["givenTwice", quote(cell.text)]);
     const known = matchColumnName(cell.text)?.column;
-    // The rest of this loop handles unrecognized headings. Skip an empty heading, or a recognized one such as "zxid".
     if (cell.text === "" || columns[at] || columnFields.some((field) => field === known)) continue;
     const fault = known ? undefined : unknownNameErrorCode("field", cell.text, columnFields);
     if (fault?.[0] === "unknownNear") report(cell, fault);
@@ -65,7 +62,7 @@ export function tableToDescription(written: Table, file: string): Description {
   const rows = serverRows(table, columns, report).flatMap((row) => expandSidRange(row, columns.indexOf("sid")));
   const isUsed = columns.map((_, at) => rows.some(({ cells }) => (cells[at]?.text ?? "") !== ""));
   const parsed = rows.map(({ cells }) => {
-    // A value in a column without a name is an error. The first column is exempt, because it may hold row numbers.
+    // The first column needs no name, because it may hold row numbers.
     const cellWithoutHeader = cells.find(
       ({ text }, at) => text !== "" && at > 0 && (header.cells[at]?.text ?? "") === "",
     );
@@ -74,8 +71,7 @@ export function tableToDescription(written: Table, file: string): Description {
       columns.flatMap((column, at) => {
         const { text = "" } = cells[at] ?? {};
         if (!column || (text === "" && !isRequiredCell(column, isUsed[at]))) return [];
-        // Turn an empty epoch cell into null, which validation rejects. A default epoch could be wrong: if a
-        // spreadsheet merges the cells of several rows, only the first row keeps the value.
+        // Validation rejects null. A default epoch could be wrong: of merged cells, only the first keeps the value.
         return { column, name: header.cells[at]?.text ?? "", value: text === "" && column === "epoch" ? null : text };
       }),
     );
@@ -101,22 +97,20 @@ export function tableToDescription(written: Table, file: string): Description {
       const cell = (row ?? header).cells[at] ?? (row ?? header).cells[0];
       const place = { file, line: cell?.line ?? header.line, column: cell?.column ?? 1 };
       if (!row) return { ...place, ...pathToLocation(path) };
-      // Add the column's heading to the error's location. This is not needed for the sid column, because those errors
-      // already mention the sid.
+      // Errors in the sid column already mention the sid.
       const { text = "" } = header.cells[at] ?? {};
       return text === "" || columns[at] === "sid" ? place : { ...place, path: text };
     },
   };
 }
 
-/** Returns true if an unrecognized column contains only numbers or votes, and so might hold the zxids. */
 function mayBeZxids({ header, rows }: Table, at: number): boolean {
   const given = rows.flatMap(({ cells }) => cells[at]?.text || []);
   const isNumber = (text: string) => /^(?:0x[\da-f]+|[\d.,: -]+)$/i.test(text) || parseVoteTuple(text) !== undefined;
   return given.length > 0 && given.every(isNumber) && !ignoredColumnPattern.test(header.cells[at]?.text ?? "");
 }
 
-/** Finds servers whose name and sid disagree, such as `zk1` with myid 3. Returns undefined if there are none. */
+/** Such as `zk1` with myid 3. Returns undefined if there are none. */
 function findMismatchedNames(header: Row, rows: readonly Row[], sidAt: number): NamedServer[] | undefined {
   const at = header.cells.findIndex(({ text }, index) => index !== sidAt && matchColumnName(text)?.column === "sid");
   const named = rows.flatMap(({ cells }) => {
@@ -128,7 +122,7 @@ function findMismatchedNames(header: Row, rows: readonly Row[], sidAt: number): 
   return named.length > 0 ? named : undefined;
 }
 
-/** Expands a row whose sid cell lists several servers (`S1-S3`, `1、2`) into one row per server. */
+/** `S1-S3` or `1、2` gives one row per server. */
 function expandSidRange(row: Row, at: number): readonly Row[] {
   const { text = "" } = row.cells[at] ?? {};
   const [sids] = typeof parseCellValue("sid", text) === "number" ? [] : (parseStepFlag("fail", text) ?? []);
@@ -138,28 +132,19 @@ function expandSidRange(row: Row, at: number): readonly Row[] {
   return sids.map((sid) => ({ ...row, cells: cellsForSid(sid) }));
 }
 
-/**
- * Returns true if an empty cell in this column of a server table has a meaning, and so must not be skipped. For
- * example, an empty zxid means "unknown", and an empty "up" cell means no.
- *
- * @param isUsed true if at least one row has a value in the column
- */
+/** Whether an empty cell has a meaning: an unknown zxid, or "no" under "up". `isUsed`: some row has a value there. */
 function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
   return column === "zxid" || (isUsed === true && ["epoch", "counter", "isUp"].includes(column));
 }
 
-/**
- * Decides which columns of a server table to ignore, and sets their entries to undefined. For example, an "up" column
- * is ignored if it contains anything but yes or no.
- */
+/** For example, an "up" column is ignored if it contains anything but yes or no. */
 function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
   const needsCounter = columns.includes("epoch") && !columns.includes("zxid");
   return columns.map((column, at) => {
     if (column === "counter") return needsCounter ? column : undefined;
     if (!isStatusColumn(column)) return column;
     const given = rows.map(({ cells }) => cells[at]?.text ?? "");
-    // An empty cell in the "up" column normally means no. But if other rows say "no" explicitly, it is unclear what an
-    // empty cell means.
+    // An empty cell means no, but is unclear if other rows say "no" explicitly.
     const isAmbiguous =
       column === "isUp" && given.includes("") && given.some((text) => text && parseStatusCell(column, text)?.isDown);
     return !isAmbiguous && given.every((text) => parseStatusCell(column, text)) ? column : undefined;
@@ -168,7 +153,6 @@ function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
 
 const summaryRowLabel = /^(?:(?:grand )?totals?|sum|average|mean|合计|总计|總計|合計|小计|平均)[:：]?$/i;
 
-/** Returns the table rows that describe servers, and reports unexpected lines below them. */
 function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, fault: ErrorCode) => void): readonly Row[] {
   const sid = columns.indexOf("sid");
   const second = rows.findIndex(({ cells }) => matchColumnName(cells[sid]?.text ?? "")?.column === "sid");
@@ -177,8 +161,7 @@ function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, faul
   return rows.slice(0, second === -1 ? undefined : second).filter((row) => {
     if (row.cells.some(({ text }) => summaryRowLabel.test(text))) return false;
     if (row.isSeparated || typeof parseCellValue("sid", row.cells[sid]?.text ?? "") === "number") return true;
-    // This line is not a table row, so it is dropped. If it looks like a setting, such as `epoch: 3`, report an error:
-    // the user expects it to have an effect.
+    // The line is not a row. If it looks like a setting, such as `epoch: 3`, the user expects it to have an effect.
     const [first] = row.cells;
     if (first && !cell && /^[\w-]+\s*[:=]/.test(first.text)) report(first, unexpectedCellError(first));
     return false;

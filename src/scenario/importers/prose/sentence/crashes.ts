@@ -1,5 +1,3 @@
-/** Parses the events in a sentence: servers that crash, restart, pause or resume. */
-
 import { clauseAround } from "./find-unparsed-words.ts";
 import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
@@ -7,10 +5,7 @@ import type { Fact, ServerEventKind } from "./statement-types.ts";
 import type { Token } from "./tokenize.ts";
 import { finishSubject, hasUnparsedSubject, isNamed } from "./track-sentence-subject.ts";
 
-/**
- * Records an event such as "crashes" or "restarts". The affected servers may be named before the word (`S3 crashes`) or
- * after it (`the loss of S3`, `挂了2台`).
- */
+/** The servers may be named before the word (`S3 crashes`) or after it (`the loss of S3`, `挂了2台`). */
 export function readEvent(state: ParserState, event: ServerEventKind): void {
   const order = orderOfEvent(state);
   state.isAfterThen = false;
@@ -22,8 +17,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
   }
   if (state.isNegated) {
     if (isNamed(subject)) state.refuse();
-    // Handle a negated clause, as in "S3 crashes and the others do not fail". Mark its words as understood, but add no
-    // event.
+    // "S3 crashes and the others do not fail" is understood, but adds no event.
     else if (subject?.any === undefined && subject?.roleOrPronoun !== "it") state.consume();
     state.consumeNegation();
     return;
@@ -46,7 +40,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
     }
   }
   if ((!who && state.isInQuestion) || (who === subject && hasUnparsedSubject(state))) state.refuse();
-  // Record the event. Skip a sentence that consists of a single word, such as "down".
+  // Skip a sentence of a single word, such as "down".
   else if (who || state.words.length > 1) {
     const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
     const each: readonly ServerReference[] =
@@ -57,7 +51,6 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
   state.hasPredicate = true;
 }
 
-/** Reads the words that say when an event happens, such as "first", "then" or "after". */
 function orderOfEvent(
   state: ParserState,
 ): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
@@ -73,17 +66,13 @@ function orderOfEvent(
   };
 }
 
-/**
- * Parses the verb "loses" in a sentence. Losing a server, as in `the cluster loses S3`, counts as a crash of that
- * server.
- */
+/** `The cluster loses S3` counts as a crash of S3. */
 export function readLoss(state: ParserState): void {
   // Skip the pronoun in `The cluster loses its leader`.
   while (state.words[state.at]?.kind === "it") state.at++;
   const isLeader = state.words.slice(state.at, state.at + 3).some(({ kind }) => kind === "leader");
   if (!parseServerReference(state.words, state.at) && !isLeader) {
-    // The thing that is lost is not a server, as in "S3 loses its rack". The parser cannot tell what that does to S3,
-    // so it rejects the sentence.
+    // It is unclear what "S3 loses its rack" does to S3.
     if (isNamed(state.subject)) state.refuse();
     return;
   }
@@ -91,10 +80,7 @@ export function readLoss(state: ParserState): void {
   readEvent(state, "fail");
 }
 
-/**
- * Parses a word such as "alive" or "running" in a sentence. "S3 is running" records that S3 is up. "S3 is not running"
- * records a crash of S3.
- */
+/** "S3 is running" records that S3 is up, and "S3 is not running" records a crash. */
 export function readStillUp(state: ParserState): void {
   const { subject } = state;
   const following = subject ? undefined : parseServerReference(state.words, state.at);

@@ -1,33 +1,20 @@
-/**
- * Finds important words that the sentence parser skipped: events, numbers, negations and words such as "before". A
- * sentence with such a word is rejected, because ignoring the word could change the election.
- */
 import type { Token, TokenKind } from "./tokenize.ts";
 
-/**
- * Records which words of a sentence the parser has understood, so that skipped words can be detected. Each word is
- * identified by its index in `words`.
- */
+/** What the parser did with the words of a sentence. The numbers are indexes into `words`. */
 export interface WordUsage {
   readonly words: readonly Token[];
-  /** The indexes of the words that the parser understood or skipped on purpose. */
+  /** Understood, or skipped on purpose. */
   readonly consumed: ReadonlySet<number>;
-  /** The indexes of the words that describe an action, such as a start, a crash or a partition. */
+  /** Words for a start, a crash, a partition and so on. */
   readonly actions: readonly number[];
-  /** The indexes of the words that state something about a server, such as "leader" in "S3 is the leader". */
+  /** Words that state something about a server, such as "leader" in "S3 is the leader". */
   readonly claims: readonly number[];
 }
 
-/**
- * An important word, such as "not" or "crash", that the sentence parser skipped. Ignoring it could simulate the wrong
- * scenario.
- */
+/** A word such as "not" or "crash" that the parser skipped. Ignoring it could simulate the wrong scenario. */
 export interface UnparsedWord {
   readonly word: Token;
-  /**
-   * True if this unparsed word seems to be part of a mere remark, such as "S1 does not change its vote". A clause
-   * counts as a remark if it mentions no event such as a crash.
-   */
+  /** True if its clause mentions no event, as in "S1 does not change its vote". */
   readonly isRemark: boolean;
 }
 
@@ -36,10 +23,7 @@ const eventKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["start", "observer", "except", "inTurn"] as const),
 ]);
 
-/**
- * Matches words that the parser does not know but can safely ignore, such as "currently". Other unknown words, such as
- * "rarely", might change the meaning.
- */
+/** Unknown words that are safe to ignore. Others, such as "rarely", might change the meaning. */
 const neutralWords = new RegExp(
   [
     String.raw`\b(?:process|admin|administrator|operator|somebody|someone|you|our|your|my|taken|gets?|got|becomes?|became|only|currently`,
@@ -52,26 +36,17 @@ const neutralWords = new RegExp(
   "g",
 );
 
-/**
- * Matches words that change the order of events or repeat one, such as "earlier" and "twice". The sentence parser does
- * not support them.
- */
+/** Not supported: they change the order of events, or repeat one. */
 const reorderingWords = /^(?:until|till|earlier|previously|prior|beforehand|ago|unless|instead|twice|thrice)$/;
 
-/**
- * Matches "or" and "one of". A sentence such as "S1 or S2 crashes" must be rejected, because it would be misread as "S1
- * and S2 crash".
- */
+/** "S1 or S2 crashes" would be misread as "S1 and S2 crash". */
 const alternativeWords = /^(?:or|one of)$/;
 
 const isClausePunctuation = ({ kind, text }: Token) => kind === "sign" && /[,:;()]/.test(text);
 const isBoundary = (word: Token) =>
   isClausePunctuation(word) || word.kind === "joint" || (word.kind === "and" && word.text === "and");
 
-/**
- * Returns the range [start, end) of the phrase that contains the word at `index`. `isEnd` identifies the separators
- * between phrases, such as commas.
- */
+/** The range [start, end) of the phrase around the word at `index`. */
 function rangeAround(
   words: readonly Token[],
   index: number,
@@ -81,26 +56,19 @@ function rangeAround(
   return [words.findLastIndex((word, at) => at < index && isEnd(word)) + 1, end === -1 ? words.length : end];
 }
 
-/** Returns the words of the clause that contains the word at `index`. */
 export function clauseAround(words: readonly Token[], index: number): readonly Token[] {
   return words.slice(...rangeAround(words, index, isBoundary));
 }
 
-/**
- * Returns true if the word at `index` is in a phrase that gives no input to the simulation. Questions are such phrases.
- * So are comments on the voting, such as "S1 votes for S2", because the simulation computes the votes itself.
- */
+/** A remark gives no input to the simulation: a question, or a comment such as "S1 votes for S2". */
 export function isInRemark(words: readonly Token[], index: number): boolean {
-  // The numbers in a sentence such as "they vote (1, 8) and (2, 9)" describe votes and do not change the scenario.
+  // The numbers in "they vote (1, 8) and (2, 9)" do not change the scenario.
   if (words[index + 1]?.text === ")" && words.slice(0, index).some(({ kind }) => kind === "talk")) return true;
   const phrase = words.slice(...rangeAround(words, index, isClausePunctuation));
   return phrase.some(({ kind }) => /^(?:talk|elected|work|ask|whether|data)$/.test(kind));
 }
 
-/**
- * Returns true if the word at `index` reorders events, like "after" in "S1 crashes after S2 restarts". Such a sentence
- * is rejected, because events are always simulated in the order in which they are written.
- */
+/** As in "S1 crashes after S2 restarts". Events are always simulated in the order in which they are written. */
 function contradictsTextOrder({ words, actions }: WordUsage, index: number): boolean {
   const { text = "" } = words[index] ?? {};
   const isEarlier = actions.some((at) => at < index);
@@ -116,8 +84,7 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   }
   if (!/^(?:after|once|when|because|since|if|while)$/.test(text)) return false;
   if (text === "while" && words[index - 1]?.text === "a") return false;
-  // The position of a word such as "after" matters. "After S2 restarts, S1 crashes" lists the events in their real
-  // order. "S1 crashes after S2 restarts" lists them in reverse.
+  // "After S2 restarts, S1 crashes" is in the real order, but a trailing "after" reverses it.
   const [start] = rangeAround(words, index, isBoundary);
   const previous = words[index - 1];
   const [, end] = rangeAround(words, index, isClausePunctuation);
@@ -125,22 +92,17 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   return isTrailing && isEarlier && isLater;
 }
 
-/**
- * Returns a function that checks whether a token of `text` is an unknown word. Harmless words such as "currently" do
- * not count as unknown.
- */
 function unknownWordTest(text: string): (word: Token) => boolean {
   const withoutNeutral = text.toLowerCase().replace(neutralWords, (found) => " ".repeat(found.length));
   return ({ kind, at }) => kind === "word" && withoutNeutral[at] !== " ";
 }
 
-/** Returns true if a sentence has unknown words and says nothing about elections or data: "The power goes out". */
+/** As in "The power goes out". */
 export function isUnknownAndOffTopic(text: string, words: readonly Token[]): boolean {
   const hasTopic = words.some(({ kind }) => /^(?:talk|elected|work|ask|data|up|zxid|epoch|sid|label)$/.test(kind));
   return !hasTopic && !/\b(?:data|history)\b|数据/i.test(text) && words.some(unknownWordTest(text));
 }
 
-/** Returns the important words that the parser skipped in the sentence `text`, such as an unused "not" or "crash". */
 export function findUnparsedWords(text: string, usage: WordUsage): readonly UnparsedWord[] {
   const { words, consumed, claims, actions } = usage;
   const isUnknown = unknownWordTest(text);

@@ -1,5 +1,3 @@
-/** Parses one sentence into statements (`Fact`), such as "S3 is the leader". Also detects questions. */
-
 import { findUnparsedWords, isUnknownAndOffTopic, type UnparsedWord } from "./find-unparsed-words.ts";
 import { isServerNameToken } from "./parse-server-reference.ts";
 import { ParserState } from "./parser-state.ts";
@@ -11,27 +9,17 @@ import { findReferenceAtCursor, finishSubject, readServerReference } from "./tra
 export interface ParsedSentence {
   readonly facts: readonly Fact[];
   readonly hasQuestion: boolean;
-  /**
-   * True if the sentence has an important word such as "crash", but the parser found no statement or question in it.
-   */
+  /** The sentence has an important word such as "crash", but no statement or question was found in it. */
   readonly hasUnreadEvent: boolean;
-  /**
-   * The important words of the sentence that the parser skipped, such as "not" or "crash". Ignoring them could simulate
-   * the wrong scenario.
-   */
   readonly unparsedWords: readonly UnparsedWord[];
-  /** True if the parser understood nothing in the sentence, as in "The power goes out". */
+  /** Nothing was understood, as in "The power goes out". */
   readonly isUnknownSentence: boolean;
   readonly hasUnknownNumbers: boolean;
   readonly namedSids: readonly number[];
-  /** True if the sentence mentions voting, a leader or a follower. */
   readonly mentionsVoting: boolean;
 }
 
-/**
- * The kinds of word that a sentence parser must not overlook, such as words for a crash, a restart or a partition. They
- * affect who wins the election.
- */
+/** These affect who wins the election, so they must not be overlooked. */
 const significantKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "back", "pause", "wipe", "observer", "cut", "split", "network", "weight"] as const),
 ]);
@@ -39,10 +27,9 @@ const significantKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
 const isAboutVoting = ({ kind }: Token) =>
   kind === "talk" || kind === "elected" || kind === "follower" || kind === "leader";
 
-/** Parses one sentence into statements such as "S3 crashes". `words` are the tokens of `text`. */
 export function parseSentence(text: string, words: readonly Token[]): ParsedSentence {
   const state = new ParserState(words, text.includes("?"));
-  // Detect a yes/no question, such as `Is S3 the leader?`
+  // A yes/no question, such as `Is S3 the leader?`
   if (state.hasQuestionMark && /^(?:is|are)$/.test(words[0]?.text ?? "")) state.markQuestion();
   while (state.at < words.length) readNextWord(state);
   finishSubject(state);
@@ -62,7 +49,6 @@ export function parseSentence(text: string, words: readonly Token[]): ParsedSent
   };
 }
 
-/** Parses the next token, or the next phrase if it names servers (`S1 and S2`), and moves past it. */
 function readNextWord(state: ParserState): void {
   const word = state.words[state.at];
   if (!word) return;
@@ -77,7 +63,7 @@ function readNextWord(state: ParserState): void {
   tokenHandlers[word.kind]?.(state, word);
 }
 
-/** Detects an unknown verb in a later clause, as in `S3 is the leader and explodes` or `服务器3是leader，炸了`. */
+/** In a later clause, as in `S3 is the leader and explodes` or `服务器3是leader，炸了`. */
 function hasUnknownVerb(words: readonly Token[]): boolean {
   const isEnd = ({ kind, text }: Token) =>
     kind === "and" || kind === "joint" || (kind === "sign" && /[,;:]/.test(text));

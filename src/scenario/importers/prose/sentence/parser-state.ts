@@ -1,5 +1,3 @@
-/** The state of the sentence parser, which all token handlers read and update. */
-
 import type { ServerReference } from "./parse-server-reference.ts";
 import type { Fact, FactPosition } from "./statement-types.ts";
 import type { Token, TokenKind } from "./tokenize.ts";
@@ -8,57 +6,38 @@ export const actionFacts: ReadonlySet<Fact["says"]> = new Set(["event", "start",
 
 type Content<One = Fact> = One extends FactPosition ? Omit<One, "at" | "end"> : never;
 
-/** Holds the parser's position and results while it reads one sentence from left to right. */
 export class ParserState {
   readonly facts: Fact[] = [];
   hasQuestion = false;
   hasUnknownNumbers = false;
   subject: ServerReference | undefined;
-  /**
-   * True once the sentence parser has read the verb that belongs to the current subject, such as "crashes" in "S3
-   * crashes". The next server name then starts a new subject.
-   */
+  /** The subject has had its verb, so the next server name starts a new subject. */
   hasPredicate = false;
-  /** True if the parser has read a word such as "not" and has not yet applied it to a verb. */
+  /** A word such as "not" waits for its verb. */
   isNegated = false;
-  /** Set to "observers" if the parser expects a list of observers next, as in `observers: 4, 5`. */
   expectedList: "observers" | "order" | undefined;
-  /** True if the current clause is a question, so it states nothing about the servers. */
+  /** The current clause is a question, so it states nothing. */
   isInQuestion = false;
-  /** True if the sentence being parsed has a verb that adds nothing to the scenario, as in "S1 votes" or "S1 syncs". */
+  /** A verb that adds nothing to the scenario, as in "S1 votes". */
   hasHarmlessVerb = false;
-  /** True if the parser has read a word such as "then" or "also", but not yet the event that follows it. */
+  /** A word such as "then" or "also" waits for its event. */
   isAfterThen = false;
-  /**
-   * True if the sentence parser has just read a phrase such as "S3 too". The previous event is then repeated for that
-   * server: "S5 crashes, and S3 too" crashes both.
-   */
+  /** After "S3 too", the previous event is repeated for S3. */
   isAfterAlso = false;
-  /**
-   * The field that the sentence mentioned last. In `S1 has zxid 100, S2 has 90`, it tells the parser that 90 is a zxid
-   * too.
-   */
+  /** In `S1 has zxid 100, S2 has 90`, it tells that 90 is a zxid too. */
   lastField: "zxid" | "epoch" | undefined;
-  /** The character offset in the user's sentence at which the current grammatical subject, such as "S3", begins. */
+  /** The character offset of the current subject. */
   subjectOffset = 0;
-  /**
-   * The character offset of an unknown word in the sentence, such as "explodes" in "S3 explodes". Only the first such
-   * word is remembered, until the sentence moves on to another subject. Undefined if there is none.
-   */
+  /** The character offset of the current subject's first unknown word, such as "explodes" in "S3 explodes". */
   unknownWordOffset: number | undefined;
-  /**
-   * The index of the token at which the sentence parser's current word or phrase begins. For "S1 and S2", it points to
-   * "S1".
-   */
+  /** The index of the token that begins the current word or phrase. */
   currentToken = 0;
-  /** The token index of the most recent negation, such as "not", in the sentence being parsed. */
   negationIndex = 0;
-  /** The indexes of the tokens that form the grammatical subject being parsed, such as "S3" in "S3 crashes". */
   subjectWords: number[] = [];
   readonly consumed = new Set<number>();
   readonly actions: number[] = [];
   readonly claims: number[] = [];
-  /** The index of the next token that the sentence parser will read. */
+  /** The index of the next token to read. */
   at = 0;
   readonly words: readonly Token[];
   readonly hasQuestionMark: boolean;
@@ -68,17 +47,12 @@ export class ParserState {
     this.hasQuestionMark = hasQuestionMark;
   }
 
-  /** Records a fact from the user's sentence, such as "S3 crashes", and marks its words as parsed. */
   add(content: Content): void {
     this.consume();
     this.addAboutSubject(content, this.currentToken);
   }
 
-  /**
-   * Records a fact from the user's sentence, such as "S3 crashes", and marks its subject ("S3") as parsed.
-   *
-   * @param origin the index of the token that produced the fact
-   */
+  /** Records a fact, and marks only its subject as parsed. `origin` is the index of the token that produced it. */
   addAboutSubject(content: Content, origin = this.subjectWords[0] ?? this.currentToken - 1): void {
     const isAboutOthers = (content.says === "zxid" || content.says === "epoch") && content.of.length === 0;
     if (!isAboutOthers) this.consumeSubject();
@@ -90,17 +64,16 @@ export class ParserState {
     this.facts.push({ ...content, at: this.words[origin]?.at ?? 0, end } as Fact);
   }
 
-  /** Marks the user's sentence as unsupported, because it describes something that zk-elect cannot simulate. */
   refuse(): void {
     this.addPredicate({ says: "unsupported", isRecognized: true });
   }
 
-  /** Marks the user's sentence as unsupported because it has an unknown word that may matter, as in "S3 explodes". */
+  /** For an unknown word that may matter, as in "S3 explodes". */
   refuseUnknown(): void {
     this.addPredicate({ says: "unsupported", isRecognized: false });
   }
 
-  /** Marks the tokens just read as parsed. The user's sentence is rejected if an important word stays unmarked. */
+  /** Marks the tokens just read as parsed. The sentence is rejected if an important word stays unmarked. */
   consume(): void {
     for (let at = this.currentToken; at < this.at; at++) this.consumed.add(at);
   }
@@ -109,19 +82,13 @@ export class ParserState {
     for (const at of this.subjectWords) this.consumed.add(at);
   }
 
-  /**
-   * Marks the sentence's most recent "not" as parsed, so that it does not negate the next verb too. Call this after
-   * handling a negated verb.
-   */
+  /** Call this after handling a negated verb, so that the next verb is not negated too. */
   consumeNegation(): void {
     if (this.isNegated) this.consumed.add(this.negationIndex);
     this.isNegated = false;
   }
 
-  /**
-   * Records a statement that the parser found in a sentence, such as the zxid in "5 servers have zxid 8". If the
-   * sentence begins with a count like this one, also records that the ensemble has 5 servers.
-   */
+  /** For "5 servers have zxid 8", also records that the ensemble has 5 servers. */
   addPredicate(content: Content): void {
     if (this.subject?.any !== undefined && !this.subject.isPartOfEnsemble && !this.hasPredicate)
       this.add({ says: "count", count: this.subject.any });
@@ -134,9 +101,7 @@ export class ParserState {
     this.isInQuestion = true;
   }
 
-  /**
-   * Returns true if the clause being parsed has a token of the given kind within six tokens of the parser's position.
-   */
+  /** Within six tokens, in the same clause. */
   isNear(kind: TokenKind): boolean {
     const isEnd = ({ kind: other, text }: Token) => other === "joint" || (other === "sign" && /[,:]/.test(text));
     const following = this.words.slice(this.at);

@@ -1,9 +1,7 @@
-/** Parses the network partitions in a sentence. */
-
 import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 
-/** Handles a phrase such as "is cut off" or "cannot reach", as in `S3 is cut off from S1 and S2`. */
+/** As in `S3 is cut off from S1 and S2`. */
 export function readDisconnection(state: ParserState): void {
   const { subject } = state;
   const isOneLink = /reach|see|hear|talk|communicate|通信/.test(state.words[state.at - 1]?.text ?? "");
@@ -18,7 +16,7 @@ export function readDisconnection(state: ParserState): void {
   else state.addPredicate({ says: "split", sides, ...(isOneLink && from && { isLink: true }) });
 }
 
-/** Handles a word such as "splits", which is followed by the sides of the partition: `into 1, 2 and 3, 4, 5`. */
+/** As in `splits into 1, 2 and 3, 4, 5`. */
 export function readPartition(state: ParserState): void {
   const groups: ServerReference[] = [];
   for (let at = state.at; at < state.words.length; at++) {
@@ -30,8 +28,7 @@ export function readPartition(state: ParserState): void {
     }
   }
   const [first, second, ...more] = groups;
-  // The user may write both sides of the partition as one list: "1, 2 and 3, 4". In that case, divide the list at the
-  // "and", into [1, 2] and [3, 4].
+  // Both sides may be one list, which is then divided at its "and".
   const { sids = [], before } = first ?? {};
   const sides = second ? groups.map((group) => group.sids) : [sids.slice(0, before), sids.slice(before)];
   if (state.isNegated || !first || more.length > 8 || (!second && before === undefined)) state.refuse();

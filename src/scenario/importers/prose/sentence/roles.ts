@@ -1,19 +1,14 @@
-/** Parses what a sentence says about the roles of servers: leader, follower and observer. */
-
 import { clauseAround } from "./find-unparsed-words.ts";
 import { isServerNameToken } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 import { setSubjectByRole } from "./track-sentence-subject.ts";
 
-/**
- * Handles the word "leader". It either says who leads (`S3 is the leader`) or is the subject (`the leader crashes`).
- */
+/** "Leader" either says who leads (`S3 is the leader`) or is the subject (`the leader crashes`). */
 export function readLeader(state: ParserState): void {
   const before = state.words[state.at - 2];
   const preceding = state.words.slice(0, state.at - 1).filter(({ kind }) => kind !== "fill");
-  // In `S3 is elected as the leader`, the word "elected" has already made S3 the leader, so skip "leader".
+  // In `S3 is elected as the leader`, "elected" has already made S3 the leader.
   if (preceding.findLast(({ kind }) => kind !== "is")?.kind === "elected" && state.hasPredicate) return;
-  // The current clause of the user's sentence: the words since the last comma, colon or semicolon.
   const clause = preceding.slice(
     preceding.findLastIndex(({ kind, text }) => kind === "sign" && /[,:;]/.test(text)) + 1,
   );
@@ -45,7 +40,6 @@ export function readLeader(state: ParserState): void {
   state.isNegated = false;
 }
 
-/** Handles a word such as "wins" or "elected", which names the result of an election. */
 export function readElected(state: ParserState): void {
   const [sid, ...others] = state.subject?.sids ?? [];
   if (sid !== undefined && others.length === 0 && !state.isInQuestion && !state.isNegated && !state.hasPredicate) {
@@ -57,7 +51,6 @@ export function readElected(state: ParserState): void {
   state.isNegated = false;
 }
 
-/** Handles the word "observer", as in `S4 is an observer` or `observers: 4, 5`. */
 export function readObserver(state: ParserState): void {
   const { subject } = state;
   if (state.isInQuestion) return;
@@ -70,13 +63,9 @@ export function readObserver(state: ParserState): void {
   else state.expectedList = "observers";
 }
 
-/**
- * Parses the word "follower" in a sentence. In `the followers crash`, it says which servers are affected. `S1 is a
- * follower` adds nothing to the scenario, so it is accepted and ignored.
- */
+/** In `the followers crash`, it names the subject. `S1 is a follower` is accepted and ignored. */
 export function readFollower(state: ParserState): void {
-  // Detect a sentence such as "S3 crashes, and a follower too". There, "follower" means an additional server and does
-  // not describe S3.
+  // In "S3 crashes, and a follower too", the follower is another server.
   const isAnother =
     state.hasPredicate &&
     clauseAround(state.words, state.currentToken).every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&

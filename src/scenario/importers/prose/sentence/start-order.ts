@@ -1,17 +1,14 @@
-/** Parses which servers a sentence starts, and in which order. */
-
 import { clauseAround } from "./find-unparsed-words.ts";
 import { parseServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 import type { Token } from "./tokenize.ts";
 import { finishSubject, hasUnparsedSubject, isSpecific } from "./track-sentence-subject.ts";
 
-/** Handles a word such as "starts" or "joins". "S3 does not start" means that S3 stays down. */
+/** "S3 does not start" means that S3 stays down. */
 export function readStart(state: ParserState): void {
   const { subject } = state;
   if (state.isInQuestion) {
-    // The word "startup" in a question such as "Who leads after startup?" needs no scenario step. Just mark it as
-    // understood.
+    // "Who leads after startup?" needs no step.
     if (!isSpecific(subject)) state.consume();
     return;
   }
@@ -23,8 +20,7 @@ export function readStart(state: ParserState): void {
     (subject?.roleOrPronoun === "it" && state.isNear("inTurn")) ||
     state.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
   ) {
-    // Do not record the same starts twice. In "S1, S2 and S3 in turn start", the parser already recorded them when it
-    // read "in turn".
+    // In "S1, S2 and S3 in turn start", "in turn" has already recorded the starts.
     state.consume();
   } else {
     const isLate =
@@ -42,13 +38,11 @@ export function readStart(state: ParserState): void {
           ? "first"
           : undefined;
     const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
-    // In `3 servers: start S1, then S2`, the sentence's subject changes here from "3 servers" to S1. Finish the old
-    // subject first, so that "3 servers" is recorded as the ensemble size.
+    // In `3 servers: start S1, then S2`, finish the old subject, so that 3 is recorded as the ensemble's size.
     if (following) finishSubject(state);
     const who = following?.found ?? subject;
     state.at = following?.next ?? state.at;
-    // The user's sentence may mention a start without any server, as in "at startup". All servers start by default, so
-    // just mark the word as understood.
+    // "At startup" names no server, and all start by default.
     if (
       !who &&
       !clauseAround(state.words, state.currentToken).some(
@@ -56,8 +50,7 @@ export function readStart(state: ParserState): void {
       )
     )
       state.consume();
-    // True if a number or a server name comes after the word "start". This detects "5 servers start with S3", which the
-    // parser does not support.
+    // "5 servers start with S3" is not supported.
     const hasNumbersAfterVerb =
       who === subject &&
       clauseAround(state.words, state.currentToken).some(
@@ -74,7 +67,7 @@ export function readStart(state: ParserState): void {
   state.hasPredicate = true;
 }
 
-/** Handles a phrase such as "one after another" or "in the order". A descending order is rejected. */
+/** Handles "one after another" or "in the order". A descending order is rejected. */
 export function readStartOrder(state: ParserState): void {
   const { subject } = state;
   const isDescending = state.words.some(({ kind, value }, at) => {
@@ -90,7 +83,7 @@ export function readStartOrder(state: ParserState): void {
     state.refuse();
     return;
   }
-  // "S5 and S4 crash in turn" gives an order of crashes, not a start order. `readEvent` handles such a sentence.
+  // "S5 and S4 crash in turn" is left to `readEvent`.
   if (subject && (state.isNear("down") || state.isNear("back") || state.isNear("pause"))) {
     if (subject.sids.length > 1) state.consume();
     return;
@@ -117,10 +110,7 @@ export function readStartOrder(state: ParserState): void {
   state.hasPredicate = true;
 }
 
-/**
- * Parses "first", "later" or "last" in a sentence such as `S3 starts last`. Adds that timing to the start that was just
- * recorded.
- */
+/** Adds the "last" of `S3 starts last` to the start that was just recorded. */
 export function markLastStart(state: ParserState, when: "first" | "later" | "last"): void {
   const last = state.facts.at(-1);
   const isAfterComma = state.words[state.at - 2]?.text === ",";

@@ -1,5 +1,3 @@
-/** Maps each kind of token to the function that parses it. */
-
 import { readEvent, readLoss, readStillUp } from "./crashes.ts";
 import { clauseAround } from "./find-unparsed-words.ts";
 import type { ParserState } from "./parser-state.ts";
@@ -10,10 +8,9 @@ import type { Token, TokenKind } from "./tokenize.ts";
 import { finishSubject, hasUnknownPredicate, isSpecific, setSubjectByRole } from "./track-sentence-subject.ts";
 import { readBareNumber, readFieldValue } from "./zxids.ts";
 
-/** Matches nouns that make "all" mean the whole ensemble, as in "all servers". */
 const ensembleNouns = /server|node|machine|member|cluster|ensemble|服务器|节点|机器|集群/i;
 
-/** The function that the sentence parser calls for each kind of token. Tokens of other kinds are skipped. */
+/** Tokens of other kinds are skipped. */
 export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState, word: Token) => void } = {
   leader: readLeader,
   elected: readElected,
@@ -26,8 +23,7 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
     if (!state.subject || state.hasPredicate) setSubjectByRole(state, "others");
   },
   all: (state) => {
-    // Check whether "all" means the whole ensemble, or only the servers just named, as in `S3 and S5 fail, all
-    // restart`.
+    // In `S3 and S5 fail, all restart`, "all" means only the servers just named.
     const [before, word] = state.words.slice(Math.max(0, state.at - 2), state.at).slice(-2);
     const isWhole = before?.kind === "kind" || ensembleNouns.test(word?.text ?? "");
     if (!state.subject || (state.hasPredicate && isWhole)) setSubjectByRole(state, "all");
@@ -78,8 +74,7 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   sid: (state) => readFieldValue(state, "sid"),
   ask: (state) => {
     const before = state.words.slice(0, state.at - 1).findLast(({ kind }) => kind !== "fill");
-    // A word such as "who" usually begins a question. It does not if it follows a verb and there is no question mark,
-    // as in "It learns who leads".
+    // "It learns who leads" is not a question.
     if (!state.hasQuestionMark && before?.kind === "word" && /[a-z]s$/.test(before.text)) return;
     finishSubject(state);
     state.markQuestion();
@@ -90,8 +85,7 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   not: readNegation,
   joint: readConjunction,
   talk: (state) => {
-    // A sentence about voting, such as "S3 votes", is accepted and ignored. The exception is a sentence with an unknown
-    // verb, such as "S3 explodes during the election".
+    // "S3 votes" is ignored, but not "S3 explodes during the election".
     if (!hasUnknownPredicate(state)) state.hasHarmlessVerb = true;
   },
   up: readStillUp,
@@ -117,12 +111,10 @@ export const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState
   },
 };
 
-/** Handles "not" and similar words in the user's sentence by negating the next verb. */
 function readNegation(state: ParserState): void {
   state.isNegated = true;
   state.negationIndex = state.currentToken;
-  // An unhandled "not" normally makes the parser reject the sentence. But some negations say nothing about the
-  // scenario's setup, such as "S1 does not have a majority". Detect those and accept them.
+  // Some negations say nothing about the scenario, such as "S1 does not have a majority".
   const clause = clauseAround(state.words, state.currentToken);
   const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
   const isAboutData =
@@ -136,10 +128,8 @@ function readNegation(state: ParserState): void {
   if (state.isInQuestion || isAboutQuorum || isAboutData || isAboutNobody || isIdiom) state.consume();
 }
 
-/** Handles a word that starts a new clause, such as "if", "after" or "then". */
 function readConjunction(state: ParserState): void {
   if (hasUnknownPredicate(state)) state.refuseUnknown();
-  // A new clause of the user's sentence begins, so an earlier question word or "not" no longer applies.
   state.isInQuestion = false;
   state.isNegated = false;
   const isNext =

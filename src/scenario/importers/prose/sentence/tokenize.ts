@@ -1,15 +1,12 @@
-/** Splits an English or Chinese sentence into tokens, using a lexicon of the words found in election exercises. */
-
-/** The category of a token: a key of `lexicon`, or "letter", "number", "sign" (punctuation) or "word" (unknown). */
+/** "sign" is punctuation, and "word" is unknown. */
 export type TokenKind = keyof typeof lexicon | "letter" | "number" | "sign" | "word";
 
 export interface Token {
   readonly kind: TokenKind;
-  /** The token's text, in lower case. */
+  /** In lower case. */
   readonly text: string;
-  /** The offset of the token in the sentence. */
   readonly at: number;
-  /** The token's numeric value: the number itself, or the sid if the token is a server name such as `S3`. */
+  /** The number itself, or the sid of a server name. */
   readonly value?: number;
 }
 
@@ -17,14 +14,11 @@ const servers = "(?:(?:zookeeper|zk) )?(?:server|node|machine|member|host|peer|i
 const serversInChinese = "(?:服务器|伺服器|节点|机器|主机|服务(?= ?\\d))";
 
 /**
- * An English and a Chinese pattern for each token kind. If several entries match at the same position, the first one
- * wins. For example, `starts an election` wins over `starts`. English patterns match whole words only.
+ * An English and a Chinese pattern for each kind of token. The first entry that matches wins, so `starts an election`
+ * wins over `starts`. English patterns match whole words only.
  */
 const lexicon = {
-  /**
-   * Phrases such as "5 seconds" and "version 3.4", which the parser ignores. Matching them keeps their numbers from
-   * being read as server ids. Durations are not needed, because each step runs until the cluster is stable.
-   */
+  /** Matched only to keep their numbers from being read as sids. Each step runs until the cluster is stable. */
   time: [
     String.raw`(?:zookeeper|version|release|v) ?\d+\.\d+(?:\.\d+)*|(?:after |in )?\d+(?:\.\d+)? ?(?:ms|s|secs?|seconds?|mins?|minutes?|hours?)(?: later)?`,
     String.raw`\d+ ?(?:毫秒|秒钟?|分钟|小时)(?:[之以]?后)?`,
@@ -34,37 +28,31 @@ const lexicon = {
     String.raw`(?:table|figure|fig\.|example|exercise|chapter|section|step|case|part|port|question|rule|page|version) ?\d+(?:\.\d+)*|\d+[- ]?bits?|(?:\d+|two|three|four|five) (?:cases|situations|scenarios|modes|phases|steps|rules|kinds|types|states|roles|ways|reasons|conditions|things)|by (?:one|1)|one side|(?:\d*n|\d+)(?:[+-]\d+| ?/ ?\d+(?: ?\+ ?\d+)?)`,
     String.raw`[表图例题] ?\d+|第 ?\d+ ?[章节步题次轮]|步骤 ?\d+|[高低前后] ?\d+ ?位|\d+ ?位(?:整数|数字)?|端口 ?\d+|[加增] ?1|(?<![^\n:;。])\(?\d{1,2}[.、)](?= ?\p{L})|[一两二三四五] ?[种个](?=情况|阶段|角色|状态|步骤|条件|模式|规则)`,
   ],
-  /** Words that say which servers are running, such as "still alive". */
   up: [
     "(?:still |only )*(?:alive|available|up(?! to)|running|left|online)|remains?|(?:takes? part|participates?)(?: in the (?:election|vote))?",
     "(?:参与|参加)(?:了)?(?:本次|这次)?(?:投票|选举)|(?:还|仍然?|都|均)?(?:存活|活着|在线|可用|正常(?:运行|工作)?|在运行)|[还只]?剩(?:下|余)?(?= ?(?:\\d|[一两二三四五六]))",
   ],
-  /** Words that compare how recent the servers' data is, such as "behind" or "newer data". */
   data: [
     "(?:(?:the |its |their )?(?:data|logs?) )?(?:(?:is|are|lags?|lagging|falls?) )?(?:a bit |far |much )?behind|(?:has |have )?(?:the )?(?:older|newer|latest|newest|oldest|same) (?:data|logs?)",
     "的?(?:数据|日志)(?:更|较|最|比较)?[新旧](?:一?些)?|落后于?|数据一样新",
   ],
-  /** A server name with a number, such as `server 3` or `3号`. A count such as `3 servers` does not match. */
+  /** `server 3` or `3号`, but not `3 servers`. */
   name: [
     String.raw`(?:(?<!\d[ -])${servers}(?: (?:id|no\.?|number))?|(?:my|s)?ids?|zk|zoo|s)(?:[ _#-]|[=:] ?| is ){0,2}\d+`,
     String.raw`(?:${serversInChinese} ?(?:id|编号|myid|sid)?|(?:my|s)?id|编号) ?[为是=:]? ?\d+(?! ?[台个秒分])|第?\d+ ?号`,
   ],
-  /**
-   * Words that describe the voting, such as "votes" or "majority". The parser ignores them, because the simulation
-   * computes the votes.
-   */
+  /** About the voting. Ignored, because the simulation computes the votes. */
   talk: [
     `(?:go(?:es)?|went|changes?|changed|switch(?:es|ed)?|turns?|turned|enters?|entered) (?:back )?(?:(?:in)?to )?(?:the |its |their )?(?:looking|state)|(?:(?:is|are) )?(?:shown |listed |given )?(?:below|as follows|in the (?:following )?table(?: below)?)|(?:no |without an? )(?:new )?leader(?: any ?more| any longer| left| yet)?|(?:odd|even) numbers?(?: of ${servers}(?:: ?\\d+(?:(?:,| or| and)+ ?\\d+)*)?)?|(?:begins?|starts?|started|triggers?|holds?|needs?) (?:a |an |the |its )?(?:new |leader |re-?)*(?:elections?|votings?|votes?)|(?:re-?)?elections?|vot(?:es?|ed|ing)|ballots?|notifications?|receives?|sends?|compares?|exchanges?|(?:majority|quorum)(?: of (?:\\d+|two|three|four|five)(?: (?:votes|${servers}))?)?|half|los(?:es|t) the (?:vote|election)|states?|looking|rounds?|itself|themselves|proposals?|equal|larg(?:er|est)|bigg?(?:er|est)|high(?:er|est)|new(?:er|est)|(?:leader )?election (?:starts|begins)`,
     "(?:的?(?:数据|情况|信息))?(?:如下[表图]?(?:所示)?|见下[表图])|[没无]有?了?leader了?|重新选举(?:新的?)?(?:leader)?|选举 ?leader(?:的?(?:规则|流程|过程|算法|机制|原则))?|开始(?:进行)?(?:新的?)?(?:一[次轮])?(?:leader)?选举|选举(?:失败|过程|结果|算法|轮次)?|投票|投给|选票|改投|收到|接收|发送|广播|交换|比较|过半|半数|多数|状态|自己|统计|更新|一致|票|最大|较大|更大|轮",
   ],
-  /** Words that exclude servers, as in "all except S3". */
   except: [`except(?: for)?|but(?= (?:not )?(?:${servers}|s|zk) ?\\d)|apart from|other than`, "除了?|除去|除开"],
-  /** Words for routine server activity, such as "handles" or "syncs", which does not affect the election. */
+  /** Routine activity, which does not affect the election. */
   work: [
     "handles?|process(?:es)|serves?|accepts?|coordinates?|replicates?|forwards?|answers?|syncs?|synchroni[sz]es?|notices?|noticed|detects?|detected|knows?|waits?|stays?|keeps?|runs?|running|decides?|continues?",
     "处理|负责|提供|转发|同步|协调|发现|检测到?|保持|认为|等待|运行|对外服务|感知",
   ],
-  /** Words that apply the previous event to another server: "S5 crashes, and so does S3". */
+  /** These apply the previous event to another server. */
   also: [
     "followed by|(?:as|so) (?:do|does|did)|(?:(?:shortly|soon|right) )?after(?:wards?| that| this)|as well(?! as)|too|also",
     "也是|也(?:一样|如此)|同样|紧?接着|紧随其后|其次|也",
@@ -82,10 +70,7 @@ const lexicon = {
     "观察者|不(?:能|可以|会)?(?:参与|参加)?(?:投票|选举)|[没无]有?(?:投票|选举)权",
   ],
   follower: ["followers?|following|follows?", "跟随者|追随者|从节点|小弟|从服务器"],
-  /**
-   * Nouns such as "failure" and "failover". They do not always mean that a server crashes: "Crash recovery" may be just
-   * the title of the user's text.
-   */
+  /** These nouns do not always mean that a server crashes: "Crash recovery" may be a title. */
   failure: [
     "(?:the|a|every|each) (?:crash|failure|outage)|failures?|failover|crash recovery|outages?|crashing|recovery",
     "崩溃恢复|故障(?:恢复|转移)",
@@ -144,7 +129,6 @@ const lexicon = {
   sid: ["(?:server |my|s)?ids?(?: numbered)?|numbered|numbers?", "(?:服务器)?(?:my|s)?ids?|编号"],
   weight: ["weights?|groups?", "权重|分组"],
   write: ["writ(?:es?|ten)|wrote|commits?|committed|proposes?|proposed", "写入|提交"],
-  /** Words that refer to the remaining servers without naming them: "the others", "the rest". */
   others: [
     `(?:all )?(?:the )?(?:others?|rest|remaining|surviving|survivors)(?: (?:${servers}|of them|ones))?|everybody else`,
     `(?:所有)?(?:其[他它余]|剩[下余]的?|另外的?)(?:几[台个])?的?${serversInChinese}?`,
@@ -161,7 +145,6 @@ const lexicon = {
     `(?:who(?:m|se)?|which|what)(?: (?:one|${servers}|of (?:them|these|the ${servers})))?|how|why|where`,
     `谁|哪(?:一?[台个])?${serversInChinese}?|什么|怎么?样?|如何|请问|几[台个]|多少`,
   ],
-  /** Words such as "will" or "can", which may form a yes/no question. */
   whether: ["will|would|can|could|does|do|did|may|might|shall", "吗|能否|是否|能不能|会不会|可否|还?能|可以|会|将"],
   joint: [
     "if|when|after|once|while|because|since|until|before|but|so|then|now|suppose|assume|consider|imagine|take|say|given|suddenly|next",
@@ -196,14 +179,14 @@ const tokenPatterns: readonly (readonly [kind: TokenKind, form: string])[] = [
   ["sign", String.raw`[^\s\p{L}\p{N}]`],
 ];
 
-/** One regular expression for all token kinds. It uses numbered groups, because named groups are slower. */
+/** Uses numbered groups, because named groups are slower. */
 const pattern = new RegExp(tokenPatterns.map(([, form]) => `(${form})`).join("|"), "gu");
 
-/** Matches "A" as an article (`A leader is…`), but not as a server name before a verb (`A crashes`). */
+/** "A" as an article (`A leader is…`), but not as a server name (`A crashes`). */
 const article =
   /^A (?!(?:is|was|has|had|and|or|then|now|also|goes|went|comes|came|down|up|lost|led|cannot|can|will|to|from)\b)[A-Za-z-]*(?:[^sd\W]|ss)\b/;
 
-/** Returns all token matches in the text. It avoids `matchAll`, which would copy the very long pattern on each call. */
+/** Avoids `matchAll`, which would copy the very long pattern on each call. */
 function findTokenMatches(text: string): readonly RegExpExecArray[] {
   const matches: RegExpExecArray[] = [];
   pattern.lastIndex = 0;
@@ -211,19 +194,14 @@ function findTokenMatches(text: string): readonly RegExpExecArray[] {
   return matches;
 }
 
-/**
- * Splits a sentence into tokens.
- *
- * @param text NFKC-normalized text in English or simplified Chinese
- */
+/** `text` must be NFKC-normalized, in English or simplified Chinese. */
 export function tokenize(text: string): readonly Token[] {
   return findTokenMatches(text.toLowerCase()).map((match): Token => {
     const { 0: found, index } = match;
     const [kind] = tokenPatterns[match.indexOf(found, 1) - 1] ?? ["word"];
     const word = { kind, text: found, at: index };
     if (kind === "letter") {
-      // A capital letter from A to J is a server name, as in `B crashes`. The exception is the English article, as in
-      // `A leader is needed`.
+      // A capital letter from A to J is a server name, as in `B crashes`.
       const isName = text[index] !== found && !(found === "a" && article.test(text.slice(index, index + 30)));
       return isName ? { ...word, value: found.charCodeAt(0) - 96 } : { ...word, kind: "fill" };
     }
@@ -233,7 +211,7 @@ export function tokenize(text: string): readonly Token[] {
 }
 
 function parseTokenNumber(text: string): number {
-  // A pair such as 2:1 is a zxid, written as epoch:counter. The epoch is the zxid's upper 32 bits.
+  // 2:1 is a zxid, written as epoch:counter.
   const [, epoch, counter] = /^(\d+):(\d+)$/.exec(text) ?? [];
   if (epoch !== undefined) return Number(epoch) * 2 ** 32 + Number(counter);
   const [last] = /(?:0x[\da-f]+|\d+)$/.exec(text.replace(/\D+$/, (end) => (/^0x/.test(text) ? end : ""))) ?? [];

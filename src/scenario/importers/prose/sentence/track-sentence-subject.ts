@@ -1,31 +1,23 @@
-/** Tracks the subject of a sentence: the servers that its next verb is about. */
-
 import { clauseAround, isInRemark } from "./find-unparsed-words.ts";
 import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
 import { actionFacts, type ParserState } from "./parser-state.ts";
 import type { TokenKind } from "./tokenize.ts";
 
-/**
- * The kinds of word that can come between two verbs that refer to the same server. Examples are "and" and "also" in "S3
- * crashes and also restarts".
- */
+/** These can come between two verbs about the same server: "S3 crashes and also restarts". */
 const connectingKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["fill", "is", "sign", "and", "joint", "also", "all", "time", "together", "inTurn", "first", "last"] as const),
   ...(["it", "whether", "not", "word", "label"] as const),
 ]);
 
-/** Returns true for phrases such as "S3", "the leader" and "it", but not for "two servers" or "the others". */
+/** "S3", "the leader" and "it", but not "two servers" or "the others". */
 export const isSpecific = (who: ServerReference | undefined): boolean =>
   who !== undefined && (who.sids.length > 0 || who.roleOrPronoun === "leader" || who.roleOrPronoun === "it");
 
-/** Returns true for phrases such as "S3" and "the leader", but not for "it". */
+/** "S3" and "the leader", but not "it". */
 export const isNamed = (who: ServerReference | undefined): boolean =>
   who !== undefined && (who.sids.length > 0 || who.roleOrPronoun === "leader");
 
-/**
- * Parses a phrase such as "S1 and S2" at the current position. A plain number is read as a sid only if the context
- * suggests it, as in "3 crashes".
- */
+/** A plain number is read as a sid only if the context suggests it, as in "3 crashes". */
 export function findReferenceAtCursor(state: ParserState) {
   const found = parseServerReference(state.words, state.at);
   const word = state.words[state.at];
@@ -59,19 +51,14 @@ export function findReferenceAtCursor(state: ParserState) {
   return isBeforeVerb || isExpected ? found : undefined;
 }
 
-/**
- * Handles a phrase that names servers, like "S3" in `S3 crashes` or `the leader is S3`.
- *
- * @param next the index of the token after the phrase
- */
+/** `next` is the index of the token after the phrase. */
 export function readServerReference(state: ParserState, who: ServerReference, next: number): void {
   const from = state.at;
   state.subjectOffset = state.words[from]?.at ?? 0;
   const before = state.words[state.at - 1];
   const isJoined = before?.kind === "and" || (before?.kind === "sign" && before.text === ",");
   state.at = next;
-  // "The rack of server 3 fails" must not be read as "server 3 fails", because the rack may hold other servers too. So
-  // skip the server's name.
+  // "The rack of server 3 fails" is not "server 3 fails", because the rack may hold other servers.
   if (state.subject?.roleOrPronoun === "network" && !state.hasPredicate && before?.text === "of") return;
   if (
     state.subject?.roleOrPronoun === "newLeader" &&
@@ -79,7 +66,7 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     !state.isInQuestion &&
     who.sids.length === 1
   ) {
-    // Record that the sentence names the winner of an election, as in `The winner is S3`.
+    // As in `The winner is S3`.
     state.add({ says: "leader", sid: who.sids[0] ?? 0, isOutcome: true });
     state.subject = who;
     state.hasPredicate = true;
@@ -98,8 +85,7 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     who.sids.length > 0
   ) {
     const [sid = 0] = who.sids;
-    // Move the parser past the first server name only. In `the leader is S3 and S1 crashes`, S1 belongs to the next
-    // statement.
+    // In `the leader is S3 and S1 crashes`, S1 belongs to the next statement.
     state.at = from + 1;
     if (!state.isInQuestion) state.add({ says: "leader", sid });
     if (before?.kind === "is") state.hasPredicate = true;
@@ -115,8 +101,7 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     state.subject = { ...state.subject, sids: [...new Set([...state.subject.sids, ...who.sids])] };
     return;
   } else if (state.subject && !state.hasPredicate && !isOrderAt(state, next)) {
-    // In `3 servers: 1, 2 and 4`, the user announces three servers and then lists three ids. Take those ids as the
-    // whole ensemble.
+    // `3 servers: 1, 2 and 4` lists the whole ensemble.
     const { subject } = state;
     if (subject.any !== undefined && subject.any === new Set(who.sids).size) {
       state.addPredicate({ says: "members", sids: who.sids });
@@ -132,16 +117,13 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
   state.subject = who;
 }
 
-/** Returns whether a phrase like "in order" starts at token `next` or the one after it, as in "3, 1, 2 in order". */
 function isOrderAt(state: ParserState, next: number): boolean {
   return state.words.slice(next, next + 2).some(({ kind }) => kind === "inTurn");
 }
 
 /**
- * Called when a sentence ends or moves on to other servers. If the servers named last had no verb, works out what was
- * meant, then forgets them.
- *
- * For example, a bare "3 servers" gives the size of the ensemble. In "S5 crashes, then S3", the bare "S3" crashes too.
+ * Forgets the subject. If it had no verb, first works out what was meant: a bare "3 servers" gives the size of the
+ * ensemble, and in "S5 crashes, then S3", S3 crashes too.
  */
 export function finishSubject(state: ParserState): void {
   const { subject } = state;
@@ -156,8 +138,6 @@ export function finishSubject(state: ParserState): void {
   const lastWord = state.subjectWords.at(-1);
   if (lastWord !== undefined && isInRemark(state.words, lastWord)) state.consumeSubject();
   const last = state.facts.findLast(({ says }) => says !== "count");
-  // After "then" or "also", a server without its own verb repeats the previous event: in `S5 crashes, then S3`, S3
-  // crashes too.
   const repeatsEvent = state.isAfterThen || state.isAfterAlso;
   if (lacksVerb && repeatsEvent && last?.says === "event") {
     state.addAboutSubject({ says: "event", event: last.event, who: subject, isFurther: true });
@@ -166,8 +146,7 @@ export function finishSubject(state: ParserState): void {
     state.addAboutSubject({ says: "start", who: subject });
   else if (lacksVerb && (state.unknownWordOffset !== undefined || state.isAfterAlso || last?.says === "event"))
     state.addAboutSubject({ says: "unsupported", isRecognized: false });
-  // Detect a phrase such as "the rest" or "the followers" that has no verb of its own. The parser does not support
-  // this, so "S1 crashes, then the rest" is rejected.
+  // "S1 crashes, then the rest" is not supported.
   const isGroup =
     /^(?:followers|others|all|newLeader)$/.test(subject?.roleOrPronoun ?? "") &&
     !state.hasPredicate &&
@@ -185,8 +164,7 @@ export function finishSubject(state: ParserState): void {
     !state.facts.some((fact) => fact.end > state.subjectOffset)
   )
     state.addAboutSubject({ says: "up", who: subject });
-  // Unknown words belong to the subject that ends here, so forget them. But if there was no subject yet, they belong to
-  // the next one. In `a fire destroys S3`, the parser must remember that it did not understand what happens to S3.
+  // Unknown words before any subject belong to the next one, as in `a fire destroys S3`.
   if (subject !== undefined) state.unknownWordOffset = undefined;
   state.subject = undefined;
   state.subjectWords = [];
@@ -195,23 +173,19 @@ export function finishSubject(state: ParserState): void {
   state.isAfterAlso = false;
 }
 
-/** Returns true if the sentence's subject is followed by words that the parser does not know, as in `S3 explodes`. */
+/** As in `S3 explodes`. */
 export function hasUnknownPredicate(state: ParserState): boolean {
   const isUnknown = state.unknownWordOffset !== undefined && state.unknownWordOffset > state.subjectOffset;
   return isUnknown && isSpecific(state.subject) && !state.hasPredicate && !state.hasHarmlessVerb && !state.isInQuestion;
 }
 
-/**
- * Returns true if the current verb may have a subject that the parser missed. Example: in "S3 crashes and another node
- * restarts", the parser must not restart S3.
- */
+/** In "S3 crashes and another node restarts", the parser must not restart S3. */
 export function hasUnparsedSubject(state: ParserState): boolean {
   const { subject, words, currentToken } = state;
   if (subject?.any !== undefined) return false;
   const before = clauseAround(words, currentToken).filter((word) => words.indexOf(word) < currentToken);
   const has = (...kinds: readonly TokenKind[]) => before.some(({ kind }) => kinds.includes(kind));
-  // The parser reads the word "follower" as all followers. That would be wrong for "a follower" or "half of the
-  // followers", so detect those phrases.
+  // "Follower" is read as all followers, which is wrong for "a follower" or "half of the followers".
   if (subject?.roleOrPronoun === "followers")
     return (
       has("unit", "talk") ||
@@ -227,7 +201,6 @@ export function hasUnparsedSubject(state: ParserState): boolean {
   return before.some((word) => !connectingKinds.has(word.kind) && !state.actions.includes(words.indexOf(word)));
 }
 
-/** Sets the subject of the sentence being parsed to a role or pronoun, such as "the leader" or "it". */
 export function setSubjectByRole(
   state: ParserState,
   roleOrPronoun: NonNullable<ServerReference["roleOrPronoun"]>,

@@ -1,12 +1,9 @@
-/** Parses the zxids, epochs and sids in a sentence. */
-
 import { clauseAround } from "./find-unparsed-words.ts";
 import { isServerNameToken, parseNumberList, parseServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 import type { Token } from "./tokenize.ts";
 import { isSpecific } from "./track-sentence-subject.ts";
 
-/** Reads the numbers after the word "zxid", "epoch" or "sid", and records which servers they belong to. */
 export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid"): void {
   if (says !== "sid") state.lastField = says;
   let of = state.hasPredicate ? [] : (state.subject?.sids ?? []);
@@ -26,8 +23,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     skip();
   }
   if (state.words[state.at]?.kind !== "number") {
-    // No number comes after the word "zxid" or "epoch". Check whether the sentence makes a comparison instead, such as
-    // "S1 has the highest zxid".
+    // The sentence may make a comparison instead: "S1 has the highest zxid".
     const isCompared = clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "talk");
     if (says !== "sid" && isCompared && !state.isInQuestion && isSpecific(state.subject)) state.add({ says: "data" });
     return;
@@ -35,7 +31,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
   const { found: values, next } = parseNumberList(state.words, state.at);
   if (next === state.at) return;
   state.at = next;
-  // In `S3 is the leader, and its zxid is 9`, "its" refers to the server that was named last in the same sentence.
+  // In `S3 is the leader, and its zxid is 9`, "its" is the server named last.
   const lastNamedSid = state.words.slice(0, state.at - 1).findLast(isServerNameToken)?.value;
   if (isIts && of.length === 0 && values.length === 1) {
     if (lastNamedSid === undefined) {
@@ -44,8 +40,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     }
     of = [lastNamedSid];
   }
-  // Detect a sentence such as "S3 is the leader and all zxids are 8". Its subject is still S3, but "all" shows that the
-  // value applies to every server.
+  // In "S3 is the leader and all zxids are 8", the subject is still S3, but the value is for every server.
   const isShared =
     state.subject?.sids.length === 1 &&
     clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "all");
@@ -54,15 +49,13 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
   state.addPredicate(says === "sid" ? { says: "members", sids: values } : { says, of, values });
 }
 
-/** Handles a number that has no label such as "server", "zxid" or "epoch" before it. */
 export function readBareNumber(state: ParserState, { value = 0 }: Token): void {
   const before = state.words.slice(0, state.at - 1).findLast(({ kind }) => kind !== "fill" && kind !== "is");
   const [sid, ...more] = state.hasPredicate ? [] : (state.subject?.sids ?? []);
   // In `Server 1 has a zxid of 100, server 2 has 90`, the 90 is a zxid too.
   if (sid !== undefined && more.length === 0 && state.lastField !== undefined && before?.value === sid)
     state.addPredicate({ says: state.lastField, of: [sid], values: [value] });
-  // A number next to a word about voting is harmless, as in `3 votes` or `votes for 3`. Any other unexplained number
-  // might matter, so record that it was not understood.
+  // A number next to a word about voting is harmless, as in `3 votes`. Any other might matter.
   else if (state.words[state.at]?.kind !== "talk" && before?.kind !== "talk") state.hasUnknownNumbers = true;
   else if (!/^(?:zxid|epoch)$/.test(state.words[state.at]?.kind ?? "")) state.consume();
 }
