@@ -1,34 +1,20 @@
-/**
- * The buttons that let the user change the cluster in the current scene, for example by crashing a server. Only
- * possible actions are offered.
- */
-
 import type { Scene } from "../render/animation.ts";
 import { isLinked } from "../render/election-table/network-faults.ts";
 import type { PageMessages } from "../render/html/messages.en.ts";
 import { actionsFor, type InsertedStep } from "./scenario-edits/edit-types.ts";
 
-/** A network fault that the user is creating on the web page, and for which more servers must be clicked. */
+/** A network fault for which the user must click more servers. */
 export interface PendingSelection {
   readonly kind: "cut" | "split";
-  /**
-   * The servers that the user has clicked so far, to cut a link or split the network. Each is given by the index of its
-   * column in the election table.
-   */
+  /** Those clicked so far. */
   readonly columns: readonly number[];
 }
 
-/** Returns the sid in a column heading such as "S4". */
 export function sidOf(name: string | undefined): number {
   return Number(name?.slice(1));
 }
 
-/**
- * Turns a user's action on the HTML page, such as crashing a server, into a scenario step. The step is placed at the
- * point in time that the animation is showing.
- *
- * Returns undefined if the animation has no such point in a scenario, for example because it was built from logs.
- */
+/** The step is placed at the scene's moment. Returns undefined if there is none, as in an animation of logs. */
 export function toInsertedStep(
   action: { readonly kind: InsertedStep["kind"]; readonly columns: readonly number[] },
   names: readonly string[],
@@ -38,10 +24,7 @@ export function toInsertedStep(
   return moment && { kind: action.kind, sids, at: moment };
 }
 
-/**
- * Checks whether the user may click a server in the cluster drawing. When the user is choosing the second end of a link
- * to cut, only servers that are connected to the first end are allowed.
- */
+/** The second end of a link to cut must be connected to the first. */
 export function canPick(picking: PendingSelection | undefined, column: number, { network }: Scene): boolean {
   const [first] = picking?.kind === "cut" ? picking.columns : [];
   if (first === undefined) return true;

@@ -1,4 +1,3 @@
-/** Shows one scene of the animation: its caption, the cluster, the election table and the buttons. */
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Animation, Scene } from "../render/animation.ts";
 import type { PageMessages } from "../render/html/messages.en.ts";
@@ -16,26 +15,16 @@ interface Props {
   readonly index: number;
   readonly messages: PageMessages;
   readonly isPlaying: boolean;
-  /**
-   * The server that the user has selected, such as "3" for S3. A participant without a sid is given by its name, such
-   * as "ZooKeeper". The URL stores the same value.
-   */
+  /** The selected server, as in `Address`. */
   readonly server: string | undefined;
-  /** A warning to show if the URL holds scenario changes that could not be applied. */
   readonly notice: string | undefined;
   readonly onScene: (index: number) => void;
   readonly onServer: (server: string | undefined) => void;
   readonly onPlaying: (isPlaying: boolean) => void;
-  /**
-   * Applies a user's change to the scenario, and returns false if the change is impossible. This callback is undefined
-   * if the page cannot simulate the scenario.
-   */
+  /** Returns false if the change is impossible. Undefined if the page cannot simulate the scenario. */
   readonly onChange: ((change: Change) => boolean) | undefined;
   readonly onUndo: (() => void) | undefined;
-  /**
-   * Called when the user presses "back" at the very start of the animation. In a lesson, it returns to the
-   * introduction.
-   */
+  /** In a lesson, "back" in the first scene returns to the introduction. */
   readonly onBeforeFirst: (() => void) | undefined;
   readonly onAfterLast: (() => void) | undefined;
 }
@@ -43,9 +32,8 @@ interface Props {
 export function Stage({ animation, index, messages, isPlaying, server, notice, ...on }: Props) {
   const { scenes, columns } = animation;
   const [isQuiz, setQuiz] = useState(false);
-  /** The scene for which a quiz question is currently shown, if any. */
+  /** The scene in which a question is shown. */
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
-  /** Whether the user's last quiz answer was right, and the animation scene that shows this result. */
   const [verdict, setVerdict] = useState<{ readonly at: Scene | undefined; readonly isRight: boolean }>();
   const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
   const playButton = useRef<HTMLButtonElement>(null);
@@ -74,8 +62,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
   };
   const change = (made: Change | undefined) => {
     const isMade = made !== undefined && on.onChange?.(made) === true;
-    // Changing the scenario removes the clicked button. Move the focus to the play button, so that the space bar still
-    // works.
+    // The change removes the clicked button. Move the focus, so that the space bar still works.
     if (isMade) playButton.current?.focus({ preventScroll: true });
     return isMade;
   };
@@ -188,18 +175,15 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
   );
 }
 
-/** Returns how long autoplay shows a scene, in ms. A Chinese character takes as long to read as three letters. */
+/** A Chinese character takes as long to read as three letters. */
 function readingMs({ caption }: Scene): number {
   return 1800 + 40 * caption.replace(/\p{Script=Han}/gu, "...").length;
 }
 
-/** How long a vote takes to move to its receiver, in ms. This must match the CSS animation `fly` in page.css. */
+/** Must match the CSS animation `fly` in page.css. */
 const flightMs = 900;
 
-/**
- * A hook that delays the update of the servers' states in the animation. A server should change its vote only when the
- * animated message reaches it. Until then, the hook returns `previous`, and afterwards `scene`.
- */
+/** A server changes its vote only when the animated message reaches it. Until then, this returns `previous`. */
 function useArrivalDelay(scene: Scene, previous: Scene | undefined): Scene {
   const visited = useRef({ before: scene, now: scene });
   const [arrived, setArrived] = useState<object | undefined>(undefined);

@@ -1,4 +1,3 @@
-/** Makes the browser download a URL under the given file name. */
 export function saveAs(name: string, address: string): void {
   const link = document.createElement("a");
   link.download = name;

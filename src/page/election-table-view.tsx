@@ -1,7 +1,3 @@
-/**
- * The election table next to the cluster drawing. The table grows row by row. Screen readers get an HTML table instead
- * of the picture.
- */
 import { useLayoutEffect, useMemo } from "preact/hooks";
 import type { Animation } from "../render/animation.ts";
 import { labelWithCount } from "../render/election-table/table.ts";
@@ -9,12 +5,8 @@ import type { PageMessages } from "../render/html/messages.en.ts";
 import { useSize } from "./cluster/use-element-size.ts";
 import { drawElectionTable } from "./election-table.ts";
 
-/** The maximum number of table cells to draw. Older rows are omitted, to keep long animations fast. */
+/** Older rows are omitted, to keep long animations fast. */
 const maxCells = 200;
-/**
- * The HTML page always draws at least this many of the election table's latest rows. This overrides `maxCells` in
- * clusters with many servers.
- */
 const minRows = 5;
 
 interface Props {

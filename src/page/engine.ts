@@ -1,4 +1,4 @@
-/** The simulator that runs in the browser: it turns a scenario into an animation. `entry.tsx` loads it. */
+/** The simulator that runs in the browser. `entry.tsx` loads it. */
 
 import { texts as electionTable } from "../messages/election-table.en.ts";
 import { texts as traditionalElectionTable } from "../messages/election-table.zh-CN.ts" with { script: "traditional" };
@@ -18,21 +18,15 @@ import type { Change } from "./scenario-edits/edit-types.ts";
 import { clusterToYaml } from "./scenario-edits/export-scenario-yaml.ts";
 import { runScenario } from "./scenario-edits/simulate-edited-scenario.ts";
 
-/** A simulated scenario, available as an animation, a scenario file and a trace. */
 export interface Run {
-  /** The changes that the user made to the scenario on the web page, without those that could not be applied. */
+  /** Without those that could not be applied. */
   readonly changes: readonly Change[];
   animation(language: string): Animation;
-  /** Returns the scenario file that reproduces the run. */
   yaml(): string;
-  /** Returns the trace, in the format of `simulate --json`. */
   trace(): string;
 }
 
-/**
- * Simulates a scenario in the browser. `changes` are the user's edits, such as crashing a server. Returns undefined if
- * the scenario is invalid.
- */
+/** Returns undefined if the scenario is invalid. */
 export type Engine = (description: unknown, changes: readonly Change[]) => Run | undefined;
 
 const english = { words: electionTable, messages: animation };

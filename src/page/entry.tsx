@@ -1,12 +1,9 @@
-/**
- * The browser entry point of the HTML page that zk-elect generates. It unpacks the data and the simulator that are
- * embedded in the HTML file, and renders the user interface.
- */
+/** The entry point in the browser: unpacks the embedded data and simulator, and renders the page. */
 import { render } from "preact";
 import type { Engine } from "./engine.ts";
 import { Page } from "./root-component.tsx";
 
-/** Returns the text of an embedded script element. Large texts are stored as base64-encoded gzip. */
+/** Large texts are stored as base64-encoded gzip. */
 async function readEmbedded(id: string): Promise<string | undefined> {
   const script = document.getElementById(id);
   if (script?.dataset["packed"] === undefined) return script?.textContent ?? undefined;

@@ -1,5 +1,3 @@
-/** The page header: the title, the selectors for the scenario, the step and the language, and the share button. */
-
 import type { PageMessages } from "../render/html/messages.en.ts";
 import type { PageData } from "../render/html/page-data.ts";
 import type { StepEntry } from "./table-of-contents.tsx";
@@ -9,10 +7,9 @@ interface Props {
   readonly language: string;
   readonly messages: PageMessages;
   readonly title: string;
-  /** The name of the scenario that the page shows, or the number of the lesson (starting at 1). */
+  /** As in `Address`. */
   readonly show: string | undefined;
   readonly steps: readonly StepEntry[];
-  /** The index of the current scene. */
   readonly scene: number;
   readonly onShow: (show: string) => void;
   readonly onScene: (scene: number) => void;
@@ -20,7 +17,6 @@ interface Props {
   readonly onShare: (() => void) | undefined;
 }
 
-/** The HTML page shows a drop-down list for jumping to a scenario step only if there are at least this many steps. */
 const minStepsInList = 4;
 
 export function Header({ data, language, messages, title, show, steps, scene, ...on }: Props) {

@@ -1,17 +1,13 @@
-/** Preact hooks for the browser's history and the keyboard. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Address, formatAddress, parseAddress } from "./url-state.ts";
 
-/** Updates some fields of the page state in the URL. With `push`, the browser's Back button undoes the update. */
+/** With `push`, the browser's Back button undoes the update. */
 export type Navigate = (fields: Address, mode?: "push") => void;
 
-/** The delay in ms before the URL is updated, because browsers limit how often a page may change its URL. */
+/** Browsers limit how often a page may change its URL. */
 const replaceDelayMs = 150;
 
-/**
- * Returns the page state from the URL, and a function that updates it. `onLeave` is called when the user goes back or
- * forward, or edits the URL.
- */
+/** `onLeave` is called when the user goes back or forward, or edits the URL. */
 export function useAddress(onLeave: () => void): [Address, Navigate] {
   const [address, setAddress] = useState(() => parseAddress(location.hash));
   const latest = useRef(address);
@@ -42,7 +38,7 @@ export function useAddress(onLeave: () => void): [Address, Navigate] {
 /** These keys move through the scenes even while a list or the slider has the focus. */
 const steppingKeys = ["ArrowLeft", "ArrowRight", "PageUp", "PageDown"];
 
-/** Sets up keyboard shortcuts. A shortcut is ignored if the focused control, such as a text field, needs that key. */
+/** A shortcut is ignored if the focused control, such as a text field, needs that key. */
 export function useKeys(actions: Readonly<Record<string, (() => void) | undefined>>): void {
   // Unlike `useEffect`, this replaces the key handler at once, so a key press never acts on the previous scene.
   useLayoutEffect(() => {

@@ -1,4 +1,3 @@
-/** The two screens of a lesson on the HTML page: an introduction before the animation, and a quiz after it. */
 import { useState } from "preact/hooks";
 import type { PageMessages } from "../render/html/messages.en.ts";
 import type { PageLesson, PageQuestion } from "../render/html/page-data.ts";
@@ -28,13 +27,11 @@ export function LessonText({ lesson: { lines }, messages, onNext }: Props & { re
 
 interface QuestionsProps extends Props {
   readonly onBack: () => void;
-  /** Opens the next lesson. Undefined in the last lesson. */
   readonly onNext: (() => void) | undefined;
 }
 
-/** Shows a lesson's questions, revealing each one after the previous one is answered. */
 export function Questions({ lesson: { questions }, messages, onBack, onNext }: QuestionsProps) {
-  /** The index of the chosen answer for each answered question. */
+  /** The index of each chosen answer. */
   const [given, setGiven] = useState<readonly number[]>([]);
   const shown = questions.slice(0, given.length + 1);
   const right = given.filter((choice, at) => questions[at]?.choices[choice]?.isRight).length;

@@ -1,7 +1,6 @@
 import type { Animation, Scene } from "../render/animation.ts";
 import type { PageMessages } from "../render/html/messages.en.ts";
 
-/** A multiple-choice question that asks the user to predict what happens next in the election animation. */
 export interface Question {
   readonly text: string;
   readonly choices: readonly string[];
@@ -10,10 +9,7 @@ export interface Question {
 
 const maxChoices = 5;
 
-/**
- * Creates a quiz question that asks the user to predict the animation's next step, such as how a server will vote.
- * Returns undefined if that step offers nothing to ask about.
- */
+/** Asks the user to predict the next scene. Returns undefined if there is nothing to ask. */
 export function createSceneQuestion(
   animation: Animation,
   scene: Scene,

@@ -17,13 +17,9 @@ import { ShareDialog } from "./share-dialog.tsx";
 import { Contents, listSteps } from "./table-of-contents.tsx";
 import { chooseLanguage, formatAddress } from "./url-state.ts";
 
-/**
- * If a scenario has more steps than this, the HTML page first shows a table of contents. A link to a specific point in
- * the animation skips that table.
- */
+/** A longer scenario opens with a table of contents, unless the link names a scene. */
 const maxStepsWithoutContents = 12;
 
-/** The root component. Depending on the URL, it shows an animation, a lesson's text or a lesson's questions. */
 export function Page({ data, engine }: { readonly data: PageData; readonly engine: Engine | undefined }) {
   const [isPlaying, setPlaying] = useState(false);
   const [isSharing, setSharing] = useState(false);
@@ -59,10 +55,7 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   };
   const showRun = (next: Run, scene: number) =>
     navigate({ show, changes: formatChanges(next.changes), scene: String(scene + 1), server: undefined }, "push");
-  /**
-   * Applies a user's change to the scenario, and plays the new run from that point. Returns false if the change is
-   * impossible.
-   */
+  /** Plays the new run from the point of the change. Returns false if the change is impossible. */
   const makeChange = (change: Change) => {
     const wanted = addChange(changes, change);
     const next = runWith(wanted);
@@ -144,10 +137,9 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   );
 }
 
-/** How many simulation results are cached, so that stepping, Undo and Back need no new simulation. */
+/** So that stepping, Undo and Back need no new simulation. */
 const maxCachedRuns = 8;
 
-/** Returns a function that simulates the scenario with the user's changes, and caches the result. */
 function useRunner(engine: Engine | undefined, description: unknown): (changes: readonly Change[]) => Run | undefined {
   const runs = useMemo(() => new Map<string, Run | undefined>(), [description]);
   return (changes) => {

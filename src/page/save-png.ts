@@ -1,14 +1,10 @@
 import { colours, darkRules } from "../render/picture/colours.ts";
 import { saveAs, toSafeFileName } from "./download-file.ts";
 
-/** The margin around the drawings in the saved PNG, in px. */
 const margin = 16;
 const captionHeight = 56;
 
-/**
- * Saves the animation's current picture as a PNG file, at double resolution. The caption is at the top, the cluster
- * drawing on the left, and the election table on the right.
- */
+/** Saves the caption, the cluster and the election table, at double resolution. */
 export async function savePng(title: string, caption: string): Promise<void> {
   const theme = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
   const pictures = [...document.querySelectorAll<SVGSVGElement>("svg.picture")];
@@ -31,7 +27,7 @@ export async function savePng(title: string, caption: string): Promise<void> {
   saveAs(`${toSafeFileName(title)}.png`, canvas.toDataURL("image/png"));
 }
 
-/** Converts an inline SVG to an image. An image cannot use the page's CSS, so the styles are embedded. */
+/** An image cannot use the page's CSS, so the styles are embedded. */
 async function toImage(picture: SVGSVGElement, isDark: boolean): Promise<HTMLImageElement> {
   const copy = picture.cloneNode(true) as SVGSVGElement;
   const { width, height } = picture.viewBox.baseVal;

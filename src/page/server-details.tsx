@@ -1,4 +1,3 @@
-/** The panel below the election table, which shows how two votes compare and details of the selected server. */
 import { useState } from "preact/hooks";
 import type { Animation, Scene } from "../render/animation.ts";
 import type { PageMessages } from "../render/html/messages.en.ts";
@@ -8,14 +7,11 @@ interface Props {
   readonly scene: Scene;
   readonly selected: number | undefined;
   readonly messages: PageMessages;
-  /** Called when the user enters a new initial zxid for the server `name`. Returns false if the zxid is rejected. */
+  /** Returns false if the new initial zxid is rejected. */
   readonly onZxid: ((name: string, zxid: string) => boolean) | undefined;
 }
 
-/**
- * If the election table has more columns than this, the page explains the abbreviation "→" on every screen. With fewer
- * columns, it does so only on phones.
- */
+/** With more columns, "→" is explained on every screen, and otherwise only on phones. */
 const maxWideColumns = 6;
 
 export function ServerDetails({ animation, scene, selected, messages, onZxid }: Props) {

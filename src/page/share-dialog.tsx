@@ -1,4 +1,3 @@
-/** The Share dialog. It offers a link, a command and files with which someone else can repeat the simulation. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { PageMessages } from "../render/html/messages.en.ts";
 import { saveText, toSafeFileName } from "./download-file.ts";
@@ -8,10 +7,7 @@ import { savePng } from "./save-png.ts";
 interface Props {
   readonly messages: PageMessages;
   readonly link: string;
-  /**
-   * The current simulation. The Share dialog lets the user save it as a scenario file or as a trace. Undefined if the
-   * scenario cannot be simulated in the browser.
-   */
+  /** Undefined if the scenario cannot be simulated in the browser. */
   readonly run: Run | undefined;
   /** The name of the built-in scenario, if it is shown without changes. */
   readonly builtin: string | undefined;

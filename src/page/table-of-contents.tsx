@@ -1,7 +1,6 @@
 import type { Scene } from "../render/animation.ts";
 import type { PageMessages } from "../render/html/messages.en.ts";
 
-/** One line in an animation's table of contents: a step's label and the index of the step's first scene. */
 export interface StepEntry {
   readonly label: string;
   readonly scene: number;
@@ -17,7 +16,6 @@ interface Props {
   readonly onOpen: (scene: number) => void;
 }
 
-/** The table of contents that is shown first if an animation has many steps. */
 export function Contents({ steps, messages, onOpen }: Props) {
   return (
     <main class="contents">

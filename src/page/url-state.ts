@@ -1,21 +1,15 @@
 /** The state of the page, which lives in the URL fragment: `#show=partition&changes=fail-5@2&scene=5&lang=zh-CN`. */
 
 export interface Address {
-  /** The name of the scenario that the HTML page shows, or the number of the lesson (starting at 1). */
+  /** The name of a scenario, or the number of a lesson, from 1. */
   readonly show?: string | undefined;
-  /**
-   * The user's edits to the scenario, encoded by `formatChanges`. For example, `fail-5@2` means that server 5 crashes
-   * after step 2.
-   */
+  /** See `formatChanges`. */
   readonly changes?: string | undefined;
-  /** The number of the animation scene on display, starting at 1. If absent, a lesson shows its introduction. */
+  /** From 1. If absent, a lesson shows its introduction. */
   readonly scene?: string | undefined;
-  /** "questions" if the HTML page shows the quiz at the end of a lesson. Otherwise, this field is absent. */
+  /** "questions" for the quiz at the end of a lesson. */
   readonly part?: string | undefined;
-  /**
-   * The server that the user has selected, such as "3" for S3. In some protocols, the user can also select the
-   * ZooKeeper service. The value is then the name that the page shows for it, such as "ZooKeeper".
-   */
+  /** The selected server, such as "3" for S3, or "ZooKeeper" for the service. */
   readonly server?: string | undefined;
   readonly lang?: string | undefined;
 }
@@ -33,12 +27,7 @@ export function formatAddress(address: Address): string {
   return `#${fields.flatMap((field) => (address[field] ? [`${field}=${encode(address[field])}`] : [])).join("&")}`;
 }
 
-/**
- * Chooses the page's language, in this order:
- * 1. the language in the URL (`urlLanguage`)
- * 2. the language that the page was generated in (`pageLanguage`), unless it is English
- * 3. the browser's preferred languages
- */
+/** The URL comes first, then the language that the page was generated in unless it is English, then the browser's. */
 export function chooseLanguage(
   urlLanguage: string | undefined,
   pageLanguage: string,

@@ -1,7 +1,3 @@
-/**
- * Builds the playground: a self-contained HTML page with the lessons and all ZooKeeper scenarios, simulated in the
- * browser.
- */
 import { type Language, languages } from "../../messages/languages.ts";
 import type { Block } from "../../render/document.ts";
 import { dropShortOnlyRows } from "../../render/election-table/columns.ts";
@@ -13,7 +9,10 @@ import { QuizFormatter } from "./format-quiz.ts";
 import type { QuizQuestion } from "./generate-quiz.ts";
 import { buildLesson, type Lesson, lessonIds, loadLessonMessages } from "./lessons.ts";
 
-/** Renders the playground page. It opens at lesson number `first`, or at the first scenario if `first` is undefined. */
+/**
+ * The playground is a page with the lessons and all ZooKeeper scenarios, simulated in the browser. It opens at lesson
+ * number `first`, or else at the first scenario.
+ */
 export async function renderPlayground(language: Language, first?: number): Promise<string> {
   const page = await loadPageRenderer();
   const scenarios = builtinScenarios().flatMap(({ name, title, protocol }) =>
@@ -41,7 +40,7 @@ function lessonsIn(language: Language): Promise<PageLesson[]> {
   function pageLesson({ lines, shows, questions }: Lesson, heading: string): PageLesson {
     return {
       heading,
-      // Remove "(*)" from the lesson text. The terminal marks a changed vote with `*`, but the web page uses colour.
+      // The terminal marks a changed vote with `*`, but the page uses colour.
       lines: lines.map((line) => line.replace(/ ?[(（]\*[)）]/, "")),
       shows,
       questions: questions.map((question) => pageQuestion(question, language)),

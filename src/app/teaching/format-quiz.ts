@@ -1,5 +1,3 @@
-/** Formats a quiz for interactive use, as a worksheet, or as JSON. */
-
 import type { Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../../render/document.ts";
@@ -9,10 +7,9 @@ import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { QuizQuestion } from "./generate-quiz.ts";
 import type { WhatIfQuestion } from "./what-if-quiz-question.ts";
 
-/** The user's answer to each question, or undefined for a skipped question. */
+/** Undefined for a skipped question. */
 export type GivenAnswers = readonly (string | undefined)[];
 
-/** A multiple-choice question about an election. */
 export interface QuestionDocument extends Omit<QuizQuestion, "electionTable" | "lines" | "election" | "text"> {
   /** The question number, starting at 1. */
   readonly number: number;
@@ -58,10 +55,7 @@ export class QuizFormatter {
     return renderQuestion(question, this.words.progress(number, of, number === 1 ? undefined : right));
   }
 
-  /**
-   * Renders the feedback on the user's answer. After a wrong answer in a random quiz, it also suggests an `explain`
-   * command.
-   */
+  /** After a wrong answer in a random quiz, also suggests an `explain` command. */
   feedback(question: QuizQuestion, key: string | undefined, isRandom: boolean): Block[] {
     const { election } = question;
     const explainCommand =
@@ -97,7 +91,6 @@ export class QuizFormatter {
   }
 }
 
-/** Converts questions to their JSON form, and grades them if answers are given. */
 export function toQuestionDocuments(questions: readonly QuizQuestion[], given?: GivenAnswers): QuestionDocument[] {
   return questions.map(({ electionTable, lines, election, text, choices, ...question }, at) => ({
     ...{ number: at + 1, ...question, question: text },

@@ -1,5 +1,3 @@
-/** Generates quiz questions from the trace of an election. */
-
 import { InputError } from "../../errors/input-error.ts";
 import type { Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
@@ -19,34 +17,25 @@ import { generateRandomElection } from "./random-quiz-scenario.ts";
 
 export type { RenderedQuestion };
 
-/**
- * A quiz question about an election. `election` holds the `zk-elect simulate` arguments that reproduce that election.
- */
+/** `election` holds the arguments of `simulate` that reproduce the election. */
 export interface QuizQuestion extends RenderedQuestion {
   readonly election: readonly string[] | undefined;
 }
 
 interface QuestionFilter {
   readonly kinds?: readonly Question["kind"][];
-  /** Restricts the quiz to questions that test this common mistake. */
+  /** Only questions that test this mistake. */
   readonly mistake?: Mistake | undefined;
-  /** Counts of the questions asked so far. They help the quiz to avoid repeating itself. */
+  /** What was asked so far, so that the quiz does not repeat itself. */
   readonly asked?: QuestionCounts;
 }
 
 export interface Quiz {
   readonly questions: readonly QuizQuestion[];
-  /** The final leader, or null if there is none. */
   readonly leader: number | null;
 }
 
-/**
- * Selects the most instructive questions about an election, in chronological order.
- *
- * @param source a cluster, or a trace of a simulation or of real logs
- * @param election the arguments that reproduce the election
- * @throws InputError for any protocol other than ZooKeeper's
- */
+/** Selects the most instructive questions about an election, in chronological order. */
 export async function createQuiz(
   source: Source,
   maxQuestions: number,
@@ -74,20 +63,17 @@ export async function createQuiz(
   };
 }
 
-/**
- * A random quiz asks at most this many questions about one election, then generates a new election. More would be
- * repetitive.
- */
+/** More questions about one random election would be repetitive. */
 const maxPerElection = 2;
 
-/** Yields an endless series of questions about random elections. The same seed gives the same series. */
+/** Endless. The same seed gives the same series. */
 export async function* generateRandomQuiz(
   seed: number,
   display: { readonly language: Language; readonly ascii: boolean },
 ): AsyncGenerator<QuizQuestion> {
   const asked: QuestionCounts = new Map();
   for (let number = 0; ; number++) {
-    // Use a large multiplier. With just `seed + number`, the quizzes for seeds 1 and 2 would be almost the same.
+    // With just `seed + number`, the quizzes for seeds 1 and 2 would be almost the same.
     const flags = generateRandomElection((seed + number * 0x9e3779b1) >>> 0);
     const quiz = await createQuiz(
       { kind: "cluster", cluster: normalize(applyFlags(undefined, flags)) },

@@ -1,5 +1,3 @@
-/** Builds the lessons of `zk-elect learn`. Each lesson's election table and questions come from a simulation. */
-
 import type { Language } from "../../messages/languages.ts";
 import type { Block } from "../../render/document.ts";
 import type { Style } from "../../render/style.ts";
@@ -30,22 +28,14 @@ export interface Lesson {
   readonly questions: readonly QuizQuestion[];
 }
 
-/** Returns the lessons' titles and text, without simulating anything. */
 export function loadLessonMessages(language: Language) {
   const texts = lessonMessagesOf(language);
   return {
     ...texts,
-    /** The heading of each lesson, such as `Lesson 3 of 15: …`. */
     headings: lessonIds.map((id, at) => texts.heading(at + 1, lessonIds.length, texts.lessons[id].title)),
   };
 }
 
-/**
- * Builds a lesson with its election table and questions.
- *
- * @param number the lesson number, starting at 1
- * @param format the format of the election table
- */
 export async function buildLesson(number: number, format: "table" | "markdown", style: Style): Promise<Lesson> {
   const id = lessonIds[number - 1];
   if (id === undefined) throw new RangeError(`no lesson ${number}`);
@@ -58,10 +48,7 @@ export async function buildLesson(number: number, format: "table" | "markdown", 
   return { number, id, title, lines, shows, electionTable, more, questions };
 }
 
-/**
- * Reorders a question's choices so that the correct one is at `letter`, such as "b". Does nothing if there is no such
- * letter.
- */
+/** Moves the right choice to `letter`, if there is such a letter. */
 function placeAnswer(question: QuizQuestion, letter: string | undefined): QuizQuestion {
   const { choices, answer } = question;
   const position = choices.findIndex(({ key }) => key === letter);
@@ -95,7 +82,6 @@ async function questionsFor(ask: LessonQuiz, { messages, ascii }: Style): Promis
     .questions;
 }
 
-/** Renders the election table of a built-in scenario, as `simulate` prints it. */
 async function renderElectionTable(name: string, format: "table" | "markdown", style: Style): Promise<string> {
   const cluster = builtin(name);
   if (!cluster) throw new Error(`no scenario ${name}`);
@@ -105,7 +91,6 @@ async function renderElectionTable(name: string, format: "table" | "markdown", s
   return tables.add(system.simulate(cluster, (event) => tables.add(event))) ?? "";
 }
 
-/** The list of all lessons. */
 export interface LessonsDocument {
   readonly type: "lessons";
   readonly version: 1;
@@ -116,7 +101,6 @@ export interface LessonsDocument {
   })[];
 }
 
-/** One lesson with its questions. */
 export interface LessonDocument extends Omit<Lesson, "electionTable" | "questions"> {
   readonly type: "lesson";
   readonly version: 1;

@@ -1,15 +1,10 @@
 import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { createSeededRandom } from "../../simulation/seeded-random.ts";
 
-/** The number of distinct zxids to choose from. It is small so that ties are common. */
+/** Small, so that ties are common. */
 const distinctZxids = 3;
 
-/**
- * Generates a random quiz scenario: either a leader crash, or a start-up in which one server may be late. The zxids
- * vary, and sometimes the epochs too. The same seed gives the same scenario.
- *
- * @param seed 0 to 2^32-1
- */
+/** Either a leader crash, or a start-up in which one server may be late. `seed` is 0 to 2^32-1. */
 export function generateRandomElection(seed: number): ScenarioFlags {
   const next = createSeededRandom(seed);
   const randomBelow = (limit: number) => Math.floor(next() * limit);
@@ -20,8 +15,7 @@ export function generateRandomElection(seed: number): ScenarioFlags {
       .sort((a, b) => a.at - b.at)
       .map(({ sid }) => sid);
   const hasEpochs = next() < 0.2;
-  // A vote takes more room on screen if the servers have different epochs. In that case, use at most four servers, so
-  // that all votes fit on one line.
+  // Votes with epochs are wider, so only four fit on a line.
   const count = hasEpochs ? pickOne([3, 4]) : pickOne([3, 4, 5, 5, 5]);
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const lowest = 5 + randomBelow(90);
@@ -29,8 +23,7 @@ export function generateRandomElection(seed: number): ScenarioFlags {
   const servers = String(count);
   if (!hasEpochs && next() < 0.6) {
     const leader = pickOne(sids);
-    // This quiz scenario starts with a leader that then crashes. A real leader has the newest data, so give this one
-    // the highest zxid.
+    // A real leader has the newest data.
     zxids[leader - 1] = lowest + distinctZxids - 1;
     const others = shuffled(sids.filter((sid) => sid !== leader));
     const failed = [leader, ...others.slice(0, randomBelow(count > 3 ? 2 : 1))].sort((a, b) => a - b);

@@ -12,18 +12,10 @@ import { mythMessagesOf, rulesMessagesOf } from "../../teaching/translations.ts"
 import { buildSourceTourData, renderSourceTour } from "../../zookeeper/source-tour/render.ts";
 import { sourceTourMessagesOf } from "../../zookeeper/source-tour/translations.ts";
 
-/**
- * What `zk-elect rules` prints: one term, the overview page, common misunderstandings, or a tour of ZooKeeper's source
- * code.
- */
 export type RulesSubject = { readonly term: string } | "page" | "myths" | "source";
 
 type RulesData = ReturnType<typeof buildRulesData>;
 
-/**
- * The output of `zk-elect rules`. Which fields are present depends on whether a term, `--myths` or `--source` was
- * given.
- */
 export interface RulesDocument extends Partial<RulesData> {
   readonly type: "rules";
   readonly version: 1;
@@ -55,11 +47,6 @@ interface RulesOutput {
   readonly data: Omit<RulesDocument, "type" | "version" | "language">;
 }
 
-/**
- * Renders the output of `zk-elect rules` in the given format.
- *
- * @throws InputError for an unknown term
- */
 export function formatRules(
   subject: RulesSubject,
   format: "text" | "markdown" | "json" | "document",
@@ -84,10 +71,7 @@ function buildRulesOutput(subject: RulesSubject, language: Language): RulesOutpu
   return subject === "myths" ? allMyths(language) : lookUpPage(subject.term, language);
 }
 
-/**
- * Builds the output of `zk-elect rules --myths`, a list of common misunderstandings. The few that plain `zk-elect
- * rules` also prints come first.
- */
+/** The few that plain `rules` also prints come first. */
 function allMyths(language: Language): RulesOutput {
   const [rules, texts] = [rulesMessagesOf(language), mythMessagesOf(language)];
   const common = buildRulesData(rules).misunderstandings;

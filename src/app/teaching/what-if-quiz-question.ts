@@ -3,44 +3,29 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
 import { explain } from "../explain.ts";
 
-/** A free-text quiz question: which change to the scenario makes server `sid` the leader? */
+/** Which change to the scenario makes server `sid` the leader? */
 export interface WhatIfQuestion {
   readonly sid: number;
-  /**
-   * The sid used in the question's sample answer. It differs from `sid`, so that the sample does not reveal the
-   * solution.
-   */
+  /** For the sample answer. It differs from `sid`, so that the sample does not reveal the solution. */
   readonly exampleSid: number;
-  /** The smallest change that makes `sid` the leader, in the syntax of `explain --what-if`. */
+  /** In the syntax of `explain --what-if`. */
   readonly smallestChange: string;
 }
 
 export interface WhatIfAttempt {
   readonly isRight: boolean;
   readonly leader: number | null;
-  /**
-   * The quiz asks the user for one change to the scenario that makes a given server win. This is the number of changes
-   * that the user typed.
-   */
+  /** The number of changes that the user typed. */
   readonly changes: number;
 }
 
 type Tools = Pick<ExplainTools, "style">;
 
-/**
- * The quiz looks for a server that lost the election but would win after one change to the scenario. It tries at most
- * this many servers, because each try needs about ten simulations.
- */
+/** Each try needs about ten simulations. */
 const maxRivals = 3;
 const maxServers = 50;
 
-/**
- * Creates the question "which change makes this server win?" for a server that lost. Tries only a few servers, highest
- * sid first.
- *
- * Returns undefined if none of them can win after a single change, or if the ensemble has more than `maxServers`
- * servers.
- */
+/** Tries a few servers that lost, highest sid first. Returns undefined if none wins after a single change. */
 export async function createWhatIfQuestion(
   cluster: Cluster,
   leader: number | null,
@@ -61,12 +46,7 @@ export async function createWhatIfQuestion(
   return undefined;
 }
 
-/**
- * Checks the user's answer to the quiz question "which change makes this server win?". It simulates the cluster with
- * that change.
- *
- * @throws InputError if the answer is not a valid change for this cluster
- */
+/** @throws InputError if the answer is not a valid change for this cluster */
 export async function tryChange(
   cluster: Cluster,
   { sid }: WhatIfQuestion,

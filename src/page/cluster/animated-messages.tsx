@@ -1,7 +1,4 @@
-/**
- * Draws the messages of a scene. Each message has a line from its sender (the "trail"), and a label that moves along
- * that line.
- */
+/** A message has a line from its sender (the "trail"), and a label that moves along that line. */
 import { useMemo } from "preact/hooks";
 import type { Fate, Scene } from "../../render/animation.ts";
 import type { PageMessages } from "../../render/html/messages.en.ts";
@@ -20,16 +17,13 @@ import {
 
 interface MessageStyle {
   readonly colour: Colour;
-  /** The text colour on an animated message's filled label. If absent, the label has only an outline. */
+  /** The text colour on a filled label. If absent, the label has only an outline. */
   readonly onColour?: Colour;
-  /** The symbol at the end of a message's line. If absent, the line ends at the message's label. */
+  /** If absent, the line ends at the label. */
   readonly end?: "arrow" | "bar" | "cross";
 }
 
-/**
- * How a message is drawn, depending on what happens to it (adopted, lost and so on). Both colour and shape vary, to
- * help colour-blind users.
- */
+/** Both colour and shape vary, to help colour-blind users. */
 const messageStyles: Readonly<Record<Fate, MessageStyle>> = {
   sent: { colour: "text" },
   adopted: { colour: "changed", onColour: "onChanged", end: "arrow" },
@@ -124,15 +118,10 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
   );
 }
 
-/**
- * Renders the legend for the arrows between servers in the animation. Each line style shows what happened to a message,
- * for example that it was lost.
- */
 export function FlightLegend({ scene, messages }: { readonly scene: Scene; readonly messages: PageMessages }) {
   const { flights = [] } = scene;
   const fates = [...new Set(flights.map(({ fate }) => fate))];
-  // If space is tight, a message without a `short` label is drawn as a plain dot. Show its text in the legend, so that
-  // the user can still tell what was sent.
+  // A message without a `short` label may be drawn as a dot, so the legend shows its text.
   const kind = flights.find(({ short }) => short === undefined)?.text;
   return (
     <p class="legend quiet">
@@ -157,7 +146,7 @@ export function arrowheadPath(start: Point, tip: Point, size = 13): string {
   return `M${pointNearEnd(start, tip, 0, 0)}L${pointNearEnd(start, tip, size, size / 2)}L${pointNearEnd(start, tip, size, -size / 2)}Z`;
 }
 
-/** Returns the SVG coordinates ("x y") of a point near a line's end: `back` px before it, `aside` px to the side. */
+/** Returns "x y" for the point `back` px before a line's end and `aside` px to the side. */
 function pointNearEnd(start: Point, end: Point, back: number, aside: number): string {
   const length = distance(start, end) || 1;
   const [dx, dy] = [(end.x - start.x) / length, (end.y - start.y) / length];

@@ -1,7 +1,4 @@
-/**
- * Draws the cluster as SVG: servers, links, network partitions and votes. Only CSS adds the movement, so the picture
- * also works as a still image.
- */
+/** Only CSS adds the movement, so the picture also works as a still image. */
 import { useMemo } from "preact/hooks";
 import { type Animation, maxLinkedServers, type Scene } from "../../render/animation.ts";
 import { isLinked } from "../../render/election-table/network-faults.ts";
@@ -17,13 +14,10 @@ import { useSize } from "./use-element-size.ts";
 interface Props {
   readonly animation: Animation;
   readonly scene: Scene;
-  /**
-   * The scene from which the servers' states and votes are drawn. While votes are moving across the screen, this can be
-   * the previous scene. At all other times, it equals `scene`.
-   */
+  /** Gives the servers' states. While votes are moving, this can be the previous scene. */
   readonly shown: Scene;
   readonly messages: PageMessages;
-  /** The servers that are selected in the cluster drawing. Each is given as its column index in the election table. */
+  /** The selected columns. */
   readonly marked: readonly number[];
   readonly canPick: (column: number) => boolean;
   readonly onPick: (column: number) => void;
@@ -66,7 +60,6 @@ export function ClusterView({ animation, scene, shown, messages, marked, canPick
   );
 }
 
-/** Shades each side of a network partition, and draws a zigzag between adjacent sides. */
 function Sides({ layout: { sides } }: { readonly layout: ClusterLayout }) {
   return (
     <g>
@@ -85,7 +78,6 @@ function Sides({ layout: { sides } }: { readonly layout: ClusterLayout }) {
   );
 }
 
-/** Draws the network links: thin if working, blue from a follower to its leader, and crossed out if cut. */
 function Links({ scene, layout }: { readonly scene: Scene; readonly layout: ClusterLayout }) {
   const { cells, network, follows = [] } = scene;
   const isRunning = (column: number) => cells[column]?.shape !== "down" && cells[column]?.shape !== "off";
@@ -114,10 +106,6 @@ function Links({ scene, layout }: { readonly scene: Scene; readonly layout: Clus
   );
 }
 
-/**
- * Draws a cut network link as a dashed line with a cross. If only one direction is cut, an arrowhead shows that
- * direction.
- */
 function Cut({ cut, layout }: { readonly cut: CutLink; readonly layout: ClusterLayout }) {
   const [start, end] = lineBetween(layout, cut.from, cut.to);
   const { x, y } = along(start, end, 0.5);

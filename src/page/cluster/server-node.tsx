@@ -10,22 +10,17 @@ interface Props {
   readonly cell: ElectionTableCell;
   readonly column: number;
   readonly layout: ClusterLayout;
-  /** The label that shows the server's last zxid, on the bottom edge of its circle. */
   readonly log: string | undefined;
-  /**
-   * True during the short wait at the end of an election. A quorum already agrees with this server's vote, but a better
-   * vote could still arrive.
-   */
+  /** A quorum agrees with this server's vote, but a better vote could still arrive. */
   readonly isWaiting: boolean;
   readonly isMarked: boolean;
-  /** Called when the user clicks the server. Undefined if the server cannot be clicked now. */
+  /** Undefined if the server cannot be clicked now. */
   readonly onPick: (() => void) | undefined;
 }
 
-/** The minimum radius in px at which a server's circle shows its name, its state and its zxid (`log`). */
+/** In px, for each text in a server's circle. */
 const minRadius = { name: 12, state: 20, log: 31 };
 
-/** One server of the cluster drawing: a circle with its name and its state or vote. It is also a button. */
 export function ServerNode({ name, cell, column, layout, log, isWaiting, isMarked, onPick }: Props) {
   const { radius, centres } = layout;
   const { fill, stroke, text: colour, width, dashes } = circleStyleOf(cell);
@@ -109,7 +104,7 @@ function ZxidLabel({ text, radius }: { readonly text: string; readonly radius: n
   );
 }
 
-/** Replaces spaces with no-break spaces, so that `fitText` keeps the text on one line. */
+/** With no-break spaces, `fitText` keeps the text on one line. */
 function onOneLine(text: string): string {
   return text.replaceAll(" ", "\u00a0");
 }
@@ -122,9 +117,6 @@ interface CircleStyle {
   readonly dashes?: string;
 }
 
-/**
- * Returns the colours and outline of a server's circle. They are similar to those of its cell in the election table.
- */
 function circleStyleOf(cell: ElectionTableCell): CircleStyle {
   switch (shapeOf(cell)) {
     case "leads":

@@ -1,4 +1,4 @@
-/** Places the servers of the cluster drawing, and the labels of the messages between them. Sizes are in px. */
+/** Sizes are in px. */
 import { type Flight, maxLinkedServers } from "../../render/animation.ts";
 import type { CutLink } from "../../render/election-table/table.ts";
 import { emWidth } from "../../render/picture/svg.ts";
@@ -8,38 +8,33 @@ export interface Point {
   readonly y: number;
 }
 
-/** A rectangle. `x` and `y` are its centre. */
+/** `x` and `y` are the centre. */
 export interface Box extends Point {
   readonly width: number;
   readonly height: number;
 }
 
 export interface ClusterLayout {
-  /** The centre of each server, in the order of the election table's columns. */
   readonly centres: readonly Point[];
   readonly radius: number;
   readonly width: number;
-  /** The area of each side of a network partition, from left to right. Empty if there is no partition. */
+  /** From left to right. Empty if there is no partition. */
   readonly sides: readonly Box[];
 }
 
 const maxRadius = 48;
-/** The margin around the servers. It leaves room for a server's selection ring and zxid label. */
+/** Room for a server's selection ring and zxid label. */
 const padding = 13;
-/** The space between two sides of a network partition. */
 const sideGap = 22;
 
-/**
- * Computes the positions and size of the servers in the drawing. The servers form a ring, or a grid in a large cluster.
- * Each side of a network partition gets its own ring or grid.
- */
+/** The servers form a ring, or a grid in a large cluster. Each side of a partition gets its own. */
 export function layOutCluster(
   count: number,
   sides: readonly (readonly number[])[],
   size: Pick<Box, "width" | "height">,
 ): ClusterLayout {
   const groups = sides.length > 0 ? sides : [Array.from({ length: count }, (_, column) => column)];
-  // Divide the width among the sides of the partition. A side with three or more servers needs more width.
+  // A side with three or more servers needs more width.
   const weights = groups.map(({ length }) => (length <= 2 ? 1 : Math.sqrt(length)));
   const unit = Math.max(0, size.width - sideGap * (groups.length - 1)) / weights.reduce((sum, weight) => sum + weight);
   let left = 0;
@@ -52,7 +47,7 @@ export function layOutCluster(
     const rings = areas.map((area, at) =>
       placeServers(groups[at]?.length ?? 0, area, radius, count > maxLinkedServers),
     );
-    // The minimum distance between neighbouring servers in the drawing, as a multiple of their radius.
+    // Between neighbours, as a multiple of the radius.
     const spacing = count > maxLinkedServers ? 2.3 : radius > 36 ? 3.4 : 2.8;
     const fitsWidth = areas.every(({ width }) => width >= 2 * radius + 8);
     if (radius > 4 && !(fitsWidth && rings.every((ring) => hasRoom(ring, spacing * radius)))) continue;
@@ -64,7 +59,6 @@ export function layOutCluster(
   }
 }
 
-/** Returns whether all neighbouring points in a ring or a grid are at least `minDistance` apart. */
 function hasRoom(points: readonly Point[], minDistance: number): boolean {
   const below = points.find(({ x, y }) => x === points[0]?.x && y !== points[0].y);
   const pairs = points.map((point, at) => [point, points[(at + 1) % points.length]] as const);
@@ -74,8 +68,7 @@ function hasRoom(points: readonly Point[], minDistance: number): boolean {
 }
 
 function placeServers(count: number, area: Box, radius: number, isGrid: boolean): Point[] {
-  // A network partition divides the drawing into several areas. In a tall area, three servers form a triangle that
-  // points sideways. It points left in the leftmost area, and right in the others.
+  // In a tall area, three servers form a triangle that points left in the leftmost area, and right in the others.
   const isLeftmost = area.x <= area.width / 2;
   const turn = count === 3 && area.height > area.width ? (isLeftmost ? -Math.PI / 2 : -Math.PI / 6) : 0;
   const width = Math.max(0, area.width - 2 * (radius + padding));
@@ -87,8 +80,7 @@ function placeServers(count: number, area: Box, radius: number, isGrid: boolean)
     const angle = (2 * Math.PI * at) / count + turn;
     return { x: Math.sin(angle), y: -Math.cos(angle) };
   });
-  // Scale the server positions to fill `area`. A circle of servers may become an oval, but at most 1.45 times as wide
-  // as the available height.
+  // A ring may become an oval, but at most 1.45 times as wide as the available height.
   const xs = spread(
     shape.map(({ x }) => x),
     area.x,
@@ -102,7 +94,6 @@ function placeServers(count: number, area: Box, radius: number, isGrid: boolean)
   return xs.map((x, at) => ({ x, y: ys[at] ?? 0 }));
 }
 
-/** Scales and shifts values to fill a range of size `length` that is centred on `middle`. */
 function spread(values: readonly number[], middle: number, length: number): number[] {
   const [min, max] = [Math.min(...values), Math.max(...values)];
   return values.map((value) => Math.round(middle + (max === min ? 0 : ((value - min) / (max - min) - 0.5) * length)));
@@ -112,15 +103,11 @@ export function distance(a: Point, b: Point): number {
   return Math.hypot(b.x - a.x, b.y - a.y);
 }
 
-/** Returns the point at a fraction of the way from `a` to `b`. */
 export function along(a: Point, b: Point, fraction: number): Point {
   return { x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction };
 }
 
-/**
- * Returns the line between the circles of two servers. `offset` moves the line sideways, to the right as seen from
- * server `from`.
- */
+/** `offset` moves the line to the right, as seen from server `from`. */
 export function lineBetween({ centres, radius }: ClusterLayout, from: number, to: number, offset = 0): [Point, Point] {
   const [a = { x: 0, y: 0 }, b = a] = [centres[from], centres[to]];
   const length = distance(a, b) || 1;
@@ -132,32 +119,25 @@ export function lineBetween({ centres, radius }: ClusterLayout, from: number, to
   return [shift(along(a, b, rim)), shift(along(a, b, 1 - rim))];
 }
 
-/** A message in the cluster drawing, with its path and the final position of its label. */
 export interface PlacedFlight {
   readonly flight: Flight;
   readonly start: Point;
-  /** The end of the message's path: the edge of the receiver's circle, or the point at which a lost message stops. */
+  /** The edge of the receiver's circle, or the point at which a lost message stops. */
   readonly end: Point;
   readonly box: Box;
-  /**
-   * The text that is drawn on a message's arrow. It is "" if every position would overlap a server or another label.
-   * The message is then drawn as a dot.
-   */
+  /** "" if the label fits nowhere. The message is then drawn as a dot. */
   readonly text: string;
 }
 
 export const flightFontSize = 14;
 
-/** The positions to try for a message's label, as fractions of the way from sender to receiver. */
+/** As fractions of the way from sender to receiver. */
 const labelPositions = {
   sent: [0.25, 0.18, 0.33, 0.12, 0.42, 0.5, 0.6, 0.7],
   arrived: [0.66, 0.58, 0.5, 0.74, 0.42, 0.34, 0.26, 0.18],
 };
 
-/**
- * The animation switches to a compact style if it shows more than this many messages at once. That style uses thinner
- * arrows. If any label is too long, it shortens all labels.
- */
+/** With more messages at once, arrows are thinner, and one label that is too long shortens all labels. */
 export const maxUncrowdedFlights = 12;
 
 /**
@@ -178,7 +158,7 @@ export function placeFlights(
   });
   // Place the labels of lost messages last, so that the other messages get the best positions.
   paths.sort((a, b) => Number(a.flight.fate === "lost") - Number(b.flight.fate === "lost"));
-  // Collect the symbols that labels must not cover: partition lines, cut links, and the crosses of lost messages.
+  // Labels must not cover partition lines, cut links, or the crosses of lost messages.
   const marks = [
     ...layout.sides.slice(1).map((side) => ({ ...side, x: side.x - (side.width + sideGap) / 2, width: sideGap / 2 })),
     ...cuts.map(({ from, to }) => ({ ...along(...lineBetween(layout, from, to), 0.5), width: 24, height: 24 })),
@@ -211,7 +191,7 @@ function labelBox(text: string, { x, y }: Point): Box {
   return { x, y, height, width: Math.max(height, emWidth(text, true) * flightFontSize + (text.length > 1 ? 12 : 0)) };
 }
 
-/** Returns the point in the drawing at which a lost message stops: the edge of a network partition, or halfway. */
+/** A lost message stops at the edge of a partition, or halfway. */
 function findLossPoint(start: Point, end: Point, { sides }: ClusterLayout): Point {
   const own = sides.find(({ x, width }) => Math.abs(start.x - x) <= width / 2);
   if (!own || Math.abs(end.x - own.x) <= own.width / 2) return along(start, end, 0.5);
@@ -228,7 +208,6 @@ function isFree(box: Box, taken: readonly Box[], { centres, radius, width }: Clu
   return Math.abs(box.x - width / 2) <= (width - box.width) / 2 && !taken.some(overlaps) && !centres.some(coversServer);
 }
 
-/** Returns the space available for a server's zxid label, on the bottom edge of its circle. */
 export function zxidLabelBox({ x, y }: Point, radius: number): Box {
   return { x, y: y + radius - 1, width: radius * 1.7, height: 17 };
 }

@@ -5,10 +5,7 @@ interface Size {
   readonly height: number;
 }
 
-/**
- * Measures an element. Returns a ref to attach to the element, and its size. The unit is 1/16 rem (normally 1 px), so
- * that drawings grow with the font size.
- */
+/** The unit is 1/16 rem (normally 1 px), so that drawings grow with the font size. */
 export function useSize() {
   const ref = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<Size | undefined>(undefined);

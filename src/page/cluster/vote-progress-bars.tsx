@@ -7,10 +7,6 @@ interface Props {
   readonly messages: PageMessages;
 }
 
-/**
- * The progress bars above the cluster. They show each candidate's votes compared with the quorum, and a countdown while
- * a server waits for a better vote.
- */
 export function VoteMeter({ tallies, scene: { wait }, messages }: Props) {
   return (
     <div class="meters">

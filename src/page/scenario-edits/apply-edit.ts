@@ -1,5 +1,3 @@
-/** Applies a user's change to a scenario. The simulation up to the time of the change stays the same. */
-
 import { pathToLocation } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Action, Cluster, Step } from "../../scenario/model/cluster.ts";
@@ -10,7 +8,7 @@ import { serializeCluster } from "../../scenario/normalize/to-json.ts";
 import { epochOf, makeZxid, parseZxid } from "../../zxid.ts";
 import type { Change, ChangedZxid, InsertedStep } from "./edit-types.ts";
 
-/** Validates a ZooKeeper scenario. Returns undefined if it is invalid. */
+/** Returns undefined if the scenario is invalid. */
 export function toCluster(description: unknown): Cluster | undefined {
   try {
     return normalize({ data: description, faults: [], place: pathToLocation }, {});
@@ -21,8 +19,8 @@ export function toCluster(description: unknown): Cluster | undefined {
 }
 
 /**
- * Returns the cluster with a user's change applied, or undefined if the change is impossible. The scenario's `title`,
- * `source` and `expect` are dropped, because the change may make them wrong.
+ * Returns undefined if the change is impossible. The simulation up to its time stays the same. `title`, `source` and
+ * `expect` are dropped, because the change may make them wrong.
  */
 export function applyChange(original: Cluster, change: Change): Cluster | undefined {
   const { title: _title, source: _source, expect: _expect, ...cluster } = original;
@@ -30,7 +28,7 @@ export function applyChange(original: Cluster, change: Change): Cluster | undefi
   return changed && toCluster(serializeCluster(changed));
 }
 
-/** Returns the cluster with a new zxid for one server. A plain number such as `9` changes only the zxid's counter. */
+/** A plain number such as `9` changes only the zxid's counter. */
 function withZxid(cluster: Cluster, { sid, zxid: text }: ChangedZxid): Cluster | undefined {
   const server = cluster.servers.find((one) => one.sid === sid);
   const isNumber = /^\d+$/.test(text);
@@ -43,12 +41,7 @@ function withZxid(cluster: Cluster, { sid, zxid: text }: ChangedZxid): Cluster |
   return { ...cluster, servers: cluster.servers.map((one) => (one === server ? changed : one)) };
 }
 
-/**
- * Inserts a step that the user chose, such as a crash, into the scenario at the time `change.at`.
- *
- * If that time is in the middle of an existing step, the existing step ends early. Later steps are kept if they are
- * still possible.
- */
+/** A step that is running at the time `change.at` ends early. Later steps are kept if they are still possible. */
 function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
   const { steps: count, ms } = change.at;
   const action = actionOf(change);
@@ -64,8 +57,7 @@ function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
   if (!isPossible) return undefined;
   for (const step of cluster.steps.slice(count)) {
     const skipped = new Set<unknown>();
-    // The user's edit can make a later step impossible for some servers. For example, a server that has already crashed
-    // cannot crash again. Find those servers, so that they can be removed from the step.
+    // Drop the servers for which this step has become impossible, such as one that has already crashed.
     checkStepPreconditions(conditions, [step], {}, ({ path }) => skipped.add(path.at(-1)));
     const later =
       "sids" in step.action
@@ -93,7 +85,6 @@ function actionOf({ kind, sids }: InsertedStep): Action | undefined {
   };
 }
 
-/** Shortens a scenario step so that it lasts `ms` milliseconds. Returns a new object. */
 function endAfter({ action }: Step, ms: number): Step {
   return { action: action.kind === "wait" ? { ...action, ms: Math.min(action.ms, ms) } : action, forMs: ms };
 }

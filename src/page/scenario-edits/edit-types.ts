@@ -1,24 +1,16 @@
-/** Defines the changes that a user can make to a scenario on the page, and how they are written in the URL. */
 import type { Moment, Scene } from "../../render/animation.ts";
 import type { Presence } from "../../trace/trackers/server-status.ts";
 
 const serverActions = ["start", "fail", "restart", "pause", "resume"] as const;
 export type ServerAction = (typeof serverActions)[number];
 
-/**
- * A scenario step that the user inserts. `sids` depends on the kind:
- * - `cut`: both ends of the link
- * - `split`: the servers on one side of the partition
- * - `heal`: empty
- * - otherwise: the affected server
- */
+/** `sids` holds both ends of a `cut`, one side of a `split`, nothing for `heal`, and otherwise the affected server. */
 export interface InsertedStep {
   readonly kind: ServerAction | "cut" | "split" | "heal";
   readonly sids: readonly number[];
   readonly at: Moment;
 }
 
-/** A change to a server's initial zxid. `zxid` is the text that the user typed. */
 export interface ChangedZxid {
   readonly kind: "zxid";
   readonly sid: number;
@@ -27,10 +19,7 @@ export interface ChangedZxid {
 
 export type Change = InsertedStep | ChangedZxid;
 
-/**
- * What the user can do to a server in each state. `stopped` means that the server cannot start with the data on its
- * disk.
- */
+/** `stopped` means that the server cannot start with the data on its disk. */
 export const actionsFor: Readonly<Record<Presence, readonly ServerAction[]>> = {
   off: ["start"],
   up: ["fail", "pause"],
@@ -39,12 +28,7 @@ export const actionsFor: Readonly<Record<Presence, readonly ServerAction[]>> = {
   stopped: [],
 };
 
-/**
- * Adds an edit, such as a crash, to the list of the user's scenario edits.
- *
- * If the user goes back in time and inserts a step there, any steps inserted after that point are removed. They may no
- * longer make sense.
- */
+/** Inserting a step removes those that were inserted at or after its step, because they may no longer make sense. */
 export function addChange(changes: readonly Change[], added: Change): Change[] {
   const isKept = (old: Change) =>
     added.kind === "zxid"
@@ -53,17 +37,14 @@ export function addChange(changes: readonly Change[], added: Change): Change[] {
   return [...changes.filter(isKept), added];
 }
 
-/**
- * Finds where the animation should continue after the user edits the scenario, for example by crashing a server.
- * Returns the index of the first frame that shows the edit's effect.
- */
+/** The first scene that shows the change's effect. */
 export function findSceneAfter(scenes: readonly Scene[], change: Change): number {
   if (change.kind === "zxid") return 0;
   const index = scenes.findIndex(({ moment }) => moment !== undefined && moment.steps > change.at.steps);
   return index < 0 ? scenes.length - 1 : index;
 }
 
-/** Returns the index of the scene to show after undoing a change. `scenes` is the animation without that change. */
+/** The scene to show after undoing a change. `scenes` is the animation without that change. */
 export function findSceneBefore(scenes: readonly Scene[], change: Change): number {
   if (change.kind === "zxid") return 0;
   const { steps, ms = Number.POSITIVE_INFINITY } = change.at;
@@ -74,9 +55,9 @@ export function findSceneBefore(scenes: readonly Scene[], change: Change): numbe
 }
 
 /**
- * Formats the user's scenario edits as a comma-separated list for the URL. Examples:
+ * For the URL:
  * - `zxid-4-9`: server 4 starts with zxid 9.
- * - `fail-5@1`: server 5 crashes when step 1 of the scenario has finished.
+ * - `fail-5@1`: server 5 crashes when step 1 has finished.
  * - `cut-1-2@2-30ms`: the link between servers 1 and 2 is cut 30 ms after step 2 begins.
  */
 export function formatChanges(changes: readonly Change[]): string {
@@ -88,7 +69,7 @@ export function formatChanges(changes: readonly Change[]): string {
   return changes.map(format).join(",");
 }
 
-/** Parses the result of `formatChanges`. A malformed change gives `undefined`. */
+/** A malformed change gives `undefined`. */
 export function parseChanges(text: string): (Change | undefined)[] {
   return text === "" ? [] : text.split(",").map(parseChange);
 }

@@ -1,15 +1,10 @@
-/**
- * Writes a cluster as a YAML scenario file. This code is embedded in the generated HTML page, so it avoids a YAML
- * library to keep that file small. Nested values are written inline, as in `{ sid: 1 }`.
- */
-
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { serializeCluster } from "../../scenario/normalize/to-json.ts";
 import { toFlowStyle } from "../../text/yaml-flow-style.ts";
 import { readZxid, shortZxid } from "../../zxid.ts";
 import { toCluster } from "./apply-edit.ts";
 
-/** Returns YAML that `simulate` reads as the same cluster. The most common defaults are omitted. */
+/** Omits the most common defaults. It uses no YAML library, to keep the page small. */
 export function clusterToYaml(cluster: Cluster): string {
   const { servers, leader, until, steps, ...others } = serializeCluster(cluster);
   const withElectionEpochs = servers.map(({ role, ...server }) => {

@@ -1,4 +1,3 @@
-/** Applies the edits that the user made on the web page to a scenario, and simulates the result. */
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
@@ -15,14 +14,13 @@ interface Trace {
 
 export interface SimulatedRun {
   readonly cluster: Cluster;
-  /** The user's changes that were applied. Impossible changes are left out. */
   readonly changes: readonly Change[];
   trace(): Trace;
 }
 
 /**
- * Simulates a scenario with the user's changes. A change is skipped if it is impossible or makes the simulation exceed
- * a limit. Returns undefined if the scenario itself is invalid.
+ * Skips a change that is impossible or makes the simulation exceed a limit. Returns undefined if the scenario itself is
+ * invalid.
  */
 export function runScenario(description: unknown, requested: readonly Change[]): SimulatedRun | undefined {
   const original = toCluster(description);
@@ -33,8 +31,7 @@ export function runScenario(description: unknown, requested: readonly Change[]):
     cluster = changed ?? cluster;
     return changed !== undefined;
   });
-  // Without edits, the HTML page may already contain the finished animation. So delay the simulation until someone asks
-  // for the trace.
+  // Without edits, the page may already contain the animation, so simulate only when the trace is needed.
   if (changes.length === 0) return { cluster, changes, trace: () => recordTrace(original) };
   try {
     const trace = recordTrace(cluster);

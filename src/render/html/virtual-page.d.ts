@@ -1,8 +1,5 @@
 declare module "virtual:page" {
-  /**
-   * The bundled files of the HTML page: the animation script (`player`), the simulator (`engine`) and the CSS
-   * (`style`).
-   */
+  /** The bundled animation script. `engine` is the simulator, and `style` the CSS. */
   export const player: string;
   export const engine: string;
   export const style: string;

@@ -2,15 +2,13 @@ import type { LessonId } from "./lessons.ts";
 
 interface LessonText {
   readonly title: string;
-  /** The text of a lesson: exactly five lines, each at most 80 columns wide. */
+  /** Exactly five lines, each at most 80 columns wide. */
   readonly lines: readonly string[];
 }
 
-/** The lesson messages that each language must provide. */
 export interface LessonMessages {
   readonly title: string;
   readonly heading: (number: number, total: number, title: string) => string;
-  /** Joins the notes next to a lesson's title, such as "done, 2 of 3 right" and "you are here". */
   readonly notes: (texts: readonly string[]) => string;
   readonly done: (right: number, total: number) => string;
   readonly here: string;
@@ -23,7 +21,6 @@ export interface LessonMessages {
   readonly lessons: Readonly<Record<LessonId, LessonText>>;
 }
 
-/** The lessons, in English. */
 export const texts: LessonMessages = {
   title: "How ZooKeeper elects its leader, in fifteen short lessons",
   heading: (number, total, title) => `Lesson ${number} of ${total}: ${title}`,

@@ -1,17 +1,11 @@
-/**
- * Defines the election that each lesson shows and the questions that it asks. The text is in each language's
- * `lessons.ts`.
- */
 import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
 import type { Mistake, Question } from "../quiz/questions/question-types.ts";
 import type { MythId } from "../rules/myths.ts";
 
-/** Says what a lesson's quiz asks about: a simulated election, or a common false belief about ZooKeeper (`myth`). */
 export type LessonQuiz =
   | {
       readonly election: string | ScenarioFlags;
       readonly kinds: readonly Question["kind"][];
-      /** If set, the lesson asks only questions that test for this misconception. */
       readonly mistake?: Mistake;
     }
   | { readonly myth: MythId };
@@ -19,20 +13,18 @@ export type LessonQuiz =
 interface Lesson {
   /** The name of the built-in scenario that the lesson shows. */
   readonly shows: string;
-  /** The command that the lesson suggests for more detail. */
   readonly more: string;
   readonly asks: readonly LessonQuiz[];
-  /** The letter of the right answer to each question. Example: "cb" means c for the first and b for the second. */
+  /** The letter of the right answer to each question. */
   readonly answers: string;
 }
 
-/** A scenario in which leader S2 fails. Among the remaining servers, S3 has the newest write but not the highest id. */
 const leaderFails: ScenarioFlags = {
   ...{ servers: "5", zxid: "7,9,9,8,8", epoch: "1", leader: "2" },
   steps: [{ flag: "fail", text: "2" }],
 };
 
-/** The lessons, in teaching order. Do not rename one, because saved progress refers to it by its key. */
+/** In teaching order. Do not rename one, because saved progress refers to it by its key. */
 export const lessons = {
   majority: {
     shows: "no-quorum",

@@ -1,6 +1,5 @@
 import type { LessonMessages } from "./lessons.en.ts";
 
-/** The lessons, in simplified Chinese. */
 export const texts: LessonMessages = {
   title: "十五节短课：ZooKeeper 怎样选出 Leader",
   heading: (number, of, title) => `第 ${number}/${of} 课：${title}`,

@@ -9,7 +9,6 @@ import {
 } from "../../zookeeper/views/votes.en.ts";
 import type { DecisionTiming, LearnerDataOutcome, Mistake } from "./questions/question-types.ts";
 
-/** A vote that a server receives in a quiz question. */
 interface ReceivedVoteText {
   readonly from: number;
   readonly vote: VoteText;
@@ -19,7 +18,6 @@ interface ReceivedVoteText {
 const describeVoteChanges = (count: number) =>
   count === 0 ? "not changed its vote" : `changed its vote ${["once", "twice"][count - 1] ?? `${count} times`}`;
 
-/** Lists received votes, grouped by the election that they come from. */
 function listReceivedVotes(heard: readonly ReceivedVoteText[]): string {
   const groups = groupBy(heard, ({ election }) => String(election?.epoch));
   const texts = groups.map((group) => {
@@ -31,9 +29,8 @@ function listReceivedVotes(heard: readonly ReceivedVoteText[]): string {
   return texts.join(", and ");
 }
 
-/** The quiz messages, in English. */
 export const texts = {
-  /** Formats "Question 2 of 5". `total` is undefined if the quiz is endless or is printed as a worksheet. */
+  /** `total` is undefined if the quiz is endless or is printed as a worksheet. */
   progress: (number: number, total: number | undefined, right: number | undefined) =>
     `Question ${number}${total === undefined ? "" : ` of ${total}`}${right === undefined ? "" : `, ${right} right so far`}`,
 
@@ -48,10 +45,6 @@ export const texts = {
     const already = hasQuorum ? ` That vote has a majority, and S${sid} is waiting for a better one.` : "";
     return `S${sid} has the vote ${formatLabelledVote(holds)}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
   },
-  /**
-   * Builds the quiz question "Who leads in the end?". The text first names the current leader (`leads`) and the initial
-   * `votes`, unless the caller leaves them out.
-   */
   leader: (leads: number | undefined, votes: readonly VoteText[]) => {
     const now = leads === undefined ? "" : `S${leads} leads now. `;
     return `${now}${votes.length === 0 ? "" : `The votes are ${formatLabelledPairs(votes)}. `}Who leads in the end?`;
@@ -145,7 +138,6 @@ export const texts = {
     lastWrite: "the new leader keeps all writes that are in its own log, and no other writes",
   },
 
-  /** What the user is told after a wrong answer, for each kind of mistake. */
   mistakes: {
     "largest-sid": "You chose the higher id. The id decides only if the epochs and the last writes are equal.",
     "zxid-alone": "You compared only the last writes (zxids). If they are equal, the server with the higher id wins.",
@@ -181,11 +173,7 @@ export const texts = {
     "only-committed-stay": "The new leader cannot tell which writes were confirmed. It simply keeps its whole log.",
   } satisfies Record<Mistake, string>,
 
-  /**
-   * A quiz question that asks the user for one change to the scenario that makes server `sid` the leader.
-   *
-   * @param other another server, used in the example answers
-   */
+  /** `other` is the server that the example answers use. */
   open: (sid: number, other: number) =>
     `Your turn: which single change makes S${sid} the leader? Type a server's number and the change: ${other}.zxid=5 gives S${other} the zxid 5. You can use ${other}.epoch=2, ${other}.up and ${other}.down in the same way. Or type a start order: start=1+2,3 starts S1 and S2 together, then S3.`,
   openPrompt: "Your answer? (Enter: show an answer, q: stop) ",
@@ -196,5 +184,4 @@ export const texts = {
   openSmallest: (sid: number, change: string) => `One answer that makes S${sid} the leader is "${change}".`,
 };
 
-/** The quiz messages that each language must provide. */
 export type QuizMessages = typeof texts;

@@ -3,15 +3,10 @@ import { allMyths, type MythId } from "../rules/myths.ts";
 import { mythMessagesOf } from "../translations.ts";
 import type { RenderedQuestion } from "./question-text.ts";
 
-/**
- * Splits a text after its first sentence. A quiz question shows only that sentence as its correct answer. A longer
- * answer would be easy to guess from its length.
- */
+/** Only the first sentence of the truth is a choice, because a longer answer would be easy to guess from its length. */
 const firstSentence = /^(.+?(?:\.(?= )|。))\s*(.+)$/;
 
-/**
- * Builds a quiz question from a misconception. Choice "a" is the true statement, and choice "b" is the misconception.
- */
+/** Choice "a" is the truth, and "b" the misconception. */
 export function buildMythQuestion(id: MythId, language: Language): RenderedQuestion {
   const { which, myths } = mythMessagesOf(language);
   const { claim, truth } = myths[id];

@@ -16,10 +16,10 @@ import { createHeaderJoiner, selectStep } from "../../zookeeper/views/election-t
 import { buildElectionTable } from "../../zookeeper/views/election-table/render-rows.ts";
 import type { Question } from "./questions/question-types.ts";
 
-/** If a quiz question's election table has more rows than this, only its last scenario step is shown. */
+/** Of a longer table, only the last scenario step is shown. */
 const maxRows = 8;
 
-/** Chooses one format for votes and zxids (with or without epochs) for all quiz questions about an election. */
+/** One notation for all questions about an election. */
 export function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[]): ElectionTableNotation {
   const { split, withEpoch } = chooseElectionTableNotation(
     view,
@@ -39,10 +39,7 @@ interface ElectionTableContext {
   readonly notation: ElectionTableNotation;
 }
 
-/**
- * Renders the election table for a quiz question, with a legend. Events from `index` on are omitted, because they would
- * reveal the answer.
- */
+/** Events from `index` on would reveal the answer. */
 export function renderElectionTableBefore(view: ZooKeeperView, index: number, context: ElectionTableContext): Block[] {
   const { header, events } = view.trace;
   const chapters = buildChapters(new TraceView({ header, events: events.slice(0, index), result: undefined }));
@@ -66,10 +63,7 @@ export function renderElectionTableBefore(view: ZooKeeperView, index: number, co
   return legend === "" ? [electionTable] : [{ kind: "line", text: legend }, electionTable];
 }
 
-/**
- * Returns the first vote in a quiz's election table, to use as the example in the table's legend. The usual example is
- * the winning vote, which would reveal the answer.
- */
+/** The example in the legend is usually the winning vote, which would reveal the answer. */
 function firstVoteIn(frames: readonly Frame[]): Vote | undefined {
   for (const { cellStates } of frames) {
     for (const cellState of cellStates.values()) if (cellState.kind === "vote") return cellState.vote;

@@ -1,4 +1,3 @@
-/** Renders quiz questions in the user's language. */
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
 import type { Block } from "../../render/document.ts";
 import type { Symbols } from "../../render/style.ts";
@@ -35,7 +34,6 @@ export interface RenderedQuestion {
   /** The letter of the right choice. */
   readonly answer: string;
   readonly because?: string;
-  /** The numbers of the trace lines that prove the quiz question's answer. */
   readonly lines: readonly number[];
 }
 
@@ -46,10 +44,7 @@ interface Words {
 }
 
 const keys = ["a", "b", "c", "d"];
-/**
- * The maximum number of server columns that fit in a quiz's election table when votes include an epoch, as in `(2, 8,
- * e1)`.
- */
+/** More votes such as `(2, 8, e1)` do not fit in the table. */
 const maxServersWithEpochs = 4;
 
 export function renderQuestionTexts(
@@ -87,7 +82,7 @@ export function renderQuestionTexts(
   });
 }
 
-/** Rotates a quiz question's choices. In sorted order, the right answer would usually be in the middle. */
+/** In sorted order, the right answer would usually be in the middle. */
 function rotateChoices<Q extends Question>(question: Q): Q {
   const { choices, before } = question;
   const first = before % choices.length;
@@ -98,10 +93,7 @@ interface Texts {
   readonly text: string;
   readonly choices: readonly string[];
   readonly because: string;
-  /**
-   * One explanation per quiz choice, which says why the vote in that choice loses to the right answer. Example: "S2
-   * (zxid 8) beats S4 (zxid 7) because zxid 8 > 7". An entry is undefined if there is no simple reason.
-   */
+  /** For each choice, why its vote loses to the right one. Undefined if there is no simple reason. */
   readonly against?: readonly (string | undefined)[];
 }
 
@@ -114,8 +106,7 @@ function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTabl
       return voteTexts(question, notation, words);
     case "leader": {
       const { leads, votes, choices } = question;
-      // With many servers, votes that include an epoch do not fit in the table. The quiz then lists them in the
-      // sentence that asks who wins.
+      // If the votes do not fit in the table, the question lists them.
       const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > maxServersWithEpochs;
       const rendered = isWide ? votes.map((vote) => toElectionTableVoteText(vote, notation)) : [];
       return {
@@ -204,7 +195,6 @@ function distinct(votes: readonly Vote[]): Vote[] {
   return votes.filter((vote, at) => votes.findIndex((other) => sameVote(other, vote)) === at);
 }
 
-/** Formats why one vote beats another, such as `zxid 8 > 7`. */
 function formatComparison(better: Vote, worse: Vote, notation: ElectionTableNotation): string {
   const field = firstDifference(better, worse);
   if (field === "peerEpoch") return `epoch ${better.peerEpoch} > ${worse.peerEpoch}`;

@@ -1,4 +1,3 @@
-/** Renders a quiz: a single question, a sheet of questions with an answer key, or feedback on the user's answers. */
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
 import type { Block } from "../../render/document.ts";
 import type { QuizMessages } from "./messages.en.ts";
@@ -18,15 +17,10 @@ export function renderQuestion({ electionTable, text, choices }: RenderedQuestio
   ];
 }
 
-/** Returns the text of the right choice without its final full stop, for use inside a sentence. */
 function rightChoiceText({ choices, answer }: RenderedQuestion): string {
   return (choices.find(({ key }) => key === answer)?.text ?? "").replace(/[.。]$/, "");
 }
 
-/**
- * Returns the explanation that is shown after the user answers a quiz question. A wrong choice may have its own
- * explanation. Otherwise, the text says why the right answer is right.
- */
 function explainChoice(
   { because }: RenderedQuestion,
   chosen: RenderedChoice | undefined,
@@ -36,10 +30,7 @@ function explainChoice(
   return because === undefined ? [] : [electionTable.ends(because)];
 }
 
-/**
- * Renders the feedback for a quiz answer. `key` is the letter that the user typed; if undefined, only the right answer
- * is shown.
- */
+/** `key` is the letter that the user typed. Without one, only the right answer is shown. */
 export function renderFeedback(question: RenderedQuestion, key: string | undefined, words: Words): Block[] {
   const { answer, choices } = question;
   const chosen = choices.find((choice) => choice.key === key);
@@ -57,12 +48,6 @@ export function renderFeedback(question: RenderedQuestion, key: string | undefin
   ];
 }
 
-/**
- * Renders all quiz questions, followed by the answer key.
- *
- * @param open an extra question without choices, such as "which single change makes S4 the leader?" Its answer is
- *   `smallestChange`.
- */
 export function renderQuizSheet(
   questions: readonly RenderedQuestion[],
   open: { readonly sid: number; readonly exampleSid: number; readonly smallestChange: string } | undefined,
@@ -94,7 +79,7 @@ export function renderQuizSheet(
   ];
 }
 
-/** Renders feedback for each given answer, and the score. A skipped question counts as wrong. */
+/** A skipped question counts as wrong. */
 export function renderMarkedAnswers(
   questions: readonly RenderedQuestion[],
   given: readonly (string | undefined)[],
@@ -112,7 +97,6 @@ export function renderMarkedAnswers(
   ];
 }
 
-/** Converts an election table to a string, to check whether two tables look the same. */
 function appearanceOf(electionTable: readonly Block[]): string {
   return JSON.stringify(electionTable, (key, value) => (key === "line" ? undefined : value));
 }

@@ -2,7 +2,7 @@ import type { Block } from "../../render/document.ts";
 import { normalizeTermName } from "./glossary.ts";
 import type { RulesMessages } from "./rules.en.ts";
 
-/** The built-in scenario that disproves each misconception. */
+/** The built-in scenario that disproves each one. */
 const scenarioByMisconception: Record<keyof RulesMessages["misunderstandings"], string> = {
   "lowest-znode": "latch-without-herd",
   "clock-decides": "higher-clock-loses",
@@ -13,10 +13,7 @@ const scenarioByMisconception: Record<keyof RulesMessages["misunderstandings"], 
   "even-number": "four-servers",
 };
 
-/**
- * Maps each FAQ question to a built-in scenario that demonstrates its answer. The value is undefined if no simulation
- * can show the answer.
- */
+/** The built-in scenario that shows each answer, if a simulation can. */
 const scenarioByQuestion: Record<keyof RulesMessages["questions"], string | undefined> = {
   majority: "partition",
   odd: "split-in-half",
@@ -70,7 +67,7 @@ const epochNames = [
   ...["周期", "週期", "leader 周期", "leader 週期"],
 ];
 
-/** Maps the id of each rule, question or misconception to extra search keywords, in all languages. */
+/** More search keywords for rules, questions and misconceptions, in all languages. */
 const otherNames: Readonly<Record<string, readonly string[]>> = {
   majority: ["quorum", "more than half", "过半", "過半"],
   odd: ["even", "odd number", "even number", "奇数", "奇數", "偶数", "偶數", "单数", "單數", "双数", "雙數"],
@@ -88,7 +85,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   electionEpoch: clockNames,
 };
 
-/** The ids of the FAQ entries and misconceptions that `zk-elect rules` does not print when it has no arguments. */
+/** What `rules` without arguments leaves out. */
 const lookupOnlyIds: readonly string[] = [
   ...["winner", "when", "duration", "why-leader", "epoch-use", "first-start", "epoch-change", "tie", "during"],
   ...["noticed", "for-clients", "consistency", "zab-raft", "zab-paxos"],
@@ -120,7 +117,7 @@ interface Misunderstanding {
   readonly command: string;
 }
 
-/** The content of the rules page as data. JSON output has the fields in this order. */
+/** JSON output has the fields in this order. */
 export interface RulesData {
   readonly rules: readonly Rule[];
   readonly misunderstandings: readonly Misunderstanding[];
@@ -128,7 +125,7 @@ export interface RulesData {
   readonly epochs: readonly { readonly id: string; readonly text: string }[];
 }
 
-/** Builds the content of the rules page as data. Ids, scenarios and commands are the same in every language. */
+/** Ids, scenarios and commands are the same in every language. */
 export function buildRulesData(texts: RulesMessages): RulesData {
   return {
     rules: Object.entries(texts.sections).flatMap(([section, { rules }]) =>
@@ -150,7 +147,6 @@ function commandOf(scenario: string): string {
   return `zk-elect simulate ${scenario}`;
 }
 
-/** Renders the rules page: a summary for beginners, common questions, the kinds of epoch, and misconceptions. */
 export function renderRulesPage(texts: RulesMessages): Block[] {
   const { questions, misunderstandings } = buildRulesData(texts);
   return [
@@ -167,12 +163,7 @@ export function renderRulesPage(texts: RulesMessages): Block[] {
   ];
 }
 
-/**
- * Returns the entries of the `zk-elect rules` page that match a term, such as "epoch". All lists are empty for an
- * unknown term.
- *
- * @param names one or more names or search keywords of the term
- */
+/** `names` are names or search keywords of one term. All lists are empty for an unknown term. */
 export function findRulesForTerm(texts: RulesMessages, ...names: readonly string[]): RulesData {
   const given = names.map(normalizeTermName);
   const isEpoch = given.some((name) => epochNames.includes(name));
@@ -188,10 +179,6 @@ export function findRulesForTerm(texts: RulesMessages, ...names: readonly string
   };
 }
 
-/**
- * Renders the search results of `zk-elect rules WORD`: matching FAQ answers, election rules, epoch definitions and
- * misconceptions.
- */
 export function renderTermRules(
   texts: RulesMessages,
   { epochs, rules, questions, misunderstandings }: RulesData,
@@ -206,11 +193,7 @@ export function renderTermRules(
   ];
 }
 
-/**
- * Lists the words that a user can look up with `zk-elect rules WORD`, as [word, entry id] pairs.
- * - `called` has the names of entries, such as "epoch".
- * - `found` has related keywords, such as "wipe" for the entry `disks`.
- */
+/** Returns [word, id] pairs: the names of entries in `called`, and related keywords in `found`. */
 export function listRuleNames(texts: RulesMessages) {
   const { rules, questions, epochs } = buildRulesData(texts);
   return {
@@ -220,7 +203,7 @@ export function listRuleNames(texts: RulesMessages) {
     ],
     found: [
       ...rules.map(({ id, term }) => [id, [term]] as const),
-      // The id of an FAQ entry is also a keyword, if it is a single word such as "majority".
+      // A question's id is also a keyword, if it is a single word such as "majority".
       ...questions.filter(({ id }) => !id.includes("-")).map(({ id }) => [id, [id]] as const),
       ...Object.entries(otherNames),
     ].flatMap(([id, names]) => names.map((name) => [name, id] as const)),

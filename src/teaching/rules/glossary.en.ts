@@ -1,38 +1,28 @@
 import type { TermId } from "./glossary.ts";
 
-/**
- * The glossary text for one term: its definition (`what`), and a caution about a common misunderstanding (`not`).
- */
 interface TermText {
-  /** The glossary entry's heading. Defaults to the term's name in `zk-elect rules`, or else to its id. */
+  /** The heading. Defaults to the term's name in the rules, or else to its id. */
   readonly label?: string;
-  /** Synonyms of the glossary term in this language. */
   readonly names?: readonly string[];
-  /** Search keywords that find this term but are not shown as synonyms. */
+  /** Search keywords that are not shown as synonyms. */
   readonly found?: readonly string[];
-  /**
-   * The definition of the glossary term, as a noun phrase. Defaults to the text that `zk-elect rules` prints for the
-   * term.
-   */
+  /** The definition, as a noun phrase. Defaults to the text of the rule with this id. */
   readonly what?: string;
   /** One or two full sentences that name the term and correct a misunderstanding. Printed after the label "caution". */
   readonly not?: string;
 }
 
-/** The glossary messages that each language must provide. */
 export interface GlossaryMessages {
   readonly labels: {
     readonly not: string;
     readonly java: string;
     readonly names: string;
     readonly run: string;
-    /** The separator between names in a list. */
     readonly between: string;
   };
   readonly terms: Readonly<Record<TermId, TermText>>;
 }
 
-/** The glossary, in English. */
 export const texts: GlossaryMessages = {
   labels: { not: "caution", java: "Java", names: "synonyms", run: "example", between: ", " },
 

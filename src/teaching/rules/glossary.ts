@@ -1,14 +1,10 @@
-/** The parts of a glossary term that are the same in every language. */
+/** The parts that are the same in every language. */
 interface Term {
   readonly names: readonly string[];
-  /**
-   * Extra search keywords for this glossary term, such as "snapshot" for SNAP. The same keyword may belong to several
-   * terms.
-   */
+  /** Search keywords, such as "snapshot" for SNAP. One keyword may belong to several terms. */
   readonly found?: readonly string[];
-  /** The Java classes or members that implement the term. */
   readonly java?: readonly string[];
-  /** The arguments of an example `zk-elect` command that demonstrates this glossary term. */
+  /** The arguments of a command that demonstrates the term. */
   readonly run: string;
 }
 
@@ -22,7 +18,6 @@ export const terms = {
     run: "simulate",
   },
 
-  // Glossary terms for servers and their roles.
   server: {
     names: ["node", "peer"],
     found: ["QuorumPeer", "machine", "instance", "host"],
@@ -49,7 +44,6 @@ export const terms = {
     run: "simulate hierarchical-groups",
   },
 
-  // Glossary terms for server states.
   state: {
     names: ["server state"],
     found: ["ServerState"],
@@ -61,7 +55,6 @@ export const terms = {
   decided: { names: [], java: ["QuorumPeer.makeLeader", "Leader.lead"], run: "simulate" },
   observing: { names: [], java: ["QuorumPeer.makeObserver", "Observer.observeLeader"], run: "simulate observer" },
 
-  // Glossary terms for votes and notifications.
   vote: { names: ["ballot"], found: ["voting"], java: ["Vote"], run: "simulate" },
   notification: {
     names: [],
@@ -106,7 +99,6 @@ export const terms = {
     run: "simulate higher-clock-loses",
   },
 
-  // Glossary terms for zxids and epochs.
   zxid: {
     names: ["transaction id"],
     found: ["last write", "last zxid", "lastLoggedZxid", "lastProcessedZxid"],
@@ -130,7 +122,6 @@ export const terms = {
     run: "simulate leader-dies-in-discovery --phases",
   },
 
-  // Glossary terms about how a server counts votes and chooses a leader.
   recvset: { names: ["received votes"], java: ["FastLeaderElection.lookForLeader"], run: "explain --full" },
   outofelection: {
     names: ["out of election"],
@@ -186,7 +177,6 @@ export const terms = {
     run: "rules --source",
   },
 
-  // Glossary terms for sending and receiving votes.
   Messenger: {
     names: [],
     found: ["WorkerSender", "WorkerReceiver", "sendqueue", "recvqueue of FastLeaderElection"],
@@ -218,7 +208,6 @@ export const terms = {
     run: "rules --source",
   },
 
-  // Glossary terms for the phases after the election.
   recovery: {
     names: ["crash recovery", "recovery mode"],
     found: ["crash", "failure", "failover", "high availability"],
@@ -268,8 +257,6 @@ export const terms = {
   },
   Zab: { names: ["ZAB protocol", "ZooKeeper atomic broadcast"], found: ["Paxos", "consensus"], run: "compare" },
 
-  // The remaining glossary terms, from `partition` on, are about network failures, clients, and other systems such as
-  // Kafka.
   partition: { names: ["network split"], found: ["CAP", "CP", "AP", "consistency"], run: "simulate partition" },
   "split-brain": { names: [], found: ["two leaders", "gc pause"], run: "simulate paused-leader" },
   fencing: { names: ["fencing token"], found: ["fence", "lease"], run: "simulate latch-suspended" },
@@ -345,7 +332,7 @@ export function termOf(id: TermId): Term {
   return terms[id];
 }
 
-/** Normalizes a term for lookup: ignores case and a trailing `()`, and treats spaces, dashes and underscores alike. */
+/** Ignores case and a trailing `()`, and treats spaces, dashes and underscores alike. */
 export function normalizeTermName(name: string): string {
   return name
     .toLowerCase()
@@ -354,10 +341,7 @@ export function normalizeTermName(name: string): string {
     .trim();
 }
 
-/**
- * Extracts the substrings of a phrase that could be glossary names, starting with the whole phrase. For example, `sid
- * (myid)` also yields `sid` and `myid`.
- */
+/** The parts of a phrase that could be names, the whole phrase first: `sid (myid)` also yields `sid` and `myid`. */
 export function extractCandidateNames(phrase: string): string[] {
   const parts = phrase.replaceAll("#", ".").split(/[(),/|，、（）]+/);
   const names = parts.flatMap((part) => {
@@ -371,13 +355,10 @@ export function extractCandidateNames(phrase: string): string[] {
   return [...new Set(all.map((name) => name.trim()))].filter((name) => name !== "");
 }
 
-/**
- * The glossary lookup also searches for parts of the user's query. This is the maximum length of such a part, in words
- * or Chinese characters.
- */
+/** In words or Chinese characters. */
 const maxNameLength = 8;
 
-/** Returns all slices of 2 to `maxNameLength` items, longest first. Example: a, b, c gives abc, ab and bc. */
+/** All slices of 2 to `maxNameLength` items, longest first: a, b, c gives abc, ab and bc. */
 function adjacentRuns(all: readonly string[]): string[][] {
   const longest = Math.min(all.length, maxNameLength);
   return Array.from({ length: Math.max(0, longest - 1) }, (_, shorter) => longest - shorter).flatMap((length) =>

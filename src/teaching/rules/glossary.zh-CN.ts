@@ -1,6 +1,5 @@
 import type { GlossaryMessages } from "./glossary.en.ts";
 
-/** The glossary, in simplified Chinese. */
 export const texts: GlossaryMessages = {
   labels: { not: "注意", java: "Java", names: "也叫", run: "演示", between: "、" },
 

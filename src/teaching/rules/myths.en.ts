@@ -1,15 +1,11 @@
 import type { MythGroup, MythId } from "./myths.ts";
 
-/**
- * The text of a common misconception (`claim`) and of its correction (`truth`). A quiz question may use the first
- * sentence of `truth` as its correct answer.
- */
+/** A quiz question may use the first sentence of `truth` as its right answer. */
 interface MythText {
   readonly claim: string;
   readonly truth: string;
 }
 
-/** The English texts of common misconceptions, for `zk-elect rules --myths`. A few more are in `election-rules.ts`. */
 export const texts = {
   title: "Common misconceptions",
   note: "each with a command that demonstrates it",
@@ -184,11 +180,9 @@ export const texts = {
     },
   } satisfies Record<MythId, MythText>,
 
-  /** The quiz question that asks the user to choose between a claim and its correction. */
   which: "Which is right?",
 };
 
-/** The misconception messages that each language must provide. */
 export interface MythMessages {
   readonly title: string;
   readonly note: string;

@@ -1,16 +1,12 @@
-/** Lists common misconceptions about the election, each with a command that disproves it. */
 import type { TermId } from "./glossary.ts";
 
 interface Myth {
-  /**
-   * The arguments of a `zk-elect` command whose output disproves a false belief about elections. Example: "simulate
-   * no-quorum".
-   */
+  /** The arguments of a command whose output disproves the myth. */
   readonly run: string;
   readonly about: readonly TermId[];
 }
 
-/** The misconceptions, grouped by topic. The most common ones come first in each group. */
+/** The most common ones come first in each group. */
 export const myths = {
   winning: {
     "newest-for-speed": { run: "simulate leader-fails-after-commit", about: ["pk", "commit"] },

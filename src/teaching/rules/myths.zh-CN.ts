@@ -1,6 +1,5 @@
 import type { MythMessages } from "./myths.en.ts";
 
-/** Common misconceptions and their corrections, in simplified Chinese, for `zk-elect rules --myths`. */
 export const texts: MythMessages = {
   title: "常见误解",
   note: "每条都附有可以验证的命令",

@@ -2,7 +2,6 @@ import type { Block } from "../../render/document.ts";
 import type { GlossaryMessages } from "./glossary.en.ts";
 import { normalizeTermName, type TermId, termOf, terms } from "./glossary.ts";
 
-/** A glossary term in the user's language. */
 export interface Entry {
   readonly id: TermId;
   readonly term: string;
@@ -19,7 +18,6 @@ export interface Entry {
   readonly command: string;
 }
 
-/** An election rule from `zk-elect rules`. Its `id` is the glossary term that it explains. */
 interface Rule {
   readonly id: string;
   readonly term?: string;
@@ -44,11 +42,7 @@ export function listGlossaryEntries(texts: GlossaryMessages, rules: readonly Rul
   return ids.map((id) => getGlossaryEntry(id, texts, rules));
 }
 
-/**
- * Returns the glossary term with this name. If there is none, returns all terms that list the name as a search keyword.
- *
- * @param languages the glossaries whose names are searched
- */
+/** The term with this name, or else all terms that list it as a search keyword. */
 export function findTermsByName(name: string, languages: readonly GlossaryMessages[]): readonly TermId[] {
   const asked = normalizeTermName(name);
   const isAmong = (names: readonly string[]) => names.map(normalizeTermName).includes(asked);
@@ -57,7 +51,7 @@ export function findTermsByName(name: string, languages: readonly GlossaryMessag
   return called === undefined ? ids.filter((id) => isAmong(keywordsOf(id, languages))) : [called];
 }
 
-/** Lists the glossary's search words as [word, id] pairs: exact names in `called`, related words in `found`. */
+/** Returns [word, id] pairs: exact names in `called`, and related keywords in `found`. */
 export function listTermNames(languages: readonly GlossaryMessages[]) {
   const pairs = (names: (id: TermId) => readonly string[]) =>
     ids.flatMap((id) => names(id).map((name) => [name, id] as const));
@@ -75,11 +69,6 @@ function keywordsOf(id: TermId, languages: readonly GlossaryMessages[]): readonl
   return [...(termOf(id).found ?? []), ...languages.flatMap(({ terms: texts }) => texts[id].found ?? [])];
 }
 
-/**
- * Renders a glossary entry: its definition, a caution, Java names, synonyms and an example command.
- *
- * @param isOneOfSeveral whether the page shows several terms
- */
 export function renderGlossaryEntry(entry: Entry, { labels }: GlossaryMessages, isOneOfSeveral: boolean): Block[] {
   const { term, text, rule, not, names, java, command } = entry;
   const line = (label: string, value: string, whole = false): Block[] =>

@@ -3,7 +3,6 @@ import type { TermId } from "./glossary.ts";
 import type { MythMessages } from "./myths.en.ts";
 import { allMyths, type MythGroup, type MythId } from "./myths.ts";
 
-/** A common misconception with its correction, in the user's language. */
 export interface MythEntry {
   readonly id: MythId;
   readonly group: MythGroup;
@@ -12,7 +11,6 @@ export interface MythEntry {
   readonly command: string;
 }
 
-/** Lists all misconceptions, or only those related to the term `about`. */
 export function listMyths({ myths }: MythMessages, about?: TermId): MythEntry[] {
   return allMyths
     .filter((myth) => about === undefined || myth.about.includes(about))

@@ -1,11 +1,7 @@
-/**
- * The English text of `zk-elect rules`, which explains how ZooKeeper elects a leader. The keys also serve as ids in its
- * JSON output.
- */
+/** The keys also serve as ids in the JSON output. */
 export const texts = {
   title: "The rules of ZooKeeper's leader election",
   source: "FastLeaderElection, as implemented in version 3.8",
-  /** A summary of the election rules for beginners, shown first on the rules page. */
   first: [
     "Each server first votes for itself: its id (sid) and its last write (zxid).",
     "Servers adopt any better vote: higher epoch, then higher zxid, then higher id.",
@@ -171,9 +167,7 @@ export const texts = {
     },
   },
   more: "Look up a term, such as epoch, quorum or LOOKING",
-  /** Printed above a related entry when no entry answers the user's question exactly. */
   nearest: "There is no exact answer to this question. The nearest match is:",
-  /** Printed above the answer when `zk-elect rules` finds a good match for the user's question. */
   bestMatch: "Best match:",
   otherMatches: "Other matches",
   misconception: (claim: string) => `Misconception: "${claim}"`,
@@ -314,5 +308,4 @@ export const texts = {
   },
 };
 
-/** The messages of the rules page that each language must provide. */
 export type RulesMessages = typeof texts;

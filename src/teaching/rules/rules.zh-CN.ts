@@ -1,6 +1,5 @@
 import type { RulesMessages } from "./rules.en.ts";
 
-/** The messages of the rules page, in simplified Chinese. */
 export const texts: RulesMessages = {
   title: "ZooKeeper 选举 Leader 的规则",
   source: "FastLeaderElection，以 3.8 版的服务器为准",

@@ -1,7 +1,6 @@
 import type { JavaBranch } from "../explain/java-branches.ts";
 import type { TourStepId } from "./stops.ts";
 
-/** The messages of the tour through ZooKeeper's source code, in English. */
 export const texts = {
   title: "From startup to election in ZooKeeper's source",
   version: "The methods of version 3.8.0 are listed in the order in which they run.",
@@ -34,7 +33,6 @@ export const texts = {
       "the server creates an Observer object (makeObserver), and runs observeLeader(). Only observers take this branch",
   } satisfies Record<TourStepId, string>,
 
-  /** Describes each branch of the loop in ZooKeeper's Java method lookForLeader. */
   branches: {
     begin:
       "the server increments its election number (logicalclock), votes for itself (updateProposal) and notifies every voter (sendNotifications)",
@@ -55,5 +53,4 @@ export const texts = {
   } satisfies Record<JavaBranch, string>,
 };
 
-/** The source tour messages that each language must provide. */
 export type SourceTourMessages = typeof texts;

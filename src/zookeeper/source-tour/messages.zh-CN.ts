@@ -1,6 +1,5 @@
 import type { SourceTourMessages } from "./messages.en.ts";
 
-/** The messages of the tour through ZooKeeper's source code, in simplified Chinese. */
 export const texts: SourceTourMessages = {
   title: "从启动到选举：ZooKeeper 源码导读",
   version: "3.8.0 版，按执行顺序",

@@ -5,7 +5,6 @@ import { findExecutedBranches, type JavaBranch, javaBranches } from "../explain/
 import type { SourceTourMessages } from "./messages.en.ts";
 import { branchSteps, getTourStep, sourceTour, type TourStop } from "./stops.ts";
 
-/** Renders the tour through ZooKeeper's source, method by method, from server startup to the end of an election. */
 export function renderSourceTour(texts: SourceTourMessages): Block[] {
   return [
     { kind: "title", text: texts.title, note: texts.version },
@@ -18,20 +17,12 @@ export function renderSourceTour(texts: SourceTourMessages): Block[] {
   ];
 }
 
-/**
- * Renders the description of one branch of the Java method lookForLeader.
- *
- * @param who the servers that ran the branch, shown as a note
- */
 function branchBlock(branch: JavaBranch, texts: SourceTourMessages, who?: string): Block {
   const text = texts.branches[branch];
   return { kind: "entry", label: String(branchSteps[branch].line), text, ...(who !== undefined && { note: who }) };
 }
 
-/**
- * Renders one entry of the guided tour through ZooKeeper's source code. If `place` is "loop", renders every branch of
- * the election loop in lookForLeader.
- */
+/** "loop" renders every branch of lookForLeader. */
 export function renderTourStop(place: TourStop, texts: SourceTourMessages): Block[] {
   if (place === "loop" || "branch" in place) {
     const shown = place === "loop" ? javaBranches : [place.branch];
@@ -47,7 +38,6 @@ export function renderTourStop(place: TourStop, texts: SourceTourMessages): Bloc
   ];
 }
 
-/** Renders each branch of lookForLeader that ran in an election, with the servers that ran it. */
 export function renderExecutedBranches({ parts }: Pick<Explanation, "parts">, texts: SourceTourMessages): Block[] {
   const ran = findExecutedBranches(parts.flatMap(({ facts }) => facts));
   if (ran.length === 0) return [];
@@ -57,7 +47,6 @@ export function renderExecutedBranches({ parts }: Pick<Explanation, "parts">, te
   ];
 }
 
-/** One step of the tour through ZooKeeper's source. */
 interface TourStepData {
   readonly method: string;
   /**
@@ -74,10 +63,6 @@ interface TourStepData {
   readonly java: readonly string[];
 }
 
-/**
- * Builds the JSON data for `zk-elect rules --source`, which explains ZooKeeper's Java code. The paragraphs are in the
- * order in which the code runs.
- */
 export function buildSourceTourData(texts: SourceTourMessages): TourStepData[] {
   return [
     ...sourceTour.flatMap(({ method, steps }) =>

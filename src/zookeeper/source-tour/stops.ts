@@ -1,17 +1,13 @@
-/**
- * Defines the outline of `zk-elect rules --source`, which explains ZooKeeper's Java code from server startup to the end
- * of an election. The explanations themselves are in each language's `source-code-tour.ts`.
- */
+/** The outline of `rules --source`, which follows ZooKeeper's Java code from startup to the end of an election. */
 import type { JavaBranch } from "../explain/java-branches.ts";
 
 interface Step {
   readonly name: string;
-  /** The Java classes and members that this step of the tour mentions. A search for any of them finds the step. */
+  /** A search for any of these finds the step. */
   readonly java: readonly string[];
 }
 
 const steps = {
-  // Steps of the source code tour that describe the Java class QuorumPeerMain.
   main: { name: "main", java: ["QuorumPeerMain.main"] },
   initializeAndRun: {
     name: "initializeAndRun",
@@ -21,7 +17,6 @@ const steps = {
     name: "runFromConfig",
     java: ["QuorumPeerMain.runFromConfig", "QuorumPeerMain.quorumPeer", "QuorumPeer.start"],
   },
-  // Steps of the source code tour that lie in the Java method QuorumPeer.start.
   loadDataBase: { name: "loadDataBase", java: ["QuorumPeer.loadDataBase", "ZKDatabase.loadDataBase"] },
   startServerCnxnFactory: {
     name: "startServerCnxnFactory",
@@ -40,7 +35,6 @@ const steps = {
     ],
   },
   superStart: { name: "super.start", java: ["QuorumPeer.run"] },
-  // Steps of the source code tour that lie in the Java method QuorumPeer.run.
   looking: {
     name: "LOOKING",
     java: [
@@ -64,10 +58,7 @@ const steps = {
 
 export type TourStepId = keyof typeof steps;
 
-/**
- * For each branch of the Java method lookForLeader: its line number in ZooKeeper 3.8.0, and the Java names that it
- * uses.
- */
+/** The branches of lookForLeader, with their line numbers in ZooKeeper 3.8.0. */
 export const branchSteps: Record<JavaBranch, { readonly line: number; readonly java: readonly string[] }> = {
   begin: {
     line: 942,
@@ -94,10 +85,6 @@ export const branchSteps: Record<JavaBranch, { readonly line: number; readonly j
   },
 };
 
-/**
- * The outline of `zk-elect rules --source`, which explains ZooKeeper's Java code. Each entry has a Java class or method
- * as its heading, and the ids of the paragraphs below that heading.
- */
 export const sourceTour: readonly { readonly method: string; readonly steps: readonly TourStepId[] }[] = [
   { method: "QuorumPeerMain", steps: ["main", "initializeAndRun", "runFromConfig"] },
   {
@@ -114,24 +101,15 @@ export function getTourStep(id: TourStepId): Step {
   return steps[id];
 }
 
-/** The Java classes and members that are mentioned in the guided tour of ZooKeeper's source code. */
 export const sourceTourNames: readonly string[] = [
   ...Object.values(steps).flatMap(({ java }) => [...java]),
   ...Object.values(branchSteps).flatMap(({ java }) => [...java]),
 ];
 
-/**
- * Identifies a passage in `zk-elect rules --source`, which explains ZooKeeper's Java code.
- * - `step`: one paragraph outside lookForLeader, such as the one about loadDataBase.
- * - `branch`: the paragraph about one branch of lookForLeader.
- * - "loop": all paragraphs about lookForLeader.
- */
+/** A step outside lookForLeader, one of its branches, or the whole loop. */
 export type TourStop = { readonly step: TourStepId } | { readonly branch: JavaBranch } | "loop";
 
-/**
- * Looks up a Java name in `zk-elect rules --source`, which explains ZooKeeper's code. Returns the passage that mentions
- * the name. Accepts forms such as "QuorumPeer", "QuorumPeer.loadDataBase" and "loadDataBase".
- */
+/** Accepts forms such as "QuorumPeer", "QuorumPeer.loadDataBase" and "loadDataBase". */
 export function findTourStop(name: string): TourStop | undefined {
   const asked = name.replace(/\(\)$/, "").toLowerCase();
   if (asked.endsWith("lookforleader")) return "loop";

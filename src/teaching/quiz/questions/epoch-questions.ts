@@ -1,4 +1,3 @@
-/** Builds quiz questions about two numbers that are often confused: a leader's epoch and the election epoch. */
 import type { DecideEvent, ReceiveEvent, StateEvent, VoteEvent } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { buildChoices, type ClockQuestion, type EpochQuestion } from "./question-types.ts";
@@ -25,13 +24,11 @@ export function epochQuestions(view: ZooKeeperView): EpochQuestion[] {
   });
 }
 
-/** Tracks a LOOKING server's election epoch and vote changes, to build a quiz question from them. */
 interface LookingServer {
   readonly previousElectionEpoch: number;
   changes: number;
   clock: number;
   newer: ClockQuestion["newer"];
-  /** The index of the trace event with the server's latest vote. */
   lastVoteIndex: number;
 }
 

@@ -1,5 +1,3 @@
-/** Computes the wrong choices of a quiz question, by comparing votes according to common misconceptions. */
-
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { IncomingVote, Mistake, VoteQuestion } from "./question-types.ts";
@@ -12,10 +10,7 @@ export const winsBySid: Wins = (a, b) => (a.leader ?? -1) > (b.leader ?? -1);
 export const winsByZxid: Wins = (a, b) => a.zxid > b.zxid;
 export const winsByZxidThenSid: Wins = (a, b) => a.zxid > b.zxid || (a.zxid === b.zxid && winsBySid(a, b));
 
-/**
- * Returns wrong quiz answers: the vote that each misconception predicts, such as "the highest sid wins". The vote is
- * undefined if the misconception does not apply.
- */
+/** The vote that each misconception predicts, or undefined if it does not apply. */
 export function mistakenVotes(voter: Voter): [Mistake, Vote | undefined][] {
   const { holds, heard, electionEpoch, hasQuorum } = voter;
   const others = heard.map(({ vote }) => vote);
@@ -32,15 +27,12 @@ export function mistakenVotes(voter: Voter): [Mistake, Vote | undefined][] {
   ];
 }
 
-/** Returns the best of these votes, as compared by the function `wins`. On a tie, the earlier vote is kept. */
+/** On a tie, the earlier vote is kept. */
 export function pickBestVote(wins: Wins, first: Vote, others: readonly Vote[]): Vote {
   return others.reduce((held, vote) => (wins(vote, held) ? vote : held), first);
 }
 
-/**
- * Computes a wrong choice for a quiz question. It assumes that a server keeps its current vote when it sees a higher
- * electionEpoch. A real server goes back to its initial vote before it compares.
- */
+/** A real server goes back to its initial vote when it sees a higher electionEpoch. */
 function voteIfKeptAcrossElections({ holds, electionEpoch, heard }: Voter): Vote {
   let [vote, clock] = [holds, electionEpoch];
   for (const one of heard) {

@@ -5,11 +5,7 @@ import type { Question } from "./question-types.ts";
 import { voteQuestions } from "./vote-questions.ts";
 import { dataQuestions, lastWriteQuestions } from "./write-questions.ts";
 
-/**
- * Builds every possible quiz question about an election, in chronological order.
- *
- * @param view a complete ZooKeeper trace that includes notifications
- */
+/** Every possible question, in chronological order. The trace must include notifications. */
 export function buildQuestions(view: ZooKeeperView): Question[] {
   const all: Question[] = [
     ...leaderQuestions(view),
@@ -35,18 +31,10 @@ function byTime(a: IndexedQuestion, b: IndexedQuestion): number {
   return a.question.before - b.question.before || a.at - b.at;
 }
 
-/**
- * Counts what a quiz has already asked, so that later questions can differ. Keys include question kinds, such as
- * "vote", and the false beliefs behind wrong choices, such as "largest-sid".
- */
+/** How often each kind of question ("vote") and each mistake ("largest-sid") has been asked. */
 export type QuestionCounts = Map<string, number>;
 
-/**
- * Selects the most instructive quiz questions. Prefers question kinds and misconceptions that have not appeared yet.
- *
- * @param maxCount the maximum number of questions
- * @param asked the counts from earlier elections; updated with the selected questions
- */
+/** Prefers kinds and mistakes that have not appeared yet. Updates `asked`. */
 export function selectQuestions(
   questions: readonly Question[],
   maxCount: number,
@@ -75,7 +63,7 @@ function keysOf(question: Question): string[] {
   return [question.kind, ...question.choices.flatMap(({ mistake }) => mistake ?? []), signatureOf(question)];
 }
 
-/** The base score of each kind of quiz question. A higher weight makes a question more likely to be selected. */
+/** A higher weight makes a kind more likely to be selected. */
 const weights: Record<Question["kind"], number> = {
   ...{ vote: 6, leader: 5, "last-write": 4, decision: 4, needed: 3, data: 3, epoch: 2, clock: 2 },
 };

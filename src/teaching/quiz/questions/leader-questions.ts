@@ -1,5 +1,3 @@
-/** Builds quiz questions about which server wins, how many votes it needs, and when it decides. */
-
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { majorityOf, supportOf } from "../../../trace/cluster/quorum.ts";
 import type { SettledEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
@@ -16,7 +14,7 @@ import {
   type NeededQuestion,
 } from "./question-types.ts";
 
-/** A server that could win an election. `vote` is its latest vote for itself. */
+/** `vote` is the server's latest vote for itself. */
 interface Candidate {
   readonly sid: number;
   readonly vote: Vote;
@@ -24,7 +22,6 @@ interface Candidate {
   readonly isLooking: boolean;
 }
 
-/** Builds two kinds of quiz question: who leads after each scenario step, and how many votes a leader needs. */
 export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQuestion)[] {
   const initialVotes = new Map<number, Omit<Candidate, "sid" | "isLooking">>();
   const votesWithQuorum = new Map<number, Vote>();
@@ -52,10 +49,7 @@ export function leaderQuestions(view: ZooKeeperView): (LeaderQuestion | NeededQu
   });
 }
 
-/**
- * Returns the index of the first event in which a server reacts to another server's vote. The quiz hides this event and
- * all later ones, because they reveal the answer.
- */
+/** The index of the first event in which a server reacts to another's vote. It and later ones reveal the answer. */
 function findFirstExchange({ events, from }: ZooKeeperSegment): number | undefined {
   const needsNoOtherServer = (event: TraceEvent) => {
     if (event.type === "receive") return event.from === event.sid;
@@ -80,8 +74,7 @@ function buildLeaderQuestion(
   decided: Vote | undefined,
 ): LeaderQuestion[] {
   const { leader } = settled.event;
-  // Create no quiz question if the scenario step ends with a LEADING server that is paused or has no quorum. "Who
-  // leads?" then has no clear answer.
+  // "Who leads?" has no clear answer if the step ends with a LEADING server that is paused or has no quorum.
   if (leader === null && view.leadersAt(settled.index).length > 0) return [];
   const looking = candidates.filter(({ isLooking }) => isLooking);
   const [first, ...others] = looking.map(({ vote }) => vote);
@@ -121,7 +114,7 @@ function buildLeaderQuestion(
     : [];
 }
 
-/** Builds the quiz question "How many votes does a leader need?", but only if some voters are down. */
+/** Asked only if some voters are down. */
 function buildNeededQuestion(view: ZooKeeperView, segment: ZooKeeperSegment, before: number): NeededQuestion[] {
   const { cluster } = view.trace.header;
   const { unit, need, of } = supportOf(cluster, []);
@@ -143,7 +136,6 @@ function buildNeededQuestion(view: ZooKeeperView, segment: ZooKeeperSegment, bef
 
 const timingOrder: readonly DecisionTiming[] = ["at-once", "after-wait", "all-voted"];
 
-/** Builds the quiz question "This server has a quorum of votes. When does it become leader?". */
 export function decisionQuestions(view: ZooKeeperView): DecisionQuestion[] {
   const { cluster } = view.trace.header;
   return view.ofType("decide").flatMap(({ event: decision, index, line }) => {

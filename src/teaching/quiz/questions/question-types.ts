@@ -1,12 +1,12 @@
 /**
- * Quiz questions as data, before translation. The right choice comes from the trace. Each wrong choice is what a
+ * Questions as data, in no language yet. The right choice comes from the trace. Each wrong choice is what a
  * misconception, such as "the highest sid always wins", would predict.
  */
 
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 
-/** For each misconception in the quiz, a built-in scenario that disproves it. */
+/** For each misconception, a built-in scenario that disproves it. */
 export const refutingScenarios = {
   "largest-sid": "five-server-zxid-wins",
   "zxid-alone": "three-server-same-zxid",
@@ -35,7 +35,7 @@ export const refutingScenarios = {
 
 export type Mistake = keyof typeof refutingScenarios;
 
-/** One choice of a quiz question. A wrong choice has a `mistake`: the misconception that leads to it. */
+/** Only a wrong choice has a `mistake`. */
 export interface Choice<Value> {
   readonly value: Value;
   readonly mistake?: Mistake;
@@ -43,7 +43,7 @@ export interface Choice<Value> {
 
 interface Asked<Value> {
   readonly choices: readonly Choice<Value>[];
-  /** A quiz question shows only the trace events before this index. Later events would reveal the answer. */
+  /** The question shows only the events before this index. */
   readonly before: number;
   /** The lines of the trace that prove the answer. */
   readonly lines: readonly number[];
@@ -55,11 +55,10 @@ export interface IncomingVote {
   readonly electionEpoch: number;
 }
 
-/** Asks what a server votes for after it has received some votes. */
+/** What does a server vote for after it has received some votes? */
 export interface VoteQuestion extends Asked<Vote> {
   readonly kind: "vote";
   readonly sid: number;
-  /** The first vote of the server in the quiz question, which is a vote for itself. */
   readonly initial: Vote;
   readonly holds: Vote;
   readonly electionEpoch: number;
@@ -67,21 +66,20 @@ export interface VoteQuestion extends Asked<Vote> {
   readonly heard: readonly IncomingVote[];
 }
 
-/** Asks which server leads at the end of a step. */
+/** Who leads at the end of a step? */
 export interface LeaderQuestion extends Asked<number | null> {
   readonly kind: "leader";
-  /** The sid of the leader at the moment when the quiz question is asked, if there is one. */
+  /** The leader at the moment of the question. */
   readonly leads: number | undefined;
-  /** The initial votes of the servers that are LOOKING in this quiz question. */
+  /** The initial votes of the LOOKING servers. */
   readonly votes: readonly Vote[];
   /**
-   * The sids of the LOOKING servers that had a better vote than the new leader, but lost anyway. For example, their
-   * vote arrived too late. Undefined if none of the LOOKING servers became the leader.
+   * The LOOKING servers that had a better vote than the new leader. Undefined if no LOOKING server became the leader.
    */
   readonly unheard: readonly number[] | undefined;
 }
 
-/** Asks how many votes a leader needs. */
+/** How many votes does a leader need? */
 export interface NeededQuestion extends Asked<number> {
   readonly kind: "needed";
   readonly voters: number;
@@ -90,7 +88,7 @@ export interface NeededQuestion extends Asked<number> {
 
 export type DecisionTiming = "at-once" | "after-wait" | "all-voted";
 
-/** A quiz question: a server has just counted a quorum of votes, so when does it choose its leader? */
+/** A server has just counted a quorum. When does it decide? */
 export interface DecisionQuestion extends Asked<DecisionTiming> {
   readonly kind: "decision";
   readonly sid: number;
@@ -100,37 +98,28 @@ export interface DecisionQuestion extends Asked<DecisionTiming> {
   readonly waitMs: number;
 }
 
-/** Asks which epoch a new leader starts. */
+/** Which epoch does a new leader start? */
 export interface EpochQuestion extends Asked<number> {
   readonly kind: "epoch";
   readonly leader: number;
-  /**
-   * The highest acceptedEpoch among the new leader and the servers that had connected to it when it chose its epoch.
-   */
+  /** The highest acceptedEpoch among the leader and the servers that had connected to it. */
   readonly accepted: number;
 }
 
-/** A quiz question: what is a server's election epoch (logicalclock) after it has received some votes? */
+/** What is a server's election epoch (logicalclock) after it has received some votes? */
 export interface ClockQuestion extends Asked<number> {
   readonly kind: "clock";
   readonly sid: number;
-  /** The server's election epoch before it became LOOKING. */
+  /** Before the server became LOOKING. */
   readonly was: number;
   readonly changes: number;
-  /**
-   * Set if the server that the quiz asks about received a vote with a higher electionEpoch. Holds that electionEpoch
-   * and the sender's sid.
-   */
+  /** Set if the server received a vote with a higher electionEpoch. */
   readonly newer: { readonly sid: number; readonly electionEpoch: number } | undefined;
 }
 
 /**
- * What a learner does when it synchronizes with its leader, as a quiz choice:
- * - "gets": it receives the missing writes.
- * - "copies": it copies a snapshot.
- * - "drops": it deletes the writes that the leader lacks.
- * - "keeps": it leaves its data unchanged.
- * - "gives": it sends its writes to the leader.
+ * A learner gets the missing writes, copies a snapshot, drops the writes that the leader lacks, keeps its data, or
+ * gives its writes to the leader.
  */
 export type LearnerDataOutcome = "gets" | "copies" | "drops" | "keeps" | "gives";
 
@@ -142,7 +131,7 @@ export interface DataQuestion extends Asked<LearnerDataOutcome> {
   readonly leaderZxid: bigint;
 }
 
-/** A quiz question about a leader failure: what is the newest write that survives? */
+/** What is the newest write that survives a leader's failure? */
 export interface LastWriteQuestion extends Asked<bigint> {
   readonly kind: "last-write";
   readonly failed: number;
@@ -161,11 +150,8 @@ export type Question =
   | LastWriteQuestion;
 
 /**
- * Builds the choices of a quiz question: the right answer and up to three wrong ones, sorted by `order`. Returns
- * undefined if the right answer would be the only choice.
- *
- * @param wrong pairs of a false belief, such as "largest-sid", and the answer that it leads to. Undefined answers are
- *   skipped.
+ * The right answer and up to three wrong ones, sorted by `order`. Returns undefined if no wrong answer differs from the
+ * right one. Undefined answers are skipped.
  */
 export function buildChoices<Value>(
   right: Value,

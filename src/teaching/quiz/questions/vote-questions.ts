@@ -4,10 +4,9 @@ import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { mistakenVotes } from "./generate-wrong-answers.ts";
 import { buildChoices, type IncomingVote, type VoteQuestion } from "./question-types.ts";
 
-/** One quiz question lists at most this many received votes. */
 const maxReceivedVotes = 3;
 
-/** Collects the votes that one server receives, to build the quiz question "What does it vote for now?". */
+/** Collects the votes that one server receives. */
 class VoteQuestionBuilder {
   readonly sid: number;
   readonly #initial: Vote;
@@ -16,10 +15,7 @@ class VoteQuestionBuilder {
   #hasQuorum = false;
   #stateAtBegin: { readonly holds: Vote; readonly clock: number; readonly hasQuorum: boolean } | undefined;
   #heard: (IncomingVote & { readonly index: number })[] = [];
-  /**
-   * The index of the first trace event in which any server changed its vote since `begin()`. The quiz hides that event,
-   * because it could reveal the answer.
-   */
+  /** The index of the first event since `begin()` in which any server changed its vote. It could reveal the answer. */
   #changedAt: number | undefined;
 
   constructor(sid: number, vote: Vote, clock: number) {
@@ -50,10 +46,7 @@ class VoteQuestionBuilder {
     this.#hasQuorum = false;
   }
 
-  /**
-   * Adds a received vote to the quiz question that is being built, and returns whether it was added. A question lists
-   * only a few votes, each from a different server.
-   */
+  /** Returns whether the vote was added. A question lists only a few votes, each from a different server. */
   addReceivedVote({ from, vote, electionEpoch }: ReceiveEvent, index: number): boolean {
     if (!this.#stateAtBegin || this.#heard.length === maxReceivedVotes || this.#heard.some((one) => one.from === from))
       return false;
@@ -61,7 +54,6 @@ class VoteQuestionBuilder {
     return true;
   }
 
-  /** Finishes the quiz question that is being built, and returns it. Undefined if there is nothing to ask. */
   end(lineOf: (index: number) => number): VoteQuestion | undefined {
     const [since, heard] = [this.#stateAtBegin, this.#heard];
     this.#stateAtBegin = undefined;
@@ -113,8 +105,7 @@ export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
       }
     } else if (event.type === "tally") listener?.setHasQuorum(event.quorum);
     else if (event.type === "receive" && event.from !== sid && isValidVote(event)) {
-      // A vote can arrive after its sender has stopped LOOKING. Leave such a vote out of the quiz, because it would
-      // confuse the user.
+      // A vote whose sender has since stopped LOOKING would confuse the user.
       const isSenderLooking = event.state === "LOOKING" && view.servers.of(event.from, index)?.state === "LOOKING";
       if (!isSenderLooking || !listener?.addReceivedVote(event, index)) end(sid);
     }
@@ -123,7 +114,7 @@ export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
   return questions;
 }
 
-/** Checks whether ZooKeeper's lookForLeader treats this notification as a valid vote. */
+/** As in lookForLeader. */
 function isValidVote({ by }: ReceiveEvent): boolean {
   return by !== "observer" && by !== "member" && by !== "zxid-unknown";
 }

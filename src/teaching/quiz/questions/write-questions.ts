@@ -1,4 +1,3 @@
-/** Builds quiz questions about what happens to the servers' writes when a new leader takes over. */
 import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { SyncReason } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
@@ -13,12 +12,7 @@ import {
 
 const outcomeOrder: readonly LearnerDataOutcome[] = ["gets", "copies", "drops", "keeps", "gives"];
 
-/**
- * The answers to the quiz question "What happens to this follower's data?".
- *
- * The key says how the follower's log differs from the leader's, such as `behind`. The value has the right answer
- * first, and then the wrong answers. Each wrong answer is paired with the false belief that leads to it.
- */
+/** The right answer, and then the wrong ones. */
 const outcomesByReason: Partial<
   Record<SyncReason, readonly [LearnerDataOutcome, readonly (readonly [Mistake, LearnerDataOutcome])[]]>
 > = {
@@ -59,8 +53,7 @@ export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
     const { leader, why, from } = detail;
     const [right, wrong] = (phase === "synchronization" && why && outcomesByReason[why]) || [];
     const leaderZxid = writes.of(leader, index)?.zxid;
-    // A follower that truncates its log can still keep the removed writes in memory (ZOOKEEPER-1549). That case is too
-    // confusing for a quiz, so ask no question about it.
+    // A follower that truncates its log can still keep the writes in memory (ZOOKEEPER-1549). That is too confusing.
     if (right === "drops" && !detail.discarded?.length) return [];
     if (!right || !wrong || from === undefined || leaderZxid === undefined || from === leaderZxid) return [];
     const order = (a: LearnerDataOutcome, b: LearnerDataOutcome) => outcomeOrder.indexOf(a) - outcomeOrder.indexOf(b);
@@ -70,10 +63,7 @@ export function dataQuestions(view: ZooKeeperView): DataQuestion[] {
   });
 }
 
-/**
- * Returns the zxid of the last `commit` event before the trace event at `index`. If there is no such event, returns the
- * zxid that counts as committed when the scenario begins.
- */
+/** The zxid of the last commit before `index`, or else what counts as committed when the scenario begins. */
 function committedAt(view: ZooKeeperView, index: number): bigint {
   const commit = view.ofType("commit", { from: 0, to: index }).at(-1)?.event;
   if (commit) return commit.zxid;
@@ -83,7 +73,6 @@ function committedAt(view: ZooKeeperView, index: number): bigint {
   return cluster.committed ?? zxidsDescending[majorityOf(voters.length) - 1] ?? 0n;
 }
 
-/** Builds quiz questions that ask which writes survive when the leader crashes. */
 export function lastWriteQuestions(view: ZooKeeperView): LastWriteQuestion[] {
   const writes = trackLastWrites(view);
   return view.segments.flatMap((segment) => {

@@ -1,5 +1,3 @@
-/** Looks up the FAQ answer for a term or a question, which may be written in any supported language. */
-
 import { unknownNameErrorCode } from "../../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
@@ -26,19 +24,17 @@ import {
 } from "./render-answer.ts";
 import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";
 
-/** Matches a prefix such as "1.", "Q2:" or "##" in a question that was copied from a list. */
+/** A prefix such as "1.", "Q2:" or "##" in a question that was copied from a list. */
 const listNumber = /^\s*(?:[qQ]?\d*\s*[.、:：)）]|#+)\s*/;
 
-/** Matches text that looks like code: a call or a class member. */
+/** A call or a class member. */
 const looksLikeCode = /\w[(.#]\w|\w\(\)/;
 
-/**
- * Caches the word dictionary of each language, because building a dictionary takes longer than answering a question.
- */
+/** Building a dictionary takes longer than answering a question. */
 const dictionaries = new Map<Language, Dictionary>();
 
 /**
- * Returns the FAQ answer for a question or a glossary term. A term can be given by any of its names.
+ * Answers a question or a term in any supported language.
  *
  * @throws InputError if there is no answer and no related entry
  */
@@ -69,49 +65,35 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
   throw new InputError([{ fault: buildUnknownTermError(phrase, words, known, language) }]);
 }
 
-/**
- * Returns the FAQ page that answers a question. If the question contains a server count, the page starts with the
- * computed quorum size.
- */
+/** If the question contains a server count, the page starts with the computed quorum size. */
 function findAnswerPage(question: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const entry = findFaqEntry(words);
   const counts = isAboutUncoveredSystem(question) ? [] : parseQuorumQuestion(question);
   const quorumEntry = counts.length > 0 ? findQuorumFaqEntry(entry, counts, words) : undefined;
   const page = (quorumEntry ?? entry) && buildPageForEntry((quorumEntry ?? entry) as FaqEntry, language);
   if (!page) return undefined;
-  // The user only asked for a definition, as in "what is a zxid". Return the definition without suggesting other FAQ
-  // entries.
+  // A plain definition, as for "what is a zxid", gets no related entries.
   if (!quorumEntry && !faqAnswers.some((answer) => answer.entry === entry)) return page;
   const listed = appendRelatedEntries(page, words, language);
   if (!quorumEntry) return markAsBestMatch(listed, language);
   const computed = prependQuorumAnswers(counts, listed, language);
-  // If the user's question has a word that the FAQ does not know, the answer may not fit. Label the answer as the
-  // closest match.
+  // If the question has an unknown word, the answer may not fit.
   return words.some(({ meanings }) => meanings.size === 0) ? markAsClosestMatch(computed, language) : computed;
 }
 
-/** Returns the FAQ page for a misconception's id, such as "half-survives". */
 function findPageForEntryId(id: string, language: Language): FaqPage | undefined {
   const found = faqAnswers.find(({ entry }) => "myth" in entry && entry.myth === id);
   return found && buildPageForEntry(found.entry, language);
 }
 
-/**
- * Lists the words that a user can look up in the FAQ, each paired with the id of its entry. Returns an object with two
- * lists:
- * - `called`: synonyms, such as ["quorum", "majority"].
- * - `found`: related keywords, such as ["snapshot", "SNAP"].
- */
+/** Returns [word, id] pairs: synonyms in `called`, and related keywords in `found`. */
 function listAllNames(language: Language) {
   const [rules, terms] = [listRuleNames(rulesMessagesOf(language)), listTermNames(languages.map(glossaryMessagesOf))];
   const javaNames = sourceTourNames.map((name) => [memberOf(name), name] as const);
   return { called: [...rules.called, ...terms.called], found: [...rules.found, ...terms.found, ...javaNames] };
 }
 
-/**
- * Lists the everyday words that the FAQ search understands, in all languages. Each is paired with its category, as in
- * ["how come", "why"].
- */
+/** The everyday words of all languages, each with its category, as in ["how come", "why"]. */
 function listQuestionWords() {
   return languages.flatMap((language) =>
     Object.entries(faqMessagesOf(language)).flatMap(([meaning, words]) =>
@@ -120,10 +102,7 @@ function listQuestionWords() {
   );
 }
 
-/**
- * Searches the user's input for a glossary term or a Java name, and returns the FAQ page about it. For example,
- * `Leader.lead()` contains the name `Leader.lead`.
- */
+/** Searches the phrase for a glossary term or a Java name: `Leader.lead()` contains `Leader.lead`. */
 function findPageForNameIn(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
   const isQuestion = words.some(({ meanings }) => [...meanings].some((one) => Object.hasOwn(en, one)));
   const isKnown = words.every(({ meanings }) => meanings.size > 0);
@@ -133,7 +112,6 @@ function findPageForNameIn(phrase: string, words: readonly Token[], language: La
     .find((page) => page !== undefined);
 }
 
-/** Builds the error for an unknown phrase, with the most similar known names as suggestions. */
 function buildUnknownTermError(
   phrase: string,
   words: readonly Token[],
@@ -146,7 +124,6 @@ function buildUnknownTermError(
   if (fault[0] !== "unknownOf") return fault;
   const alike = findNamesSharingWords(phrase, known);
   if (alike.length > 0) return buildSuggestionError(phrase, alike);
-  // Nothing resembles the user's search phrase, so list all glossary terms in the error.
   const { rules, epochs } = buildRulesData(rulesMessagesOf(language));
   const terms = listGlossaryEntries(glossaryMessagesOf(language), [...rules, ...epochs]).map(({ term }) => term);
   return ["unknownOf", fault[1], fault[2], ["epoch", ...terms]];
@@ -156,13 +133,11 @@ function buildSuggestionError(phrase: string, names: readonly string[]): ErrorCo
   return ["unknownNear", "term", quote(phrase), [...new Set(names)].slice(0, 3)];
 }
 
-/** Returns the known FAQ terms that contain a word from the user's search phrase. */
 function findNamesSharingWords(phrase: string, known: readonly string[]): readonly string[] {
   const words = extractCandidateNames(phrase).filter((word) => word.length >= (/\p{Script=Han}/u.test(word) ? 2 : 5));
   return words.flatMap((word) => known.filter((name) => name.includes(word)));
 }
 
-/** Returns the last part of a qualified name, such as `lookForLeader` for `FastLeaderElection.lookForLeader`. */
 function memberOf(name: string): string {
   return name.slice(name.lastIndexOf(".") + 1);
 }

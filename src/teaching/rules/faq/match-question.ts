@@ -1,8 +1,6 @@
 /**
- * Finds the FAQ entry that answers a user's question.
- *
- * Matching uses word categories, which the code calls "meanings", so that it works in every language. For example,
- * "crash" and "die" both belong to the category `fails`.
+ * Questions are matched by word categories ("meanings"), so that matching works in every language. For example, "crash"
+ * and "die" both mean `fails`.
  */
 
 import type { TermId } from "../glossary.ts";
@@ -15,10 +13,7 @@ import type { Token } from "./tokenize.ts";
 type WordCategory = keyof FaqMessages;
 type Meaning = WordCategory | TermId | "epoch";
 
-/**
- * Categories of common words, such as "how" and "server". These words never prevent a user's question from matching an
- * FAQ entry.
- */
+/** These words never prevent a match. */
 const neutralMeanings: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];
 
 /** Word categories that may appear in a request for a definition, such as "what is a zxid". */
@@ -32,20 +27,17 @@ const definitionMeanings: readonly WordCategory[] = [
   "purpose",
   "differ",
 ];
-/**
- * Glossary terms that occur in many FAQ questions, such as "server". The search prefers more specific terms when it
- * looks for a question's topic. The most general group comes first.
- */
+/** Terms that occur in many questions, most general first. A more specific term is preferred as a question's topic. */
 const generalTerms: readonly (readonly string[])[] = [
   ["server", "ensemble"],
   ["leader", "follower", "election", "vote", "Zab"],
   ["state", "role"],
 ];
 
-/** A parsed question pattern. Example: [["why", "purpose"], ["majority"]] means (why or purpose) and majority. */
+/** [["why", "purpose"], ["majority"]] means (why or purpose) and majority. */
 type Pattern = readonly (readonly string[])[];
 
-/** Returns the FAQ entry with the longest pattern that matches a question and passes the `fits` check. */
+/** The entry with the longest pattern that matches and `fits`. */
 function findBestEntry(
   words: readonly Token[],
   fits: (parts: Pattern, optionalMeanings: readonly string[]) => boolean,
@@ -61,7 +53,7 @@ function findBestEntry(
   return best?.entry;
 }
 
-/** Returns the FAQ entry that matches every word of a question, or undefined. */
+/** The entry must cover every word of the question. */
 export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (words.some(({ meanings }) => meanings.size === 0)) return undefined;
   const best = findBestEntry(words, (parts, optionalMeanings) =>
@@ -70,7 +62,7 @@ export function findFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   return best ?? findDefinitionEntry(words);
 }
 
-/** Ranks the FAQ entries for a question, best first. A matching pattern and shared rare words raise an entry's rank. */
+/** Best first. A matching pattern and shared rare words raise an entry's rank. */
 export function rankFaqEntries(question: readonly Token[]): FaqEntry[] {
   const words = withoutNumerals(question);
   const common = [...neutralMeanings, ...generalTerms.flat(), ...questionMeanings, "elects", "not"];
@@ -90,10 +82,7 @@ export function rankFaqEntries(question: readonly Token[]): FaqEntry[] {
     .map(({ entry }) => entry);
 }
 
-/**
- * Removes numbers from a user's question. The tokenizer treats a number like the words "how many", so "5 servers" would
- * wrongly match the FAQ entry for "how many servers".
- */
+/** A number has the meaning `howMany`, so "5 servers" would wrongly match "how many servers". */
 function withoutNumerals(words: readonly Token[]): readonly Token[] {
   return words.filter(({ text }) => !isNumeral(text));
 }
@@ -106,18 +95,13 @@ function parsePattern(pattern: string): Pattern {
   return pattern.split(" ").map((part) => part.split("|"));
 }
 
-/**
- * The ids of the FAQ entries about quorum sizes. They serve as background text for a computed answer such as "3 of 7
- * servers may fail".
- */
+/** These are the background for a computed answer such as "3 of 7 servers may fail". */
 const quorumEntryIds: readonly string[] = ["service", "odd", "majority", "two-at-least", "half-survives"];
 const quorumMeanings: readonly Meaning[] = ["howMany", "majority", "fails", "works", "acts", "needs", "tally", "least"];
 
 /**
- * Returns the FAQ entry to print below the answer to a quorum question such as "how many of 7 may fail". Undefined for
- * other questions.
- *
- * @param entry the entry that the question's words match, if any
+ * The entry to print below the answer to a question such as "how many of 7 may fail". Undefined for other questions.
+ * `entry` is what the question's words match.
  */
 export function findQuorumFaqEntry(
   entry: FaqEntry | undefined,
@@ -133,10 +117,7 @@ export function findQuorumFaqEntry(
   return entry && id !== "two-at-least" ? entry : { question: "service" };
 }
 
-/**
- * Finds an FAQ entry for a question that has no exact match. Returns the best partial match, or else the glossary terms
- * in the question, or else undefined.
- */
+/** For a question without an exact match: the best partial match, or else the glossary terms in it. */
 export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefined {
   if (!words.some((word) => canMean(word, questionMeanings))) return undefined;
   const best = findBestEntry(withoutNumerals(words), (parts) => parts.length > 1 || isSpecific(parts));
@@ -144,10 +125,7 @@ export function findClosestFaqEntry(words: readonly Token[]): FaqEntry | undefin
   return best ?? (terms.length > 0 ? { terms: terms.slice(0, maxTerms) } : undefined);
 }
 
-/**
- * Categories of distinctive words, such as `paxos`. If no FAQ entry matches a question exactly, one such word is enough
- * to suggest an entry.
- */
+/** If nothing matches exactly, one such word is enough to suggest an entry. */
 const specificMeanings = "firstStart ties sites grows speed consistent sequence paxos odd leadsNow uncommitted".split(
   " ",
 );
@@ -156,15 +134,9 @@ function isSpecific(parts: Pattern): boolean {
   return parts.flat().every((part) => specificMeanings.includes(part));
 }
 
-/**
- * If no FAQ entry answers a question, glossary terms from the question are shown instead. This is the maximum number of
- * them, because a longer list would not help.
- */
+/** A longer list of glossary terms would not help. */
 const maxTerms = 3;
-/**
- * The kinds of words that suggest that the user's input is a question. One such word is enough. `filler` covers common
- * words such as "is" and "the".
- */
+/** One such word suggests that the input is a question. */
 const questionMeanings: readonly WordCategory[] = [
   "why",
   "what",
@@ -178,7 +150,6 @@ const questionMeanings: readonly WordCategory[] = [
   "filler",
 ];
 
-/** Returns the glossary terms to show if the question only asks for their definitions. */
 function findDefinitionEntry(words: readonly Token[]): FaqEntry | undefined {
   const subjects = findSubjectTerms(words);
   const isAsked = (word: Token) =>
@@ -188,9 +159,7 @@ function findDefinitionEntry(words: readonly Token[]): FaqEntry | undefined {
   return { terms: [...new Set(terms.flatMap((one) => one.split(" ")))] };
 }
 
-/**
- * Returns the glossary terms in a phrase. A general term such as "server" is dropped if there is a more specific one.
- */
+/** The glossary terms in a phrase. A general term such as "server" is dropped if there is a more specific one. */
 export function findSubjectTerms(words: readonly Token[]): readonly Token[] {
   const named = words.filter(({ meanings }) => termsAmong(meanings).length > 0);
   const tests = [
@@ -202,7 +171,7 @@ export function findSubjectTerms(words: readonly Token[]): readonly Token[] {
   return tests.reduce((remaining, test) => (remaining.some(test) ? remaining.filter(test) : remaining), named);
 }
 
-/** Checks whether a phrase asks about several terms together, as in `leader / follower` or `zxid 和 epoch 的区别`. */
+/** As in `leader / follower` or `zxid 和 epoch 的区别`. */
 function isList(words: readonly Token[]): boolean {
   return (
     words.every(({ meanings }) => termsAmong(meanings).length > 0) || words.some((w) => canMean(w, ["differ", "and"]))

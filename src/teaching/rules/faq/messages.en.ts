@@ -1,9 +1,6 @@
 /**
- * The English words that `zk-elect rules` recognizes in a user's question, as comma-separated synonyms. Editing them
- * changes which questions the command understands.
- *
- * A `?` stands for the end of the question, so `for ?` matches "what is a zxid for". Technical terms such as "zxid" are
- * listed in the glossary instead.
+ * The words that `rules` recognizes in a question, as comma-separated synonyms. A `?` stands for the end of the
+ * question, so `for ?` matches "what is a zxid for". Technical terms are in the glossary instead.
  */
 export const texts = {
   why: "why, how come, reason, rationale",
@@ -93,5 +90,4 @@ export const texts = {
     default, typical, typically, go, goes, going, went, use, used, number, problem, issue, syndrome, scenario, phenomenon, at a time, at the same time, at once, adopt, take, takes, took, taken, client, application, app, file, set, usually, possible, allow, exist, enough, sufficient, until, wins over, mine, order, matter, example, tutorial, explained, diagram, interview, question, answer, result, theorem, theory, source code, let, via, using, called, term, word`,
 };
 
-/** The question vocabulary that each language must provide. */
 export type FaqMessages = typeof texts;

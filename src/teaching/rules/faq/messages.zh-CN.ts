@@ -1,9 +1,6 @@
 import type { FaqMessages } from "./messages.en.ts";
 
-/**
- * The simplified Chinese words that `zk-elect rules` recognizes in a user's question. Editing them changes which
- * questions the command understands. `en/faq.ts` describes the format.
- */
+/** The English file describes the format. */
 export const texts: FaqMessages = {
   why: "为什么, 为何, 为啥, 凭什么, 原因, 怎么会, 为什么会",
   what: `什么, 什么是, 是什么, 是啥, 解释, 介绍, 说说, 说明, 简述, 描述, 谈谈, 讲讲, 讲一下, 含义, 意思, 定义, 概念, 职责, 功能, 机制, 规则, 原理, 原则,

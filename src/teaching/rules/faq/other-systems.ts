@@ -1,5 +1,3 @@
-/** Answers FAQ questions about other systems that elect a leader, such as Kafka, by showing glossary terms. */
-
 import type { TermId } from "../glossary.ts";
 import type { FaqMessages } from "./messages.en.ts";
 import type { FaqEntry, QuestionId } from "./question-patterns.ts";
@@ -7,19 +5,11 @@ import { buildDictionary, type DictionaryEntry, tokenize } from "./tokenize.ts";
 
 export interface OtherSystem {
   readonly names: readonly string[];
-  /**
-   * The glossary terms shown for a general question about a system other than ZooKeeper. For Kafka, they are
-   * `controller` and `ISR`.
-   */
+  /** The glossary terms for a general question. */
   readonly electionTerms: readonly TermId[];
-  /**
-   * The id of the FAQ entry to show when the user compares another system with ZooKeeper, such as "zab-raft" for Raft.
-   */
+  /** For a question that compares the system with ZooKeeper. */
   readonly comparisonQuestion?: QuestionId;
-  /**
-   * Extra search keywords, by glossary term, for questions about a system other than ZooKeeper. For example, "replica"
-   * in a question about Kafka finds the term ISR.
-   */
+  /** More keywords by glossary term: "replica" in a question about Kafka finds ISR. */
   readonly terms: Partial<Record<TermId, readonly string[]>>;
 }
 
@@ -60,10 +50,7 @@ const systems: readonly OtherSystem[] = [
   },
 ];
 
-/**
- * The word categories that the FAQ understands in a question about another system, such as Kafka. A question on another
- * topic, such as data loss, gets an answer that is marked as inexact.
- */
+/** A question about another system on any other topic, such as data loss, gets an answer that is marked as inexact. */
 const coveredMeanings: readonly (keyof FaqMessages | TermId)[] = [
   ...(["filler", "what", "how", "why", "when", "who", "differ", "and", "purpose", "needs", "acts"] as const),
   ...(["elects", "joins", "fails", "handles", "prevents"] as const),
@@ -78,12 +65,10 @@ export function isAboutUncoveredSystem(phrase: string): boolean {
   return uncoveredSystems.test(phrase);
 }
 
-/** Checks whether the whole string is the name of another system that the FAQ covers, such as "kafka". */
 export function isOtherSystem(name: string): boolean {
   return systems.some(({ names }) => names.includes(name.trim().toLowerCase()));
 }
 
-/** Returns the systems that a phrase names, such as Kafka. It finds only the systems in the `systems` list. */
 export function findOtherSystems(phrase: string): readonly OtherSystem[] {
   const names = systems.flatMap((system) => system.names.map((name) => [name, system.electionTerms.join()] as const));
   const named = tokenize(phrase, buildDictionary(names, [])).flatMap(({ meanings }) => [...meanings]);
@@ -91,11 +76,8 @@ export function findOtherSystems(phrase: string): readonly OtherSystem[] {
 }
 
 /**
- * Finds the FAQ entry for a question about a system other than ZooKeeper, such as Kafka. Returns undefined if the FAQ
- * does not cover the question.
- *
- * @param termNames the names of all glossary terms
- * @param others the rest of the FAQ's vocabulary, such as "why" and "crash"
+ * Returns undefined if the question is not covered. `termNames` are the names of all glossary terms, and `others` the
+ * rest of the vocabulary.
  */
 export function answerSystemQuestion(
   asked: readonly OtherSystem[],

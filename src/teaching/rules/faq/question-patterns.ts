@@ -1,33 +1,24 @@
-/** The rules that match a user's question to an FAQ entry. */
-
 import type { MythId } from "../myths.ts";
 import type { RulesMessages } from "../rules.en.ts";
 
 export type QuestionId = keyof RulesMessages["questions"];
 export type MisunderstandingId = keyof RulesMessages["misunderstandings"];
 
-/** A reference to content that answers a question: a common question, a misconception, or glossary terms. */
 export type FaqEntry =
   | { readonly question: QuestionId }
   | { readonly misunderstanding: MisunderstandingId }
   | { readonly myth: MythId }
-  /** An FAQ answer made of glossary definitions, optionally preceded by the answer to `question`. */
+  /** Glossary definitions, after the answer to `question` if there is one. */
   | { readonly terms: readonly string[]; readonly question?: QuestionId };
 
-/** An FAQ entry, with the word patterns that match a user's question to it. */
 interface Answer {
   readonly entry: FaqEntry;
   /**
-   * Patterns for the user questions that this FAQ entry answers. One matching pattern is enough.
-   *
-   * A pattern lists word categories. A space means "and", and `|` means "or". For example, "why|purpose majority"
-   * matches "why a majority?".
+   * One matching pattern is enough. A pattern lists word categories, where a space means "and" and `|` means "or":
+   * "why|purpose majority" matches "why a majority?".
    */
   readonly patterns: readonly string[];
-  /**
-   * Optional word categories, separated by spaces. A user's question may contain such words in addition to the words
-   * that a pattern requires.
-   */
+  /** More word categories that the question may contain, separated by spaces. */
   readonly alsoAllowed?: string;
 }
 

@@ -1,5 +1,3 @@
-/** Extracts server counts from questions such as "how many of 7 may fail" or 「3台挂了2台还能用吗」. */
-
 import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { QuorumCounts } from "./quorum-sizes.en.ts";
 
@@ -23,28 +21,24 @@ const numerals: readonly (readonly string[])[] = [
 
 const measure = String.raw`\s*(?:台|臺|个|個)?(?:的)?`;
 const noun = `(?:[- ]*(?:zookeeper|zk|voting|more|other|of them|of the))?[- ]*(?:servers?|nodes?|machines?|members?|instances?|hosts?|peers?|voters?|服务器|伺服器|节点|節點|机器|機器|实例|執行個體)`;
-/** Matches the text after a number that counts servers, as in "5 servers", "5-node" or 「5 台」. */
+/** As in "5 servers", "5-node" or 「5 台」. */
 const afterServerCount = new RegExp(
   String.raw`^(?:\s*(?:or|and|vs|和|或|还是|還是)\s*\d+)?(?:${measure}${noun}|\s*[台臺])`,
 );
 const outOf = String.raw`(?: (?:out )?of (?:the |my )?\d+)?`;
 /**
- * Matches a word for failure that refers to the number before it, such as "down" in "2 servers are down".
- *
- * It does not match if another number follows. In 「3台挂了2台」 ("2 of 3 failed"), the failed servers are the 2, not the 3.
+ * A word for failure that refers to the number before it, so no other number may follow. In 「3台挂了2台」 ("2 of 3 failed"),
+ * the failed servers are the 2, not the 3.
  */
 const failure =
   `(?:fail|crash|die|dead|down|offline|lost|unavailable|unreachable|故障|宕|挂|掛|当机|當機|坏|壞|停|死|失联|失聯|下线|下線|不可用)` +
   String.raw`(?!(?:机|機|掉|了)*\s*(?:\d|几|幾|多少|一半))`;
-/**
- * Matches words that mark the preceding number as a count of failed servers, such as "are down" in "2 are down". It
- * does not match "3 is down", where 3 is a server id.
- */
+/** As in "2 are down", but not "3 is down", where 3 is a server id. */
 const afterFailedCount = new RegExp(
   String.raw`^${outOf}(?:(?:${measure}${noun}|\s*[台臺])\s*(?:is|are|has|have|were|go|goes|both|all|都|同时|同時|已经|已經)?\s*${failure}` +
     String.raw`|\s+(?:(?:are|have|go|both|all)\s+(?:down|failed|crashed|dead|offline|lost)|(?:fail|crash|die|failed|crashed|died|down|failures|crashes)\b|failure\b))`,
 );
-/** Matches words that mark the next number as a count of failed servers, such as "tolerate" in "tolerate 2". */
+/** As in "tolerate 2". */
 const beforeFailedCount =
   /(?:\b(?:los(?:e|es|ing|t)|loss of|tolerat(?:e|es|ing)|surviv(?:e|es|ing)|withstand|handle|kill|stop|without)(?: up to| the (?:loss|failure|crash) of| any)?|(?:容忍|容许|容許|允许|允許|承受|宕|挂|掛|坏|壞|故障|停|死|失去)(?:机|機|掉|了|其中|任意)*)\s*$/;
 const isLatin = /[a-z]\s*$/;
@@ -52,32 +46,22 @@ const afterRemainingCount = new RegExp(
   String.raw`^${outOf}${measure}(?:${noun})?\s*(?:is|are|还|還)?\s*(?:still )?(?:left|alive|up\b|running|remain|online|available|healthy|存活|在线|在線|活着|正常)`,
 );
 const beforeRemainingCount = /(?:剩|剩下|剩余|剩餘|还有|還有)\s*$/;
-/** Matches the text before the total number of servers, as in "of 7" or "a cluster of 5". */
+/** As in "of 7" or "a cluster of 5". */
 const beforeTotal =
   /(?:\b(?:of|than)(?: (?:a|the|my|our|all))?|(?:节点|節點|服务器|伺服器|机器|機器)?(?:数|數|数量|數量)[是为為]?)\s*$/;
-/** Matches the text before a number that does not count servers, as in "server 3" or "port 2181". */
+/** As in "server 3" or "port 2181". */
 const beforeNonCount =
   /(?:[\w.:=+*/-]|第|每|(?:server|node|machine|id|port|version|服务器|伺服器|节点|節點|编号|編號)\s*)$/;
-/**
- * Matches characters which show that the preceding number is not a server count. Examples: ".8" in "3.8", and "n" in
- * "2n+1".
- */
+/** As in "3.8" or "2n+1". */
 const afterNonCount = /^(?:[a-z+*/]|[.:]\d)/;
 
-/**
- * Matches questions about observers, weights, groups or data centres. Their quorum cannot be computed from a server
- * count.
- */
+/** These quorums cannot be computed from a server count. */
 const mentionsSpecialQuorum = /observer|观察者|觀察者|weight|权重|權重|group|分组|分組|data ?cent|机房|機房/;
 const asksHowMany = /how many|number of|needed|need|require|minimum|size|几|幾|多少|需要|至少/;
 
-/** The largest number that is accepted as a server count. */
 const maxServerCount = 1000;
 
-/**
- * Computes the quorum size and fault tolerance for each server count in a question. Returns an empty list if there is
- * no count.
- */
+/** Finds the server counts in a question such as "how many of 7 may fail" or 「3台挂了2台还能用吗」. */
 export function parseQuorumQuestion(question: string): readonly QuorumCounts[] {
   const text = replaceNumberWords(question.toLowerCase());
   if (mentionsSpecialQuorum.test(text)) return [];
@@ -89,7 +73,6 @@ export function parseQuorumQuestion(question: string): readonly QuorumCounts[] {
   return [...countsOf(found, asksHowMany.test(text))];
 }
 
-/** Checks whether a word is a number, in digits or spelled out. */
 export function isNumeral(word: string): boolean {
   return /^\d/.test(word) || numerals.some((names) => names.includes(word.toLowerCase().replace(/[台臺个個]$/, "")));
 }
@@ -123,9 +106,7 @@ function quorumCountsFor(servers: number): QuorumCounts {
   return { servers, needed, mayFail: servers - needed };
 }
 
-/**
- * Replaces the number words from one to eleven with digits. Chinese numerals are replaced only if they count servers.
- */
+/** Chinese numerals are replaced only if they count servers. */
 function replaceNumberWords(text: string): string {
   return numerals.reduceRight((all, [english = "", ...chinese], at) => {
     const digits = String(at + 1);

@@ -1,7 +1,5 @@
-/** Messages for questions that contain server counts, such as "how many of 7 servers may fail?". */
 import { plural, pluralForm } from "../../../messages/grammar.en.ts";
 
-/** The numbers needed to answer a question such as "how many of 7 servers may fail?". */
 export interface QuorumCounts {
   /** The number of voting servers. */
   readonly servers: number;
@@ -20,9 +18,7 @@ interface QuorumAnswer {
   readonly why: string;
 }
 
-/** English answers to a user's questions about quorum sizes. */
 export const texts = {
-  /** Answers a question about quorum sizes, with the reason. Example: "With 5 servers, 3 must be up and 2 may fail". */
   describe(counts: QuorumCounts): QuorumAnswer {
     const { servers, needed, mayFail, failed, isSought } = counts;
     if (failed !== undefined) return afterFailures(counts, failed);
@@ -60,5 +56,4 @@ function afterFailures({ servers, needed, mayFail }: QuorumCounts, failed: numbe
     : { answer: `With ${failed} of ${plural(servers, "server")} down, there is no leader and no service`, why };
 }
 
-/** The messages that answer questions about quorum sizes. Every language must provide them. */
 export type QuorumAnswerMessages = typeof texts;

@@ -1,6 +1,5 @@
 import type { QuorumAnswerMessages, QuorumCounts } from "./quorum-sizes.en.ts";
 
-/** Simplified Chinese answers to questions about quorum size, such as how many servers may fail. */
 export const texts: QuorumAnswerMessages = {
   describe(counts) {
     const { servers, needed, mayFail, failed, isSought } = counts;

@@ -1,4 +1,3 @@
-/** Lists further FAQ entries below an answer, because the best match for a question may be the wrong one. */
 import type { Language } from "../../../messages/languages.ts";
 import type { Block } from "../../../render/document.ts";
 import { rulesMessagesOf } from "../../translations.ts";
@@ -9,7 +8,7 @@ import type { Token } from "./tokenize.ts";
 
 const maxRelated = 2;
 
-/** Adds the next best search results below an FAQ answer, each as a heading and a command that shows it. */
+/** Adds the next best matches below an answer, because the best one may be the wrong one. */
 export function appendRelatedEntries(page: FaqPage, words: readonly Token[], language: Language): FaqPage {
   const { questions, misunderstandings, myths, terms } = page.data;
   const shown = new Set<string>([...questions, ...misunderstandings, ...myths, ...terms].map(({ id }) => id));
@@ -28,14 +27,12 @@ export function appendRelatedEntries(page: FaqPage, words: readonly Token[], lan
   return { blocks: [...page.blocks, ...blocks], data: { ...page.data, related } };
 }
 
-/** Returns an FAQ entry's id, as typed in `zk-elect rules ID`. */
 function idOf(entry: FaqEntry): string {
   if ("terms" in entry) return entry.question ?? entry.terms[0] ?? "";
   if ("myth" in entry) return entry.myth;
   return "question" in entry ? entry.question : entry.misunderstanding;
 }
 
-/** Returns an FAQ entry's heading: its question, its misconception or its glossary term. */
 function headingOf(entry: FaqEntry, language: Language): string {
   const id = idOf(entry);
   const find = <Item extends { readonly id: string }>(items: readonly Item[] = []) =>

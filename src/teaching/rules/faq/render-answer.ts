@@ -1,4 +1,3 @@
-/** The output of `zk-elect rules TERM`, as blocks for display and as data for JSON. */
 import { type Language, languages } from "../../../messages/languages.ts";
 import type { Block } from "../../../render/document.ts";
 import { renderTourStop } from "../../../zookeeper/source-tour/render.ts";
@@ -22,14 +21,12 @@ export interface FaqPage {
   };
 }
 
-/** An FAQ entry that is suggested below the main answer, because it also matches the question. */
 export interface RelatedEntry {
   readonly heading: string;
   /** The zk-elect command that prints this FAQ entry. */
   readonly command: string;
 }
 
-/** An answer that is computed from the numbers in a question, such as how many of 7 servers may fail. */
 export interface Counted extends QuorumCounts {
   readonly answer: string;
   readonly why: string;
@@ -37,10 +34,7 @@ export interface Counted extends QuorumCounts {
   readonly command?: string;
 }
 
-/**
- * Looks up names such as "zxid" or "lookForLeader", and builds one FAQ page from the results. It searches the glossary,
- * the election rules and the notes on ZooKeeper's Java code. Returns undefined if nothing is found.
- */
+/** Searches the glossary, the rules and the source tour. Returns undefined if nothing is found. */
 export function buildPageForNames(names: readonly string[], language: Language): FaqPage | undefined {
   const rules = rulesMessagesOf(language);
   const { rules: lines, epochs } = buildRulesData(rules);
@@ -68,7 +62,7 @@ export function buildPageForEntry(entry: FaqEntry, language: Language): FaqPage 
   const found = findRulesForTerm(rulesMessagesOf(language), id);
   const questions = found.questions.filter((one) => one.id === id);
   const page = buildPage({ about: { ...found, rules: [], epochs: [], questions }, entries: [], myths: [] }, language);
-  // Remove the "Common questions" heading, because this FAQ page has only one question.
+  // With only one question, drop the heading "Common questions".
   return questions.length > 0 ? { ...page, blocks: page.blocks.slice(1) } : page;
 }
 
@@ -77,7 +71,6 @@ function joinPages(first: FaqPage, { blocks, data }: FaqPage): FaqPage {
   return { blocks: [...first.blocks, ...blocks], data: { ...data, questions } };
 }
 
-/** Adds answers to quorum questions, such as "how many of 7 servers may fail?", to the top of an FAQ page. */
 export function prependQuorumAnswers(
   counts: readonly QuorumCounts[],
   { blocks, data }: FaqPage,
@@ -97,16 +90,9 @@ export function prependQuorumAnswers(
   };
 }
 
-/**
- * An FAQ answer about quorum size suggests a `zk-elect simulate` command only for up to this many servers. With more,
- * the command's list of sids would be hard to read.
- */
+/** With more, the command's list of sids would be hard to read. */
 const maxServersInCommand = 15;
 
-/**
- * Builds a `zk-elect simulate` command that demonstrates an FAQ answer about server failures. For 2 failures among 5
- * servers, its flags are `--servers 5 --leader 5 --fail 4,5`.
- */
 function commandFor({ servers, mayFail, failed = mayFail }: QuorumCounts): Pick<Counted, "command"> {
   if (servers > maxServersInCommand) return {};
   const last = Array.from({ length: failed }, (_, at) => servers - failed + 1 + at);
@@ -114,19 +100,16 @@ function commandFor({ servers, mayFail, failed = mayFail }: QuorumCounts): Pick<
   return { command: `zk-elect simulate --servers ${servers}${failing}` };
 }
 
-/** Prepends a notice that the FAQ answer is only the closest match and may not fit the user's question. */
 export function markAsClosestMatch({ blocks, data }: FaqPage, language: Language): FaqPage {
   const { nearest } = rulesMessagesOf(language);
   return { blocks: [{ kind: "line", text: nearest }, ...blocks], data: { ...data, nearest: true } };
 }
 
-/** Prepends a notice that the FAQ answer is the best search result for the user's question. */
 export function markAsBestMatch({ blocks, data }: FaqPage, language: Language): FaqPage {
   return { blocks: [{ kind: "line", text: rulesMessagesOf(language).bestMatch }, ...blocks], data };
 }
 
 interface Found {
-  /** The rules, questions and misconceptions that match the user's search. */
   readonly about: RulesData;
   readonly entries: readonly Entry[];
   readonly place?: TourStop | undefined;
@@ -135,7 +118,7 @@ interface Found {
 
 function buildPage({ about, entries, place, myths }: Found, language: Language): FaqPage {
   const rules = rulesMessagesOf(language);
-  // Do not print an election rule twice: skip it if a glossary entry on this page includes it.
+  // A glossary entry already includes the rule with its id.
   const rest = { ...about, rules: about.rules.filter((rule) => !entries.some(({ id }) => id === rule.id)) };
   const skipsMythHeading = rest.misunderstandings.length > 0 || myths.length === 0;
   const blocks: Block[] = [

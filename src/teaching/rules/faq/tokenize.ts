@@ -1,26 +1,18 @@
-/** Splits a phrase in any supported language into known and unknown words. */
 import type { FaqMessages } from "./messages.en.ts";
 
-/** One word of the user's question, or a fixed expression such as "split brain". */
+/** A word, or a fixed expression such as "split brain". */
 export interface Token {
   readonly text: string;
-  /**
-   * The possible meanings of one word in a user's question. Each is a word category (`fails` for "crash") or the id of
-   * a glossary term. Empty for an unknown word.
-   */
+  /** Word categories (`fails` for "crash") and ids of glossary terms. Empty for an unknown word. */
   readonly meanings: ReadonlySet<string>;
 }
 
 export type Dictionary = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** Matches one English word, number, question mark or Chinese character. Chinese has no spaces between words. */
+/** Chinese has no spaces between words, so each character is a piece. */
 const pieces = /\p{Script=Han}|[a-z]+|\d+|\?/gu;
 
-/**
- * Builds a dictionary from pairs of word and meaning. A word may have several meanings.
- *
- * @param fallbacks fallback meanings, used only for words that are not in `entries`
- */
+/** `fallbacks` are used only for words that are not in `entries`. */
 export function buildDictionary(
   entries: readonly DictionaryEntry[],
   fallbacks: readonly DictionaryEntry[],
@@ -38,17 +30,14 @@ function meaningsOf(entries: readonly DictionaryEntry[]): Dictionary {
 
 export type DictionaryEntry = readonly [word: string, meaning: string];
 
-/** Returns the dictionary keys of a word: its original form and its stem. */
 function formsOf(word: string): Set<string> {
   const parts = piecesOf(word).map(({ text }) => text);
   return new Set([parts.join(" "), parts.map(stem).join(" ")]);
 }
 
-/**
- * Splits a phrase into tokens, taking the longest known expression at each position. English words also match by stem.
- */
+/** Takes the longest known expression at each position. English words also match by stem. */
 export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
-  // End every question with "?". Some dictionary entries rely on it: `for ?` matches "for" only as the last word.
+  // End every question with "?", so that `for ?` matches "for" only as the last word.
   const parts = piecesOf(`${phrase.replace(/[\s?？。.!！]+$/, "")} ?`);
   const words: Token[] = [];
   for (let at = 0; at < parts.length; ) {
@@ -61,7 +50,7 @@ export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
   return words;
 }
 
-/** The maximum length of a dictionary entry, in words or Chinese characters. */
+/** In words or Chinese characters. */
 const maxEntryLength = 8;
 
 function findLongestMatch(parts: readonly Piece[], at: number, dictionary: Dictionary) {
@@ -84,7 +73,7 @@ function piecesOf(phrase: string): Piece[] {
   return [...phrase.toLowerCase().matchAll(pieces)].map(({ 0: text, index: at }) => ({ text, at }));
 }
 
-/** Removes an English suffix, so that `elects`, `elected` and `electing` match each other. */
+/** `elects`, `elected` and `electing` match each other. */
 function stem(word: string): string {
   return word.replace(/(?<=^[a-z]{3,})(?:ing|ed|es|s|e)$/, "");
 }
