@@ -22,10 +22,10 @@ import { maxReversedBytes } from "../src/logs/repair/repair-log.ts";
 import { readAheadPerLog, totalReadAhead } from "../src/logs/timeline/merge-logs.ts";
 import { maxNameLength, maxPartitions } from "../src/protocols/kafka-controller/options.ts";
 import { maxTimeout } from "../src/protocols/raft/options.ts";
-import { maxProseLength, maxSentenceLength } from "../src/scenario/importers/prose/split-sentences.ts";
+import { maxServerListLength } from "../src/scenario/importers/lists/server-list.ts";
+import { maxVoteListLength } from "../src/scenario/importers/lists/vote-list.ts";
+import { maxProseLength, maxSentenceLength } from "../src/scenario/importers/prose/sentences.ts";
 import { maxFacts, maxProseServers } from "../src/scenario/importers/prose/to-flags.ts";
-import { maxLength as maxServerList } from "../src/scenario/importers/server-list/parse-server-list.ts";
-import { maxLength as maxVoteList } from "../src/scenario/importers/server-list/parse-vote-list.ts";
 import * as scenario from "../src/scenario/model/limits.ts";
 import { maxLength } from "../src/scenario/model/limits.ts";
 import { maxReportedErrors } from "../src/scenario/normalize/normalize.ts";
@@ -66,8 +66,8 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "length of one sentence": [maxSentenceLength],
   "servers described in sentences": [maxProseServers],
   "facts stated in sentences": [maxFacts],
-  "length of a list with one server per line": [maxServerList],
-  "length of a list of votes": [maxVoteList],
+  "length of a list with one server per line": [maxServerListLength],
+  "length of a list of votes": [maxVoteListLength],
   "problems listed": [maxReportedErrors],
   "replicas of a service that uses `{{.Task.Slot}}`": [maxTasks],
   "events in one step, under ZooKeeper": [inputsPerStep, inputsPerPair],

@@ -2,7 +2,7 @@ import { applyProtocolOptions, normalize, unknownScenarioErrorCode } from "../ap
 import { pathToLocation } from "../errors/field-path.ts";
 import { InputError } from "../errors/input-error.ts";
 import { isMapping } from "../formats/object-type-guards.ts";
-import { canonicalize } from "../scenario/importers/aliases/expand-shorthand-fields.ts";
+import { canonicalize } from "../scenario/importers/aliases/shorthand.ts";
 import { builtinDescription } from "../scenario/importers/builtin-scenarios.ts";
 import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/cluster.ts";
 import type { Description } from "../scenario/model/description.ts";

@@ -1,7 +1,7 @@
 import { RunMeter } from "../compare/run-meter.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import type { ProtocolExtension } from "../scenario/model/protocol-specific-fields.ts";
-import { withSeed } from "../scenario/normalize/validate-network-settings.ts";
+import { withSeed } from "../scenario/normalize/network.ts";
 import { createInitialState } from "../simulation/protocol-runner/initial-state.ts";
 import type { RunListener } from "../simulation/protocol-runner/reporter.ts";
 import { runProtocol } from "../simulation/protocol-runner/run.ts";

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { builtin, normalize } from "../../src/app/protocols/parse-scenario.ts";
 import { applyFlags, type ScenarioFlags, type StepFlag } from "../../src/scenario/flags/apply-flags.ts";
-import { flagsFromCluster } from "../../src/scenario/flags/from-scenario.ts";
+import { flagsFromCluster } from "../../src/scenario/flags/to-flags.ts";
 import { builtinDescription } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";

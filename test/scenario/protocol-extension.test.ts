@@ -9,9 +9,8 @@ import { resolveProtocolOptions } from "../../src/scenario/normalize/protocol-op
 import { serializeCluster } from "../../src/scenario/normalize/to-json.ts";
 import { clusterJsonSchema } from "../../src/scenario/schema/json-schema.ts";
 import { listSchema, sid } from "../../src/scenario/schema/valibot-helpers.ts";
-import { findIgnoredFields } from "../../src/scenario/warnings/ignored-fields.ts";
-import { applyChanges } from "../../src/scenario/what-if/apply-changes.ts";
-import { parseChanges } from "../../src/scenario/what-if/parse-changes.ts";
+import { findIgnoredFields } from "../../src/scenario/warnings.ts";
+import { applyChanges, parseChanges } from "../../src/scenario/what-if.ts";
 import { runProtocol } from "../../src/simulation/protocol-runner/run.ts";
 import { protocol } from "../protocols/fake-protocol/protocol.ts";
 import { fakeOnlyExtensions } from "../protocols/fake-protocol/register.ts";

@@ -6,7 +6,7 @@ import { applyChanges, builtin } from "../../src/app/protocols/parse-scenario.ts
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { type Change, formatChanges, numberFields } from "../../src/scenario/model/what-if-change.ts";
 import { serializeStep } from "../../src/scenario/normalize/to-json.ts";
-import { parseChanges } from "../../src/scenario/what-if/parse-changes.ts";
+import { parseChanges } from "../../src/scenario/what-if.ts";
 import { property, runs } from "../property-runs.ts";
 import { cluster as anyCluster } from "./arbitrary.ts";
 import { failure, read } from "./helpers.ts";

@@ -1,5 +1,5 @@
 import type { LocatedError } from "../../errors/input-error.ts";
-import type { ScenarioNotice } from "../../scenario/warnings/index.ts";
+import type { ScenarioNotice } from "../../scenario/warnings.ts";
 import type { Gap } from "../../trace/read/detect-missing-lines.ts";
 import type { Io } from "../files/io.ts";
 

@@ -10,7 +10,7 @@ import { readDescription } from "../../scenario/importers/read-scenario-text.ts"
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { maxLength } from "../../scenario/model/limits.ts";
-import { findScenarioNotices } from "../../scenario/warnings/index.ts";
+import { findScenarioNotices } from "../../scenario/warnings.ts";
 import { decodeStream } from "../../text/detect-encoding.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { fileError } from "../files/file-errors.ts";

@@ -1,6 +1,6 @@
 import { InputError } from "../../errors/input-error.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
-import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
 import { readDescription } from "../../scenario/importers/read-scenario-text.ts";
 import type { Description } from "../../scenario/model/description.ts";

@@ -1,8 +1,7 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
-import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
-import { flagsFromCluster } from "../../scenario/flags/from-scenario.ts";
+import { flagsFromCluster, flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { serializeCluster } from "../../scenario/normalize/to-json.ts";

@@ -9,8 +9,8 @@ import type { Description } from "../../scenario/model/description.ts";
 import type { ProtocolExtensions } from "../../scenario/model/protocol-specific-fields.ts";
 import * as normalizing from "../../scenario/normalize/normalize.ts";
 import * as protocol from "../../scenario/normalize/protocol-options.ts";
-import * as ignored from "../../scenario/warnings/ignored-fields.ts";
-import * as changes from "../../scenario/what-if/apply-changes.ts";
+import * as ignored from "../../scenario/warnings.ts";
+import * as changes from "../../scenario/what-if.ts";
 import { protocolExtensions } from "./registry.ts";
 
 /**

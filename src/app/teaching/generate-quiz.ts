@@ -3,7 +3,7 @@ import type { Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import { symbolsFor } from "../../render/style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
-import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import { type RenderedQuestion, renderQuestionTexts } from "../../teaching/quiz/question-text.ts";
 import { buildQuestions, type QuestionCounts, selectQuestions } from "../../teaching/quiz/questions/index.ts";
 import type { Mistake, Question } from "../../teaching/quiz/questions/question-types.ts";

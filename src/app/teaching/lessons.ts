@@ -2,7 +2,7 @@ import type { Language } from "../../messages/languages.ts";
 import type { Block } from "../../render/document.ts";
 import type { Style } from "../../render/style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
-import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import { getLesson, type LessonId, type LessonQuiz, lessonIds } from "../../teaching/learn/lessons.ts";
 import { buildMythQuestion } from "../../teaching/quiz/misconception-question.ts";

@@ -1,6 +1,6 @@
 import type { ExplainTools, Source } from "../../protocols/service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
+import { parseChanges } from "../../scenario/what-if.ts";
 import { explain } from "../explain.ts";
 
 /** Which change to the scenario makes server `sid` the leader? */

@@ -27,7 +27,7 @@ import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { findScenarioNotices } from "../../scenario/warnings/index.ts";
+import { findScenarioNotices } from "../../scenario/warnings.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, setOption, toScenarioFlags } from "../options/scenario-options.ts";

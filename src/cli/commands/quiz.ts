@@ -11,7 +11,7 @@ import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Block } from "../../render/document.ts";
 import { renderBlocks } from "../../render/print.ts";
-import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";

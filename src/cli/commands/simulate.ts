@@ -4,7 +4,7 @@ import { buildRerunArguments } from "../../app/input/to-command-line.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import { simulateTrace } from "../../app/simulate.ts";
-import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
+import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTraceOutputOptions, isStdout, type TraceOutputOptions } from "../options/output-options.ts";

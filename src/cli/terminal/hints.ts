@@ -4,8 +4,7 @@
 
 import type { Language } from "../../messages/languages.ts";
 import { heightOf } from "../../render/text-width.ts";
-import { flagsToArgv } from "../../scenario/flags/flags-to-argv.ts";
-import { flagsFromCluster } from "../../scenario/flags/from-scenario.ts";
+import { flagsFromCluster, flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { AnyResult } from "../../trace/format/protocol-events.ts";

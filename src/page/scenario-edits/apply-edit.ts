@@ -3,7 +3,7 @@ import { InputError } from "../../errors/input-error.ts";
 import type { Action, Cluster, Step } from "../../scenario/model/cluster.ts";
 import { initialConditions } from "../../scenario/normalize/initial-leader.ts";
 import { normalize } from "../../scenario/normalize/normalize.ts";
-import { checkStepPreconditions } from "../../scenario/normalize/step-preconditions.ts";
+import { checkStepPreconditions } from "../../scenario/normalize/steps.ts";
 import { serializeCluster } from "../../scenario/normalize/to-json.ts";
 import { epochOf, makeZxid, parseZxid } from "../../zxid.ts";
 import type { Change, ChangedZxid, InsertedStep } from "./edit-types.ts";

@@ -10,7 +10,7 @@ import { isMapping } from "../../formats/object-type-guards.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { maxMs, maxServers, maxSid } from "../../scenario/model/limits.ts";
 import type { ProtocolExtension } from "../../scenario/model/protocol-specific-fields.ts";
-import { findStepCommands, findUnknownSids } from "../../scenario/normalize/validate-scenario-steps.ts";
+import { findStepCommands, findUnknownSids } from "../../scenario/normalize/steps.ts";
 import {
   dualSchema,
   expectedMessage,

@@ -8,7 +8,7 @@ import { mergeNotices, renamedServerNotices } from "../model/description.ts";
 import { maxServers } from "../model/limits.ts";
 import { findLetteredServers } from "../model/server-names.ts";
 import { startStepsFor } from "../parse-values/pod-order.ts";
-import { convertZxidPairs } from "../parse-values/zxid-pair.ts";
+import { convertZxidPairs } from "../parse-values/vote-tuples.ts";
 import {
   type FlagValues,
   parseFlags,

@@ -2,21 +2,20 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { htmlTablesToText } from "../../formats/html-table.ts";
 import { joinQuotedLines } from "../../formats/multiline-csv-cells.ts";
+import { stripPasteArtifacts, unicodeSpaces } from "../../text/clean-copied-text.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import type { Description } from "../model/description.ts";
 import { maxLength } from "../model/limits.ts";
-import { canonicalize } from "./aliases/expand-shorthand-fields.ts";
-import { cleanText } from "./clean-pasted-text.ts";
-import { readContainers } from "./config/compose-and-kubernetes.ts";
+import { canonicalize } from "./aliases/shorthand.ts";
+import { readContainers } from "./config/containers.ts";
 import { detectKraftConfig } from "./config/kraft.ts";
 import { looksLikeZooCfg, readZooCfg } from "./config/zoo-cfg.ts";
-import { extractObjectLiteral } from "./js-object-literal.ts";
 import { isJson, readJsonScenario } from "./json-scenario.ts";
+import { readTable } from "./lists/find-table.ts";
+import { readServerList } from "./lists/server-list.ts";
+import { readVoteList } from "./lists/vote-list.ts";
 import { rejectUnparsedProse } from "./prose/separate-server-list.ts";
 import { readProseWithList } from "./prose/with-server-list.ts";
-import { readServerList } from "./server-list/parse-server-list.ts";
-import { readVoteList } from "./server-list/parse-vote-list.ts";
-import { readTable } from "./table/find-table.ts";
 import { detectUnsupportedInput } from "./unsupported-input.ts";
 import { readYamlScenario } from "./yaml-scenario.ts";
 
@@ -104,4 +103,42 @@ function rejectUnsupported(text: string, file: string): undefined {
   if (unreadable !== -1) {
     throw new InputError([{ file, ...positionAt(text, unreadable), fault: ["notUtf8"] }]);
   }
+}
+
+/** Word processors turn a list's `-` or `*` into these. */
+const bullets = /^([^\S\n]*)[•·▪◦‣●–—](?=\s)/gm;
+
+/** zsh prints `%` after output that has no final newline. */
+const zshEndOfLineMark = /(?<=[}\]])%(?=\s*$)/;
+
+/** The length does not change, so offsets stay valid. */
+function cleanText(text: string): string {
+  return stripPasteArtifacts(text)
+    .replace(bullets, "$1-")
+    .replace(zshEndOfLineMark, " ")
+    .replace(/[:,{[-]\s+/g, (spaces) => spaces.replace(unicodeSpaces, " "));
+}
+
+/** The code before an object's opening brace: `const cluster =`, `module.exports =`, `return`. */
+const statement =
+  /^\s*(?:(?:export\s+)?(?:const|let|var)\s[^\n={]{1,100}=|[\w$.]{1,100}\s*=|export\s+default|return)\s*(?=\{)/;
+
+/** Strings are matched too, so that `//` or `None` inside one is left alone. */
+const stringsCommentsAndNone = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\/\/[^\n]*|\/\*[\s\S]*?\*\/|\bNone\b/g;
+
+/**
+ * Makes a JavaScript, JSON5 or Python object literal valid YAML, by replacing comments and code with spaces. Other
+ * input is returned unchanged.
+ */
+function extractObjectLiteral(text: string): string {
+  if (!/^\s*(?:[{[]|\/[/*])/.test(text) && !statement.test(text)) return text;
+  const plain = text.replace(stringsCommentsAndNone, (part) => {
+    if (part === "None") return "null";
+    return part.startsWith("/") ? blank(part) : part;
+  });
+  return plain.replace(statement, blank).replace(/(?<=[}\]]\s{0,9});\s*$/, blank);
+}
+
+function blank(text: string): string {
+  return text.replace(/[^\n]/g, " ");
 }

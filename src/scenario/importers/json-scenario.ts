@@ -5,7 +5,7 @@ import { JsonSyntaxError, type ParsedJson, readJson } from "../../formats/json.t
 import { positionAt } from "../../text/line-and-column.ts";
 import { maxZxid } from "../../zxid.ts";
 import type { Description } from "../model/description.ts";
-import { inexactZxidErrorCode } from "../schema/invalid-zxid-errors.ts";
+import { inexactZxidErrorCode } from "../schema/cluster-schema.ts";
 
 const zxidFields: readonly unknown[] = ["zxid", "log", "snapshot", "committed"];
 

@@ -10,7 +10,7 @@ import type { Description } from "../model/description.ts";
 import { maxSteps } from "../model/limits.ts";
 import { chineseFieldNames } from "./aliases/chinese-fields.ts";
 import { isSentence } from "./prose/is-sentence.ts";
-import { readProseOnly } from "./prose/scenario-from-sentences.ts";
+import { readProseOnly } from "./prose/prose-only.ts";
 
 import { mentionsField } from "./unsupported-input.ts";
 

@@ -10,6 +10,8 @@ export interface ValidationIssue {
   key?: string;
 }
 
+export type Report = (finding: ValidationIssue) => void;
+
 /**
  * How Kubernetes starts the pods of an ensemble:
  * - `inOrder`: the pods start one after another

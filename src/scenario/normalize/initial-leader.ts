@@ -2,10 +2,8 @@ import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Server, Step } from "../model/cluster.ts";
-import type { ValidationIssue } from "../model/description.ts";
-import { checkSidList, type ServerCondition } from "./step-preconditions.ts";
-
-type Report = (finding: ValidationIssue) => void;
+import type { Report } from "../model/description.ts";
+import { checkSidList, type ServerCondition } from "./steps.ts";
 
 function firstStartSteps(steps: readonly Step[]): Map<number, number> {
   const first = new Map<number, number>();

@@ -9,7 +9,6 @@ import { defaultCommitLogCount, defaultRelease } from "../model/defaults.ts";
 import { type Description, describeLocation, type ValidationIssue } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import { checkShape } from "../schema/validate-against-schema.ts";
-import { rewriteFlagErrors } from "./flag-errors.ts";
 import {
   checkDownServers,
   checkExpectedLeader,
@@ -18,18 +17,17 @@ import {
   initialConditions,
   startAfterFailure,
 } from "./initial-leader.ts";
+import { normalizeNetwork, normalizeTiming } from "./network.ts";
 import { checkProtocolOptions, extractProtocolFields } from "./protocol-options.ts";
-import { checkStepPreconditions } from "./step-preconditions.ts";
-import { checkCommitted } from "./validate-history.ts";
-import { normalizeNetwork, normalizeTiming } from "./validate-network-settings.ts";
+import { checkCommitted, normalizeServers } from "./servers.ts";
 import {
   checkCrashPoints,
   checkCuts,
+  checkStepPreconditions,
   checkWriteTargets,
   completePartitions,
   normalizeStep,
-} from "./validate-scenario-steps.ts";
-import { normalizeServers } from "./validate-servers.ts";
+} from "./steps.ts";
 
 /** Validates a scenario and applies all defaults. Throws an InputError that lists the problems in input order. */
 export function normalize(description: Description, extensions: ProtocolExtensions): Cluster {
@@ -138,4 +136,36 @@ function locateIssue({ path, key, fault }: ValidationIssue, description: Descrip
 function sortErrors(faults: readonly LocatedError[]): LocatedError[] {
   const distinct = new Map(faults.map((fault) => [JSON.stringify(fault), fault]));
   return [...distinct.values()].sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0));
+}
+
+/** `[error code, flag to add first]`. For example, `--restart 3` needs `--fail 3` before it. */
+const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
+
+/** The right flag. For example, `--restart` on a paused server should have been `--resume`. */
+const fixedByOtherFlag = {
+  startInstead: "--start",
+  resumeInstead: "--resume",
+  restartCrashed: "--restart",
+  restartDown: "--restart",
+} as const;
+
+function isKey<T extends object>(key: PropertyKey, of: T): key is keyof T {
+  return Object.hasOwn(of, key);
+}
+
+/** Makes the advice say `--restart` and not `restart:`. */
+function rewriteFlagErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
+  return faults.flatMap((one): readonly LocatedError[] => {
+    const { fault, path = "" } = one;
+    const [kind, sid] = fault;
+    if (!path.startsWith("--") || typeof sid !== "number") return [one];
+    if (kind === "sidTaken") return [{ ...one, fault: ["listedTwice", sid] }];
+    if (isKey(kind, fixedByOtherFlag)) return [{ ...one, fault: [kind, sid, fixedByOtherFlag[kind]] }];
+    if (!isKey(kind, fixedByEarlierStep)) return [one];
+    const similarErrors = faults.filter((other) => other.path === path && other.fault[0] === kind);
+    if (similarErrors[0] !== one) return [];
+    const sids = similarErrors.map((other) => Number(other.fault[1]));
+    const [newErrorCode, flag] = fixedByEarlierStep[kind];
+    return [{ ...one, fault: [newErrorCode, sids, [flag, sids, path, sids].join(" ")] }];
+  });
 }

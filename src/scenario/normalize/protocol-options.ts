@@ -1,7 +1,7 @@
 import { type Path, parsePath } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../model/cluster.ts";
-import type { ValidationIssue } from "../model/description.ts";
+import type { Report } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 
 export function extractProtocolFields(data: object, extensions: ProtocolExtensions): Record<string, unknown> {
@@ -13,7 +13,7 @@ export function checkProtocolOptions(
   cluster: Cluster,
   writtenStepCount: number,
   extensions: ProtocolExtensions,
-  report: (finding: ValidationIssue) => void,
+  report: Report,
 ): void {
   const generatedStepCount = cluster.steps.length - writtenStepCount;
   try {

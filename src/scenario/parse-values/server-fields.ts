@@ -8,7 +8,7 @@ import {
   statusColumns,
 } from "../model/server-states.ts";
 import { type Column, parseCellValue } from "./table-column-names.ts";
-import { convertZxidPairs } from "./zxid-pair.ts";
+import { convertZxidPairs } from "./vote-tuples.ts";
 
 export interface ServerField {
   readonly column: Column;

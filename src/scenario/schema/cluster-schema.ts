@@ -4,8 +4,9 @@
  */
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import { describeValue } from "../../errors/quote-value.ts";
-import { hexZxidPattern, maxEpoch, pairZxidPattern, parseZxid } from "../../zxid.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { describeValue, formatScalar } from "../../errors/quote-value.ts";
+import { hexZxid, hexZxidPattern, maxEpoch, maxZxid, pairZxidPattern, parseZxid } from "../../zxid.ts";
 import { releases } from "../model/cluster.ts";
 import { unknownZxid } from "../model/defaults.ts";
 import {
@@ -21,9 +22,7 @@ import {
 } from "../model/limits.ts";
 import { type ProtocolExtensions, protocolNames } from "../model/protocol-specific-fields.ts";
 import { parseStatusWords, statusWords } from "../model/server-states.ts";
-import { invalidZxidErrorCode } from "./invalid-zxid-errors.ts";
-import { cutLinksSchema, linkSchema } from "./network-link-schema.ts";
-import { stepSchema } from "./step-schema.ts";
+import { cutLinksSchema, linkSchema, stepSchema } from "./step-schema.ts";
 import {
   dualSchema,
   expectedMessage,
@@ -276,3 +275,21 @@ export function buildClusterSchema(extensions: ProtocolExtensions): DescriptionS
 export type ClusterData = v.InferOutput<DescriptionSchema["cluster"]>;
 
 export type ServerData = v.InferOutput<typeof server>;
+
+export function invalidZxidErrorCode(value: unknown): ErrorCode {
+  switch (parseZxid(value)) {
+    case "tooLarge":
+      // A bigint shows all its digits, and not "1e+30".
+      return ["largeZxid", formatScalar(typeof value === "number" ? BigInt(value) : value), hexZxid(maxZxid)];
+    case "largeHalf":
+      return ["largeHalf", formatScalar(value), maxEpoch];
+    case "inexact":
+      return inexactZxidErrorCode(BigInt(value as number));
+    default:
+      return ["expected", ["zxid"], describeValue(value)];
+  }
+}
+
+export function inexactZxidErrorCode(value: bigint): ErrorCode {
+  return ["inexactZxid", String(value), hexZxid(value)];
+}

@@ -4,9 +4,8 @@ import type { MessagePart } from "../../errors/error-codes.ts";
 import { describeValue, escapeControlCharacters } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { crashPoints } from "../model/cluster.ts";
-import { maxCount, maxServers } from "../model/limits.ts";
+import { maxCount, maxLinks, maxServers } from "../model/limits.ts";
 import { collectStepCommands, type ProtocolExtensions, type StepCommand } from "../model/protocol-specific-fields.ts";
-import { cutLinkSchema, cutLinksSchema } from "./network-link-schema.ts";
 import {
   dualSchema,
   expectedMessage,
@@ -20,6 +19,30 @@ import {
   required,
   sid,
 } from "./valibot-helpers.ts";
+
+const pair = v.strictTuple([sid, sid]);
+const invalidPair = reject((input) => ["expected", ["sidPair", "[1, 2]"], describeValue(input)]);
+const twoSids = dualSchema(pair, (input) => (Array.isArray(input) && input.length === 2 ? pair : invalidPair));
+
+/** `example` is shown in error messages. */
+export function linkSchema<More extends v.ObjectEntries>(example: string, extraFields: More) {
+  const oneWay = objectSchema(["objectSuchAs", example], {
+    from: optional(sid, "The sid of the sending server. Default: every server"),
+    to: optional(sid, "The sid of the receiving server. Default: every server"),
+    ...extraFields,
+  });
+  const bothWays = objectSchema(["objectSuchAs", example], {
+    between: required(twoSids, "The sids at the two ends of the link. Applies to both directions"),
+    ...extraFields,
+  });
+  return dualSchema(v.union([oneWay, bothWays]), (input) =>
+    isMapping(input) && Object.hasOwn(input, "between") ? bothWays : oneWay,
+  );
+}
+
+const cutLinkSchema = linkSchema("{ from: 1, to: 2 }", {});
+
+export const cutLinksSchema = listSchema(cutLinkSchema, ["links", "[{ from: 1, to: 2 }]"], maxLinks);
 
 const sids = listSchema(sid, ["sidList", "[3]"], maxServers);
 /** In `start: 1,2`, it is unclear whether the servers start together or one after another. */

@@ -3,7 +3,7 @@ import { summarizeSids } from "../../errors/quote-value.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/service.ts";
 import type { Block } from "../../render/document.ts";
 import { renderBlocks } from "../../render/print.ts";
-import { parseChanges } from "../../scenario/what-if/parse-changes.ts";
+import { parseChanges } from "../../scenario/what-if.ts";
 import { formatWhatIfCommand } from "../../text/shell-quote.ts";
 import { explainMessagesOf, whatIfMessagesOf } from "../views/translations.ts";
 import { renderWhatIf } from "../views/what-if/before-and-after.ts";

@@ -1,7 +1,7 @@
 import { RunMeter } from "../../compare/run-meter.ts";
 import type { MeasuredRuns } from "../../protocols/service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { withSeed } from "../../scenario/normalize/validate-network-settings.ts";
+import { withSeed } from "../../scenario/normalize/network.ts";
 import { isRandomNetwork } from "../../simulation/network-links.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import { simulate } from "../simulation/simulate.ts";

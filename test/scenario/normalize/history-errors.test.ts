@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { applyChanges, normalize } from "../../../src/app/protocols/parse-scenario.ts";
 import { applyFlags, type ScenarioFlags } from "../../../src/scenario/flags/apply-flags.ts";
 import { readDescription } from "../../../src/scenario/importers/read-scenario-text.ts";
-import { parseChanges } from "../../../src/scenario/what-if/parse-changes.ts";
+import { parseChanges } from "../../../src/scenario/what-if.ts";
 import { failure, problemsOf, read } from "../helpers.ts";
 
 /** Invalid YAML scenarios, each with all its expected errors (without the file name). */

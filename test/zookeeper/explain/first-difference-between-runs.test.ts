@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { applyChanges } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
-import { parseChanges } from "../../../src/scenario/what-if/parse-changes.ts";
+import { parseChanges } from "../../../src/scenario/what-if.ts";
 import {
   type FirstDivergence,
   findFirstDivergence,

@@ -2,8 +2,8 @@ import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
-import type { Fact } from "./sentence/statement-types.ts";
-import { maxSentenceLength, type Sentence, type TextFragment } from "./split-sentences.ts";
+import type { Fact } from "./sentence/parser-state.ts";
+import { maxSentenceLength, type Sentence, type TextFragment } from "./sentences.ts";
 import { maxProseServers } from "./to-flags.ts";
 
 const maxQuotedLength = 60;

@@ -1,10 +1,10 @@
 import { InputError } from "../../../errors/input-error.ts";
 import { sidFromName } from "../../model/server-names.ts";
 import { parseStatusWords } from "../../model/server-states.ts";
-import { votePattern } from "../../parse-values/parse-vote-tuples.ts";
 import { matchColumnName } from "../../parse-values/table-column-names.ts";
+import { votePattern } from "../../parse-values/vote-tuples.ts";
 import { parseServerReference } from "./sentence/parse-server-reference.ts";
-import type { Fact } from "./sentence/statement-types.ts";
+import type { Fact } from "./sentence/parser-state.ts";
 import { tokenize } from "./sentence/tokenize.ts";
 import { sentenceFault } from "./sentence-errors.ts";
 import {
@@ -15,8 +15,8 @@ import {
   type Sentence,
   splitAtBoundaries,
   type TextFragment,
-} from "./split-sentences.ts";
-import { toSimplifiedChinese } from "./to-simplified.ts";
+  toSimplifiedChinese,
+} from "./sentences.ts";
 
 export const listFactKinds: ReadonlySet<Fact["says"]> = new Set(["zxid", "epoch", "members"]);
 

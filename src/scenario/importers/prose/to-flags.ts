@@ -3,8 +3,8 @@ import { positionAt } from "../../../text/line-and-column.ts";
 import type { ScenarioFlags, StepFlag } from "../../flags/parse-flags.ts";
 import { unknownZxid } from "../../model/defaults.ts";
 import type { ServerReference } from "./sentence/parse-server-reference.ts";
-import type { Fact } from "./sentence/statement-types.ts";
-import type { Sentence } from "./split-sentences.ts";
+import type { Fact } from "./sentence/parser-state.ts";
+import type { Sentence } from "./sentences.ts";
 
 /** What a list or table in the same input says about the servers. */
 export interface KnownServers {

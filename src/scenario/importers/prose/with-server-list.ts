@@ -3,25 +3,25 @@ import { quote } from "../../../errors/quote-value.ts";
 import { isMapping } from "../../../formats/object-type-guards.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
-import { flagsToArgv } from "../../flags/flags-to-argv.ts";
 import type { StepFlag } from "../../flags/parse-flags.ts";
+import { flagsToArgv } from "../../flags/to-flags.ts";
 import { unknownZxid } from "../../model/defaults.ts";
 import type { Description } from "../../model/description.ts";
 import { findNotice, mergeNotices } from "../../model/description.ts";
-import { parseTupleHeading, votePattern } from "../../parse-values/parse-vote-tuples.ts";
-import { dropOutcomes } from "./result-sentences.ts";
-import type { Fact } from "./sentence/statement-types.ts";
+import { parseTupleHeading, votePattern } from "../../parse-values/vote-tuples.ts";
+import type { Fact } from "./sentence/parser-state.ts";
 import { findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
-import { isProse, isTableRow, listFactKinds, splitProseFromList } from "./separate-server-list.ts";
 import {
   boundaryPatterns,
+  dropOutcomes,
   maxProseLength,
   maxSentenceLength,
   readSentence,
   type Sentence,
   splitAtBoundaries,
   type TextFragment,
-} from "./split-sentences.ts";
+} from "./sentences.ts";
+import { isProse, isTableRow, listFactKinds, splitProseFromList } from "./separate-server-list.ts";
 import { collectFacts, factsToFlags, type KnownServers, maxProseServers } from "./to-flags.ts";
 
 const scenarioSyntax = /^[^\S\n]*(?:- )?["']?(?:servers|steps|服务器|步骤)["']?[^\S\n]*[:=：]|^[^\S\n]*[{[]\s*["{\w]/m;

@@ -1,10 +1,33 @@
-import { findUnparsedWords, isUnknownAndOffTopic, type UnparsedWord } from "./find-unparsed-words.ts";
+import {
+  markLastStart,
+  readDisconnection,
+  readEvent,
+  readLoss,
+  readPartition,
+  readStart,
+  readStartOrder,
+  readStillUp,
+} from "./events.ts";
+import { clauseAround, findUnparsedWords, isUnknownAndOffTopic, type UnparsedWord } from "./find-unparsed-words.ts";
 import { isServerNameToken } from "./parse-server-reference.ts";
-import { ParserState } from "./parser-state.ts";
-import type { Fact } from "./statement-types.ts";
-import { tokenHandlers } from "./token-parsers.ts";
+import { type Fact, ParserState } from "./parser-state.ts";
+import {
+  readBareNumber,
+  readElected,
+  readFieldValue,
+  readFollower,
+  readLeader,
+  readObserver,
+} from "./roles-and-zxids.ts";
+import {
+  findReferenceAtCursor,
+  finishSubject,
+  hasUnknownPredicate,
+  isSpecific,
+  readServerReference,
+  setSubjectByRole,
+} from "./subject.ts";
 import type { Token, TokenKind } from "./tokenize.ts";
-import { findReferenceAtCursor, finishSubject, readServerReference } from "./track-sentence-subject.ts";
 
 export interface ParsedSentence {
   readonly facts: readonly Fact[];
@@ -79,4 +102,136 @@ function hasUnknownVerb(words: readonly Token[]): boolean {
     else if (word.kind !== "fill" && word.kind !== "sign") hasOnlyUnknownWords = false;
   }
   return false;
+}
+
+const ensembleNouns = /server|node|machine|member|cluster|ensemble|服务器|节点|机器|集群/i;
+
+/** Tokens of other kinds are skipped. */
+const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState, word: Token) => void } = {
+  leader: readLeader,
+  elected: readElected,
+  observer: readObserver,
+  follower: readFollower,
+  it: (state) => {
+    if (!state.subject || state.hasPredicate) setSubjectByRole(state, "it");
+  },
+  others: (state) => {
+    if (!state.subject || state.hasPredicate) setSubjectByRole(state, "others");
+  },
+  all: (state) => {
+    // In `S3 and S5 fail, all restart`, "all" means only the servers just named.
+    const [before, word] = state.words.slice(Math.max(0, state.at - 2), state.at).slice(-2);
+    const isWhole = before?.kind === "kind" || ensembleNouns.test(word?.text ?? "");
+    if (!state.subject || (state.hasPredicate && isWhole)) setSubjectByRole(state, "all");
+  },
+  network: (state) => {
+    if (!state.subject || state.hasPredicate) setSubjectByRole(state, "network");
+  },
+  down: (state) => readEvent(state, "fail"),
+  lose: readLoss,
+  failure: (state) => {
+    const isEvent = state.isInQuestion || state.words.some(({ kind }) => kind === "joint");
+    if (state.words[state.at]?.text === "of" || (state.subject?.roleOrPronoun === "leader" && isEvent))
+      readEvent(state, "fail");
+  },
+  back: (state) => readEvent(state, "restart"),
+  pause: (state) => {
+    if (state.subject) readEvent(state, "pause");
+  },
+  resume: (state) => readEvent(state, "resume"),
+  wipe: (state) => state.refuse(),
+  write: (state) => {
+    const isCounted = [state.at - 2, state.at, state.at + 1].some((at) => state.words[at]?.kind === "number");
+    if (isCounted) state.refuse();
+    state.hasHarmlessVerb = true;
+  },
+  weight: (state) => {
+    const isGiven = state.words.slice(state.at).some(({ kind }) => kind === "number");
+    if (!isGiven && !state.subject?.sids.length) return;
+    state.refuse();
+    while (
+      ["is", "fill", "number"].includes(state.words[state.at]?.kind ?? "") ||
+      /^[,:=、]$/.test(state.words[state.at]?.text ?? "")
+    )
+      state.at++;
+  },
+  start: readStart,
+  inTurn: readStartOrder,
+  first: (state) => markLastStart(state, "first"),
+  last: (state, { text }) => markLastStart(state, text === "later" ? "later" : "last"),
+  cut: readDisconnection,
+  split: readPartition,
+  heal: (state) => {
+    state.add({ says: "heal" });
+    state.hasPredicate = true;
+  },
+  zxid: (state) => readFieldValue(state, "zxid"),
+  epoch: (state) => readFieldValue(state, "epoch"),
+  sid: (state) => readFieldValue(state, "sid"),
+  ask: (state) => {
+    const before = state.words.slice(0, state.at - 1).findLast(({ kind }) => kind !== "fill");
+    // "It learns who leads" is not a question.
+    if (!state.hasQuestionMark && before?.kind === "word" && /[a-z]s$/.test(before.text)) return;
+    finishSubject(state);
+    state.markQuestion();
+  },
+  whether: (state) => {
+    if (state.hasQuestionMark) state.markQuestion();
+  },
+  not: readNegation,
+  joint: readConjunction,
+  talk: (state) => {
+    // "S3 votes" is ignored, but not "S3 explodes during the election".
+    if (!hasUnknownPredicate(state)) state.hasHarmlessVerb = true;
+  },
+  up: readStillUp,
+  data: (state, { text }) => {
+    if (!state.isInQuestion) state.add({ says: "data", isEqual: /same|一样/.test(text) });
+    state.hasHarmlessVerb = true;
+    state.hasPredicate = state.subject !== undefined;
+  },
+  except: (state) => state.refuse(),
+  work: (state) => {
+    state.hasHarmlessVerb = true;
+  },
+  also: (state) => {
+    if (isSpecific(state.subject) && !state.hasPredicate) state.isAfterAlso = true;
+    else state.isAfterThen = true;
+  },
+  number: readBareNumber,
+  word: (state, { at }) => {
+    state.unknownWordOffset ??= at;
+  },
+  sign: (state, { text }) => {
+    if (text === ",") state.isNegated = false;
+  },
+};
+
+function readNegation(state: ParserState): void {
+  state.isNegated = true;
+  state.negationIndex = state.currentToken;
+  // Some negations say nothing about the scenario, such as "S1 does not have a majority".
+  const clause = clauseAround(state.words, state.currentToken);
+  const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
+  const isAboutData =
+    clause.some(({ text }) => /^(?:data|history|据)$/.test(text)) &&
+    (!isSpecific(state.subject) || state.facts.at(-1)?.says === "members");
+  // 不同 means "different", so its 不 is not a negation.
+  const isIdiom = state.words[state.at]?.text === "同" && state.words[state.at - 1]?.text === "不";
+  const isAboutNobody =
+    !state.subject &&
+    clause.every(({ kind, value }) => value === undefined && !/^(?:leader|zxid|epoch|kind)$/.test(kind));
+  if (state.isInQuestion || isAboutQuorum || isAboutData || isAboutNobody || isIdiom) state.consume();
+}
+
+function readConjunction(state: ParserState): void {
+  if (hasUnknownPredicate(state)) state.refuseUnknown();
+  state.isInQuestion = false;
+  state.isNegated = false;
+  const isNext =
+    state.words[state.at - 2]?.text === "," && /^(?:then|然后|接着|随后)$/.test(state.words[state.at - 1]?.text ?? "");
+  const isThen = /^(?:then|然后|接着|随后)$/.test(state.words[state.at - 1]?.text ?? "");
+  if (state.subject?.any !== undefined || (isNext && !state.hasPredicate)) finishSubject(state);
+  else state.hasPredicate = state.subject !== undefined;
+  state.isAfterThen ||= isThen;
 }

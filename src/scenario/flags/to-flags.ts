@@ -12,7 +12,7 @@ export function flagsFromCluster({ servers, leader, steps, network }: Cluster): 
   const hasDefaultSids = sids.every((sid, index) => sid === index + 1);
   const hasOwnEpochs = servers.some(({ zxid, epoch }) => epoch !== epochOf(zxid));
   const observers = servers.flatMap(({ sid, role }) => (role === "observer" ? [sid] : []));
-  const flagSteps = stepFlags(leader === null ? withoutImplicitStart(steps, servers) : steps);
+  const flagSteps = stepsToFlags(leader === null ? withoutImplicitStart(steps, servers) : steps);
   const { latency, loss, seed, slow, cut } = network;
   if (slow || cut) return undefined;
   return (
@@ -43,7 +43,7 @@ function withoutImplicitStart(steps: readonly Step[], servers: readonly Server[]
 }
 
 /** Consecutive start steps become one `--start`. Returns undefined if the steps cannot be written as flags. */
-function stepFlags(steps: readonly Step[]): StepFlag[] | undefined {
+function stepsToFlags(steps: readonly Step[]): StepFlag[] | undefined {
   const flags: StepFlag[] = [];
   for (const { action, forMs } of steps) {
     const last = flags.at(-1);
@@ -66,4 +66,19 @@ function stepFlags(steps: readonly Step[]): StepFlag[] | undefined {
 function joinUnlessAllEqual(values: readonly string[]): string {
   const [first = ""] = values;
   return values.every((value) => value === first) ? first : values.join(",");
+}
+
+interface ProtocolFlags {
+  readonly protocol?: string | undefined;
+  readonly set?: readonly string[] | undefined;
+}
+
+export function flagsToArgv(flags: ScenarioFlags, { protocol, set = [] }: ProtocolFlags): string[] {
+  const { steps = [], ...others } = flags;
+  return [
+    ...Object.entries(others).flatMap(([name, text]) => (text === undefined ? [] : [`--${name}`, text])),
+    ...steps.flatMap(({ flag, text }) => (flag === "heal" ? ["--heal"] : [`--${flag}`, text])),
+    ...(protocol === undefined ? [] : ["--protocol", protocol]),
+    ...set.flatMap((text) => ["--set", text]),
+  ];
 }

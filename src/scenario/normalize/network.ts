@@ -1,11 +1,9 @@
 import type { Path } from "../../errors/field-path.ts";
-import type { Cluster, Network, SlowLink, Timing } from "../model/cluster.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
+import type { Cluster, LinkEnds, Network, SlowLink, Timing } from "../model/cluster.ts";
 import { defaultNetwork, defaultTiming } from "../model/defaults.ts";
-import type { ValidationIssue } from "../model/description.ts";
+import type { Report } from "../model/description.ts";
 import type { ClusterData } from "../schema/cluster-schema.ts";
-import { checkLinks, expandLinkDirections } from "./network-links.ts";
-
-type Report = (finding: ValidationIssue) => void;
 
 /** Without `sids`, the links are not checked. */
 export function normalizeNetwork(
@@ -59,4 +57,38 @@ export function normalizeTiming(data: ClusterData["timing"] = {}, report: Report
 
 export function withSeed(cluster: Cluster, seed: number): Cluster {
   return seed === cluster.network.seed ? cluster : { ...cluster, network: { ...cluster.network, seed } };
+}
+
+export type NamedLink = LinkEnds | { readonly between: readonly [number, number] };
+
+export function expandLinkDirections(link: NamedLink): LinkEnds[] {
+  if ("between" in link) {
+    const [a, b] = link.between;
+    return [
+      { from: a, to: b },
+      { from: b, to: a },
+    ];
+  }
+  const { from, to } = link;
+  return [{ ...(from !== undefined && { from }), ...(to !== undefined && { to }) }];
+}
+
+export function checkLinks(links: readonly NamedLink[], path: Path, sids: readonly number[], report: Report): void {
+  for (const [index, link] of links.entries()) {
+    const at = [...path, index];
+    const ends: [number | undefined, Path][] =
+      "between" in link
+        ? link.between.map((sid, end) => [sid, [...at, "between", end]])
+        : [
+            [link.from, [...at, "from"]],
+            [link.to, [...at, "to"]],
+          ];
+    const named = ends.flatMap(([sid, where]) => (sid === undefined ? [] : [{ sid, where }]));
+    const [one, other] = named;
+    if (!one) report({ path: at, fault: ["linkNowhere"] });
+    else if (one.sid === other?.sid) report({ path: at, fault: ["linkToItself"] });
+    for (const { sid, where } of named) {
+      if (!sids.includes(sid)) report({ path: where, fault: ["noServer", sid, summarizeSids(sids)] });
+    }
+  }
 }

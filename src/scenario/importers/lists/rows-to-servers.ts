@@ -5,11 +5,9 @@ import type { LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import type { Cell, Row } from "../../../formats/text-table-rows.ts";
 import { parseStepFlag } from "../../flags/parse-flags.ts";
-import type { Description } from "../../model/description.ts";
-import { renamedServerNotices, unreadFieldNotices } from "../../model/description.ts";
+import { type Description, renamedServerNotices, unreadFieldNotices } from "../../model/description.ts";
 import { findLetteredServers, type NamedServer, sidFromName } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
-import { expandVoteColumns, parseVoteTuple } from "../../parse-values/parse-vote-tuples.ts";
 import { buildServerFromFields, isStatusColumn, serversToDescription } from "../../parse-values/server-fields.ts";
 import {
   type Column,
@@ -18,6 +16,7 @@ import {
   matchColumnName,
   parseCellValue,
 } from "../../parse-values/table-column-names.ts";
+import { expandVoteColumns, parseVoteTuple } from "../../parse-values/vote-tuples.ts";
 
 export interface Table {
   readonly header: Row;

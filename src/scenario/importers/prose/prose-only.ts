@@ -2,19 +2,18 @@ import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
-import { flagsToArgv } from "../../flags/flags-to-argv.ts";
-import type { Description } from "../../model/description.ts";
-import { mergeNotices } from "../../model/description.ts";
+import { flagsToArgv } from "../../flags/to-flags.ts";
+import { type Description, mergeNotices } from "../../model/description.ts";
 import { isSentence } from "./is-sentence.ts";
-import { dropOutcomes } from "./result-sentences.ts";
 import { findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
 import {
   boundaryPatterns,
+  dropOutcomes,
   maxProseLength,
   maxSentenceLength,
   readSentence,
   splitAtBoundaries,
-} from "./split-sentences.ts";
+} from "./sentences.ts";
 import { collectFacts, factsToFlags } from "./to-flags.ts";
 
 /**

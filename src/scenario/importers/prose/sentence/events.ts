@@ -1,0 +1,243 @@
+import { clauseAround } from "./find-unparsed-words.ts";
+import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
+import type { Fact, ParserState, ServerEventKind } from "./parser-state.ts";
+import { finishSubject, hasUnparsedSubject, isNamed, isSpecific } from "./subject.ts";
+import type { Token } from "./tokenize.ts";
+
+/** The servers may be named before the word (`S3 crashes`) or after it (`the loss of S3`, `挂了2台`). */
+export function readEvent(state: ParserState, event: ServerEventKind): void {
+  const order = orderOfEvent(state);
+  state.isAfterThen = false;
+  const isTogether = state.isNear("together");
+  const { subject } = state;
+  if (subject?.roleOrPronoun === "network") {
+    state.refuse();
+    return;
+  }
+  if (state.isNegated) {
+    if (isNamed(subject)) state.refuse();
+    // "S3 crashes and the others do not fail" is understood, but adds no event.
+    else if (subject?.any === undefined && subject?.roleOrPronoun !== "it") state.consume();
+    state.consumeNegation();
+    return;
+  }
+  let who = subject;
+  const isCountNext = parseServerReference(state.words, state.at)?.found.any !== undefined;
+  if (isCountNext) finishSubject(state);
+  if (!who || isCountNext) {
+    while (["fill", "sign"].includes(state.words[state.at]?.kind ?? "") && state.words[state.at]?.text !== ",")
+      state.at++;
+    const following = parseServerReference(state.words, state.at);
+    const { kind } = state.words[state.at] ?? {};
+    const roleOrPronoun = kind === "leader" || kind === "it" ? kind : undefined;
+    if (following || roleOrPronoun) {
+      state.at = following?.next ?? state.at + 1;
+      who = following?.found ?? { sids: [], ...(roleOrPronoun && { roleOrPronoun }) };
+      // In `loses 2`, the bare number is a count of servers, not a sid.
+      if (following && state.words[following.next - 1]?.kind === "number" && who.sids.length === 1)
+        who = { sids: [], any: who.sids[0] ?? 0 };
+    }
+  }
+  if ((!who && state.isInQuestion) || (who === subject && hasUnparsedSubject(state))) state.refuse();
+  // Skip a sentence of a single word, such as "down".
+  else if (who || state.words.length > 1) {
+    const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
+    const each: readonly ServerReference[] =
+      inTurn.length > 1 ? inTurn.map((sid) => ({ sids: [sid] })) : [who ?? { sids: [], roleOrPronoun: "it" }];
+    for (const one of each) state.add({ says: "event", event, who: one, ...order, ...(isTogether && { isTogether }) });
+    state.subject = who;
+  }
+  state.hasPredicate = true;
+}
+
+function orderOfEvent(
+  state: ParserState,
+): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
+  const clause = clauseAround(state.words, state.currentToken);
+  const from = state.words.indexOf(clause[0] as Token);
+  const [opener = "", closer = ""] = [state.words[from - 1]?.text, state.words[from + clause.length]?.text];
+  const has = (pattern: RegExp) => clause.some(({ text }) => pattern.test(text));
+  const when = has(/^(?:first|最先|首先|最早|先)$/) ? "first" : has(/^(?:last|最晚)$/) ? "last" : undefined;
+  return {
+    isFurther: state.isAfterThen || /^[又再]$/.test(opener) || has(/^(?:again|too|also|as well|也)$/),
+    isBackReference: /^(?:after|once|when|since|because|if)$/.test(opener) || /^(?:[之以]?后|时)$/.test(closer),
+    ...(when && { when }),
+  };
+}
+
+/** `The cluster loses S3` counts as a crash of S3. */
+export function readLoss(state: ParserState): void {
+  // Skip the pronoun in `The cluster loses its leader`.
+  while (state.words[state.at]?.kind === "it") state.at++;
+  const isLeader = state.words.slice(state.at, state.at + 3).some(({ kind }) => kind === "leader");
+  if (!parseServerReference(state.words, state.at) && !isLeader) {
+    // It is unclear what "S3 loses its rack" does to S3.
+    if (isNamed(state.subject)) state.refuse();
+    return;
+  }
+  finishSubject(state);
+  readEvent(state, "fail");
+}
+
+/** "S3 is running" records that S3 is up, and "S3 is not running" records a crash. */
+export function readStillUp(state: ParserState): void {
+  const { subject } = state;
+  const following = subject ? undefined : parseServerReference(state.words, state.at);
+  const who = subject ?? following?.found;
+  state.at = following?.next ?? state.at;
+  if (state.isInQuestion || !who) return;
+  if (state.isNegated && who.roleOrPronoun === "all") return;
+  if (state.isNegated) state.add({ says: "event", event: "fail", who });
+  else if (who.roleOrPronoun !== "others" && who.roleOrPronoun !== "all") state.add({ says: "up", who });
+  state.consumeNegation();
+  state.subject = who;
+  state.hasPredicate = true;
+}
+
+/** "S3 does not start" means that S3 stays down. */
+export function readStart(state: ParserState): void {
+  const { subject } = state;
+  if (state.isInQuestion) {
+    // "Who leads after startup?" needs no step.
+    if (!isSpecific(subject)) state.consume();
+    return;
+  }
+  if (state.isNegated) {
+    if (subject && !hasUnparsedSubject(state)) state.add({ says: "absent", who: subject });
+    state.consumeNegation();
+  } else if (
+    state.expectedList === "order" ||
+    (subject?.roleOrPronoun === "it" && state.isNear("inTurn")) ||
+    state.facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject)
+  ) {
+    // In "S1, S2 and S3 in turn start", "in turn" has already recorded the starts.
+    state.consume();
+  } else {
+    const isLate =
+      /join|加入/.test(state.words[state.at - 1]?.text ?? "") ||
+      (state.words.some(({ kind, text }) => kind === "joint" && /^(?:after|once|[之以]?[后後])$/.test(text)) &&
+        state.words.some(({ kind, text }) => kind === "elected" || /election|选举/.test(text)));
+    const isLast = clauseAround(state.words, state.currentToken).some(
+      ({ kind, text }) => kind === "last" && text !== "later",
+    );
+    const when = isLast
+      ? "last"
+      : isLate || state.isNear("last")
+        ? "later"
+        : state.isNear("first")
+          ? "first"
+          : undefined;
+    const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
+    // In `3 servers: start S1, then S2`, finish the old subject, so that 3 is recorded as the ensemble's size.
+    if (following) finishSubject(state);
+    const who = following?.found ?? subject;
+    state.at = following?.next ?? state.at;
+    // "At startup" names no server, and all start by default.
+    if (
+      !who &&
+      !clauseAround(state.words, state.currentToken).some(
+        ({ kind, text }) => kind === "unit" || /^(?:an?|word)$/.test(text) || kind === "word",
+      )
+    )
+      state.consume();
+    // "5 servers start with S3" is not supported.
+    const hasNumbersAfterVerb =
+      who === subject &&
+      clauseAround(state.words, state.currentToken).some(
+        ({ at, value }) => value !== undefined && at > (state.words[state.currentToken]?.at ?? 0),
+      ) &&
+      !state.isNear("inTurn") &&
+      !state.isNear("zxid");
+    if (who?.any !== undefined && hasNumbersAfterVerb) state.refuse();
+    else if (who?.any !== undefined) state.add({ says: "count", count: who.any });
+    const opener = state.words[state.words.indexOf(clauseAround(state.words, state.currentToken)[0] as Token) - 1];
+    const isFurther = opener?.kind === "joint" && /then|后|再|接着/.test(opener.text);
+    if (who && who.any === undefined) state.add({ says: "start", who, isFurther, ...(when && { when }) });
+  }
+  state.hasPredicate = true;
+}
+
+/** Handles "one after another" or "in the order". A descending order is rejected. */
+export function readStartOrder(state: ParserState): void {
+  const { subject } = state;
+  const isDescending = state.words.some(({ kind, value }, at) => {
+    const [to, last] = state.words.slice(at + 1, at + 3);
+    return /^(?:name|number)$/.test(kind) && to?.kind === "from" && (value ?? 0) > (last?.value ?? Infinity);
+  });
+  if (
+    isDescending ||
+    /descending|reverse|highest|largest|biggest|最大|大到小|高到低|[倒逆]序/.test(
+      state.words.map(({ text }) => text).join(""),
+    )
+  ) {
+    state.refuse();
+    return;
+  }
+  // "S5 and S4 crash in turn" is left to `readEvent`.
+  if (subject && (state.isNear("down") || state.isNear("back") || state.isNear("pause"))) {
+    if (subject.sids.length > 1) state.consume();
+    return;
+  }
+  if (subject && subject.sids.length > 1) {
+    const last = state.facts.at(-1);
+    if (last?.says === "start" && last.who === subject) state.facts.pop();
+    state.add({ says: "start", who: subject, inOrder: true });
+  } else {
+    while (
+      ["is", "fill", "sign", "start"].includes(state.words[state.at]?.kind ?? "") &&
+      state.words[state.at]?.text !== ","
+    )
+      state.at++;
+    const list = parseServerReference(state.words, state.at);
+    if (list && list.found.sids.length > 1) {
+      state.at = list.next;
+      state.add({ says: "start", who: list.found, inOrder: true });
+    } else if (state.isNear("start")) {
+      if (subject?.any !== undefined) state.add({ says: "count", count: subject.any });
+      state.add({ says: "start", who: { sids: [], roleOrPronoun: "all" }, inOrder: true });
+    }
+  }
+  state.hasPredicate = true;
+}
+
+/** Adds the "last" of `S3 starts last` to the start that was just recorded. */
+export function markLastStart(state: ParserState, when: "first" | "later" | "last"): void {
+  const last = state.facts.at(-1);
+  const isAfterComma = state.words[state.at - 2]?.text === ",";
+  if (last?.says === "start" && !last.inOrder && !last.when && state.hasPredicate && !isAfterComma)
+    state.facts.splice(-1, 1, { ...last, when });
+}
+
+/** As in `S3 is cut off from S1 and S2`. */
+export function readDisconnection(state: ParserState): void {
+  const { subject } = state;
+  const isOneLink = /reach|see|hear|talk|communicate|通信/.test(state.words[state.at - 1]?.text ?? "");
+  while (["from", "fill", "and"].includes(state.words[state.at]?.kind ?? "")) state.at++;
+  const from = parseServerReference(state.words, state.at);
+  if (from) state.at = from.next;
+  else if (state.words[state.at]?.kind === "others") state.at++;
+  const sides = [subject?.sids ?? [], ...(from ? [from.found.sids] : [])];
+  if (!state.isNegated && !from && (subject?.roleOrPronoun === "it" || subject?.roleOrPronoun === "leader"))
+    state.addPredicate({ says: "split", sides: [[]], who: subject });
+  else if (state.isNegated || sides.some(({ length }) => length === 0)) state.refuse();
+  else state.addPredicate({ says: "split", sides, ...(isOneLink && from && { isLink: true }) });
+}
+
+/** As in `splits into 1, 2 and 3, 4, 5`. */
+export function readPartition(state: ParserState): void {
+  const groups: ServerReference[] = [];
+  for (let at = state.at; at < state.words.length; at++) {
+    const who = parseServerReference(state.words, at);
+    if (who && who.found.any === undefined) {
+      groups.push(who.found);
+      at = who.next - 1;
+      state.at = who.next;
+    }
+  }
+  const [first, second, ...more] = groups;
+  // Both sides may be one list, which is then divided at its "and".
+  const { sids = [], before } = first ?? {};
+  const sides = second ? groups.map((group) => group.sids) : [sids.slice(0, before), sids.slice(before)];
+  if (state.isNegated || !first || more.length > 8 || (!second && before === undefined)) state.refuse();
+  else state.addPredicate({ says: "split", sides });
+}

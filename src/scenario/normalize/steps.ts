@@ -1,0 +1,178 @@
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { formatPath, type Path } from "../../errors/field-path.ts";
+import type { LocatedError } from "../../errors/input-error.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
+import type { Action, Server, Step } from "../model/cluster.ts";
+import type { Report } from "../model/description.ts";
+import { collectStepCommands, type ProtocolExtensions } from "../model/protocol-specific-fields.ts";
+import type { StepData } from "../schema/step-schema.ts";
+import { checkLinks, expandLinkDirections } from "./network.ts";
+
+/** Adds the unlisted servers as one more group: with 5 servers, `[[1, 2]]` becomes `[[1, 2], [3, 4, 5]]`. */
+export function completePartitions(steps: readonly Step[], servers: readonly Server[]): Step[] {
+  return steps.map((step) => {
+    const { action } = step;
+    if (action.kind !== "partition") return step;
+    const named = new Set(action.groups.flat());
+    const others = servers.map(({ sid }) => sid).filter((sid) => !named.has(sid));
+    return others.length === 0 ? step : { ...step, action: { ...action, groups: [...action.groups, others] } };
+  });
+}
+
+export function normalizeStep(data: StepData): Step {
+  const action = toAction(data);
+  return data.for === undefined ? { action } : { action, forMs: data.for };
+}
+
+function toAction(data: StepData): Action {
+  if ("start" in data) return { kind: "start", sids: data.start, ...(data.failed && { failed: data.failed }) };
+  if ("fail" in data) return { kind: "fail", sids: data.fail, ...(data.at && { at: data.at }) };
+  if ("restart" in data) return { kind: "restart", sids: data.restart };
+  if ("wipe" in data) return { kind: "wipe", sids: data.wipe };
+  if ("pause" in data) return { kind: "pause", sids: data.pause };
+  if ("resume" in data) return { kind: "resume", sids: data.resume };
+  if ("partition" in data) return { kind: "partition", groups: data.partition };
+  if ("heal" in data) return { kind: "heal" };
+  if ("cut" in data) return { kind: "cut", links: data.cut.flatMap(expandLinkDirections) };
+  if ("write" in data) return toWrite(data.write);
+  if ("command" in data) return toCommand(data.command);
+  return { kind: "wait", ms: data.wait };
+}
+
+function toCommand(command: Readonly<Record<string, unknown>>): Action {
+  const [[name, argument] = ["", undefined]] = Object.entries(command);
+  return { kind: "command", name, argument };
+}
+
+function toWrite(written: Extract<StepData, { write: unknown }>["write"]): Action {
+  if (typeof written === "number") return { kind: "write", count: written };
+  return { kind: "write", count: written.n, ...(written.reach && { reach: written.reach }) };
+}
+
+/** A leader sends proposals only to participants (Leader.sendPacket). */
+export function checkWriteTargets(steps: readonly Step[], servers: readonly Server[], report: Report): void {
+  const sidsOf = (role: Server["role"]) => servers.filter((server) => server.role === role).map(({ sid }) => sid);
+  const observers = new Set(sidsOf("observer"));
+  for (const [index, { action }] of steps.entries()) {
+    if (action.kind !== "write") continue;
+    for (const [at, sid] of (action.reach ?? []).entries()) {
+      const path = ["steps", index, "write", "reach", at];
+      if (observers.has(sid)) report({ path, fault: ["reachObserver", sid, summarizeSids(sidsOf("participant"))] });
+    }
+  }
+}
+
+/** Several servers would not reach a crash point at the same moment. */
+export function checkCrashPoints(steps: readonly Step[], report: Report): void {
+  for (const [index, { action }] of steps.entries()) {
+    if (action.kind !== "fail" || !action.at || action.sids.length === 1) continue;
+    report({ path: ["steps", index, "at"], fault: ["momentOfMany", action.sids] });
+  }
+}
+
+export function checkCuts(steps: readonly StepData[], servers: readonly Server[], report: Report): void {
+  const sids = servers.map(({ sid }) => sid);
+  for (const [index, step] of steps.entries()) {
+    if ("cut" in step) checkLinks(step.cut, ["steps", index, "cut"], sids, report);
+  }
+}
+
+export function findStepCommands(steps: readonly Step[], name: string): { argument: unknown; path: Path }[] {
+  return steps.flatMap(({ action }, index) =>
+    action.kind === "command" && action.name === name
+      ? [{ argument: action.argument, path: ["steps", index, "command", name] }]
+      : [],
+  );
+}
+
+export function findUnknownSids(path: Path, sids: readonly number[], servers: readonly Server[]): LocatedError[] {
+  const known = servers.map(({ sid }) => sid);
+  return sids.flatMap((sid, at): LocatedError[] =>
+    known.includes(sid) ? [] : [{ path: formatPath([...path, at]), fault: ["noServer", sid, summarizeSids(known)] }],
+  );
+}
+
+/** `absent` means not started yet, and `down` means crashed. */
+export type ServerCondition = "absent" | "up" | "paused" | "down";
+
+type ServerStepKind = Extract<Action, { sids: number[] }>["kind"];
+
+const conditionAfterStep: Record<ServerStepKind, ServerCondition | undefined> = {
+  ...{ start: "up", fail: "down", restart: "up", pause: "paused", resume: "up" },
+  wipe: undefined,
+};
+
+type ImpossibleStepCode = Extract<
+  ErrorCode[0],
+  | `already${"Up" | "Down" | "Paused"}`
+  | ("notStarted" | "isDown" | "isUp" | "isNotPaused")
+  | ("startInstead" | "resumeInstead" | "restartCrashed" | "restartDown")
+>;
+
+const impossibleSteps: Record<ServerStepKind, Partial<Record<ServerCondition, ImpossibleStepCode>>> = {
+  start: { up: "alreadyUp", paused: "alreadyUp", down: "restartCrashed" },
+  fail: { absent: "notStarted", down: "alreadyDown" },
+  restart: { absent: "startInstead", up: "isUp", paused: "resumeInstead" },
+  wipe: { up: "isUp", paused: "isUp" },
+  pause: { absent: "notStarted", paused: "alreadyPaused", down: "isDown" },
+  resume: { absent: "notStarted", up: "isNotPaused", down: "restartDown" },
+};
+
+/**
+ * Reports impossible steps, and returns each server's state after the last one. After an error, it continues as if the
+ * step had worked, so that one mistake gives one error.
+ */
+export function checkStepPreconditions(
+  before: ReadonlyMap<number, ServerCondition>,
+  steps: readonly Step[],
+  extensions: ProtocolExtensions,
+  report: Report,
+): Map<number, ServerCondition> {
+  const commands = collectStepCommands(extensions);
+  const conditions = new Map(before);
+  for (const [index, { action }] of steps.entries()) {
+    const path = ["steps", index, action.kind];
+    if (action.kind === "partition") {
+      for (const [group, sids] of action.groups.entries()) checkSidList([...path, group], sids, conditions, report);
+    } else if (action.kind === "cut") {
+      // `checkCuts` validates it.
+    } else if (action.kind === "write") {
+      checkSidList([...path, "reach"], action.reach ?? [], conditions, report);
+    } else if ("sids" in action) {
+      for (const { sid, at } of checkSidList(path, action.sids, conditions, report)) {
+        const condition = conditions.get(sid) ?? "absent";
+        const reason = impossibleSteps[action.kind][condition];
+        if (reason) report({ path: at, fault: [reason, sid] });
+        conditions.set(sid, conditionAfterStep[action.kind] ?? condition);
+      }
+      const failed = action.kind === "start" ? (action.failed ?? []) : [];
+      for (const { sid, at } of checkSidList(["steps", index, "failed"], failed, conditions, report)) {
+        if (index > 0 || conditions.get(sid) !== "absent") report({ path: at, fault: ["notFailedAtStart", sid] });
+        conditions.set(sid, "down");
+      }
+    } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
+      // Such as Kafka's `shut-down`. A later step may restart these servers.
+      for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");
+    }
+  }
+  return conditions;
+}
+
+/** Reports unknown and repeated sids, and returns the valid ones with their paths. */
+export function checkSidList(
+  path: Path,
+  sids: readonly number[],
+  known: ReadonlyMap<number, unknown>,
+  report: Report,
+): { sid: number; at: Path }[] {
+  const seen = new Set<number>();
+  const named: { sid: number; at: Path }[] = [];
+  for (const [index, sid] of sids.entries()) {
+    const at = [...path, index];
+    if (!known.has(sid)) report({ path: at, fault: ["noServer", sid, summarizeSids([...known.keys()])] });
+    else if (seen.has(sid)) report({ path: at, fault: ["listedTwice", sid] });
+    else named.push({ sid, at });
+    seen.add(sid);
+  }
+  return named;
+}

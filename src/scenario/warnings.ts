@@ -1,0 +1,195 @@
+import { isMapping } from "../formats/object-type-guards.ts";
+import { compareZxids } from "../zxid.ts";
+import type { Cluster } from "./model/cluster.ts";
+import { type Description, findNotice, type ImportNotice, type PodOrder } from "./model/description.ts";
+import type { ProtocolExtensions } from "./model/protocol-specific-fields.ts";
+import { findAssumedZxids } from "./normalize/servers.ts";
+
+type Found<Check extends (...args: never[]) => unknown> = NonNullable<ReturnType<Check>>;
+
+export type ScenarioNotice =
+  | Exclude<ImportNotice, { kind: "external-servers" }>
+  | ({ readonly kind: "assumed-zxids" } & Found<typeof findAssumedZxids>)
+  /** By default, ZooKeeper rejects a configuration with observers and only one voter. */
+  | { readonly kind: "single-voter-with-observers"; readonly sid: number }
+  | ({ readonly kind: "followers-ahead" } & Found<typeof findFollowersAhead>)
+  | ({ readonly kind: "missing-servers" } & Found<typeof findMissingServers>)
+  | { readonly kind: "missing-hex-prefix"; readonly zxid: string }
+  | { readonly kind: "redundant-start"; readonly sids: readonly number[] }
+  | Found<typeof findFailWithoutLeader>
+  | { readonly kind: "pod-order"; readonly order: PodOrder; readonly sids: readonly number[] }
+  | { readonly kind: "servers-not-started"; readonly sids: readonly number[] }
+  | { readonly kind: "external-servers"; readonly sids: readonly number[]; readonly local: readonly number[] }
+  | ({ readonly kind: "sids-as-epochs" } & Found<typeof detectSidsAsEpochs>);
+
+/** The warnings about a valid scenario, in the order in which they are printed. */
+export function findScenarioNotices(description: Description, cluster: Cluster): ScenarioNotice[] {
+  const { data, notices, pods, off = [] } = description;
+  const sidsExcept = (others: readonly number[]) =>
+    cluster.servers.map(({ sid }) => sid).filter((sid) => !others.includes(sid));
+  const isZooKeeper = cluster.protocol === undefined;
+  const [voter, secondVoter] = cluster.servers.filter(({ role }) => role === "participant");
+  const assumed = findAssumedZxids(data, cluster);
+  const ahead = isZooKeeper && findFollowersAhead(cluster);
+  const missing = findMissingServers(description, cluster);
+  const bareZxid = findMissingHexPrefix(data);
+  const startedTogether = findRedundantStart(description, cluster);
+  const external = findNotice(notices, "external-servers");
+  const pairs = detectSidsAsEpochs(data);
+  const candidates: (ScenarioNotice | false | undefined)[] = [
+    findNotice(notices, "read-as"),
+    findNotice(notices, "assumed-vote-order"),
+    findNotice(notices, "unsimulated-settings"),
+    findNotice(notices, "unread-fields"),
+    findNotice(notices, "renamed-servers"),
+    assumed && { ...assumed, kind: "assumed-zxids" },
+    isZooKeeper &&
+      voter &&
+      !secondVoter &&
+      cluster.servers.length > 1 && { kind: "single-voter-with-observers", sid: voter.sid },
+    ahead && { ...ahead, kind: "followers-ahead" },
+    missing && { ...missing, kind: "missing-servers" },
+    bareZxid !== undefined && { kind: "missing-hex-prefix", zxid: bareZxid },
+    startedTogether && { kind: "redundant-start", sids: startedTogether },
+    findFailWithoutLeader(description, cluster),
+    pods && { kind: "pod-order", order: pods, sids: sidsExcept(off) },
+    off.length > 0 && { kind: "servers-not-started", sids: off },
+    external && { ...external, local: sidsExcept(external.sids) },
+    pairs && { ...pairs, kind: "sids-as-epochs" },
+  ];
+  return candidates.flatMap((notice) => notice || []);
+}
+
+export interface FollowersAhead {
+  readonly sids: readonly number[];
+  readonly leader: number;
+  readonly by: "epoch" | "zxid";
+}
+
+/** An initial state that is impossible. Zxids are compared only if no follower has a higher epoch. */
+function findFollowersAhead({ leader, servers, steps }: Cluster): FollowersAhead | undefined {
+  const initialLeader = servers.find(({ sid }) => sid === leader);
+  if (!initialLeader) return undefined;
+  const later = new Set(steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : [])));
+  const followers = servers.filter(({ sid, role }) => role === "participant" && !later.has(sid));
+  const newerEpoch = followers.filter(({ epoch }) => epoch > initialLeader.epoch);
+  const newerWrites = followers.filter(({ zxid }) => compareZxids(zxid, initialLeader.zxid) > 0);
+  const ahead = newerEpoch.length > 0 ? newerEpoch : newerWrites;
+  if (ahead.length === 0) return undefined;
+  return { sids: ahead.map(({ sid }) => sid), leader: initialLeader.sid, by: newerEpoch.length > 0 ? "epoch" : "zxid" };
+}
+
+/** `sids` are the listed servers, and `of` is the guessed total. */
+export interface MissingServers {
+  readonly sids: readonly number[];
+  readonly of: number;
+}
+
+/** A table may omit crashed servers: sids 1, 2 and 4 suggest an ensemble of 5, because the size is usually odd. */
+function findMissingServers({ isTable }: Description, { servers, leader, steps }: Cluster): MissingServers | undefined {
+  const [first, ...others] = steps;
+  const sids = servers.map(({ sid }) => sid);
+  const startsAllServers =
+    first?.action.kind === "start" && first.action.sids.length === sids.length && others.length === 0;
+  if (!isTable || leader !== null || !startsAllServers || sids.length < 2) return undefined;
+  const [lowestSid = 0, highestSid = 0] = [sids[0], sids.at(-1)];
+  const of = highestSid % 2 === 0 ? highestSid + 1 : highestSid;
+  // The guess assumes that sids start at 1, and is trusted only if the listed servers are a majority.
+  return lowestSid > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;
+}
+
+/** 100000008 is probably hexadecimal, as in ZooKeeper's file names. In decimal, it is over 100 million writes. */
+const looksHexadecimal = /^[1-9]\d?0\d{7}$/;
+
+function findMissingHexPrefix(data: unknown): string | undefined {
+  const servers = isMapping(data) && Array.isArray(data["servers"]) ? data["servers"] : [];
+  const zxids = servers.map((server: unknown) => (isMapping(server) ? server["zxid"] : undefined));
+  return zxids
+    .filter((zxid) => typeof zxid === "number" || typeof zxid === "bigint")
+    .map(String)
+    .find((zxid) => looksHexadecimal.test(zxid));
+}
+
+/**
+ * `start: [1, 2, 3]` starts all servers at once, as by default, so the user may have meant one after another. The
+ * author of a scenario with a `title` or `expect` probably knows that.
+ */
+function findRedundantStart(
+  { data, implied = [], place }: Description,
+  { servers }: Cluster,
+): readonly number[] | undefined {
+  const { steps, title, expect }: Readonly<Record<string, unknown>> = isMapping(data) ? data : {};
+  const [first] = Array.isArray(steps) && title === undefined && expect === undefined ? steps : [];
+  const start: unknown = isMapping(first) && !implied.includes("steps") ? first["start"] : undefined;
+  // The `+` of `--start 1+2+3` explicitly means "at the same time".
+  if (!Array.isArray(start) || place(["steps", 0]).path?.startsWith("--")) return undefined;
+  const sids = servers.map(({ sid }) => sid);
+  return sids.length > 1 && sids.every((sid) => start.includes(sid)) ? sids : undefined;
+}
+
+type FailNotice =
+  /** The servers in `sids` count as failed before the first election. */
+  | { readonly kind: "already-failed"; readonly sids: readonly number[]; readonly all: readonly number[] }
+  /** All servers fail, so they elect a leader first. That election makes their different zxids equal. */
+  | { readonly kind: "fail-without-leader" };
+
+/** Returns a note on how `--fail` without `--leader` was read, if that matters for the result. */
+function findFailWithoutLeader(
+  { describesFailure, place }: Description,
+  { servers, steps, until, protocol }: Cluster,
+): FailNotice | undefined {
+  const [start, fail] = steps.map(({ action }) => action);
+  if (!describesFailure || place(["steps", 0]).path !== "--fail" || start?.kind !== "start") return undefined;
+  if (start.failed) return { kind: "already-failed", sids: start.failed, all: servers.map(({ sid }) => sid) };
+  // With `until: elected`, followers never copy the leader's data.
+  if (protocol || until === "elected" || fail?.kind !== "fail" || start.sids.length < servers.length) return undefined;
+  return new Set(servers.map(({ zxid }) => zxid)).size > 1 ? { kind: "fail-without-leader" } : undefined;
+}
+
+export interface SidsAsEpochs {
+  /** The first server's zxid, split the way the user probably meant it. */
+  readonly first: { readonly text: string; readonly sid: string; readonly counter: string };
+  readonly counters: readonly string[];
+}
+
+/** `1:8` for S1 and `2:9` for S2 were probably meant as sid:zxid, not epoch:counter. */
+function detectSidsAsEpochs(data: unknown): SidsAsEpochs | undefined {
+  const servers = isMapping(data) && Array.isArray(data["servers"]) ? data["servers"] : [];
+  const pairs = servers.flatMap((server: unknown) => {
+    const { sid, zxid } = isMapping(server) ? server : {};
+    const [text, left = "", counter = ""] = (typeof zxid === "string" && /^(\d+):(\d+)$/.exec(zxid)) || [];
+    return text !== undefined && Number(left) === sid ? [{ text, sid: left, counter }] : [];
+  });
+  const [first] = pairs;
+  if (!first || pairs.length < 2 || pairs.length < servers.length) return undefined;
+  return { first, counters: pairs.map(({ counter }) => counter) };
+}
+
+/** The fields, steps and commands of validated `data` that the protocol ignores. */
+export function findIgnoredFields(data: unknown, protocol: string, extensions: ProtocolExtensions): string[] {
+  const extension = extensions[protocol];
+  const used = collectUsedNames(data);
+  const commands = commandsIn(data).filter((name) => !Object.hasOwn(extension?.commands ?? {}, name));
+  return [...(extension?.ignores ?? []).filter((word) => used.has(word)), ...new Set(commands)];
+}
+
+function collectUsedNames(data: unknown): Set<string> {
+  if (!isMapping(data)) return new Set();
+  const servers = mappings(data.servers);
+  const steps = mappings(data.steps);
+  const writes = steps.flatMap(({ write }) => (isMapping(write) ? Object.keys(write) : []));
+  const names = [data, data.timing, data.network, ...servers, ...steps].flatMap((part) =>
+    isMapping(part) ? Object.keys(part) : [],
+  );
+  const observers = servers.some(({ role }) => role === "observer") ? ["observer"] : [];
+  return new Set([...names, ...writes, ...observers]);
+}
+
+function commandsIn(data: unknown): string[] {
+  if (!isMapping(data)) return [];
+  return mappings(data.steps).flatMap(({ command }) => (isMapping(command) ? Object.keys(command) : []));
+}
+
+function mappings(value: unknown): Record<string, unknown>[] {
+  return Array.isArray(value) ? value.filter(isMapping) : [];
+}
