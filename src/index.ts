@@ -40,5 +40,5 @@ export { encodeLine, encodeLine as encodeProtocolLine } from "./trace/format/enc
 export type * from "./trace/format/events.ts";
 export type { AnyEvent, AnyResult, ProtocolEvent, ProtocolResult } from "./trace/format/protocol-events.ts";
 export type { CheckResult } from "./zookeeper/check/check-election.ts";
-export { Explainer } from "./zookeeper/explain/build-full-explanation.ts";
+export { Explainer } from "./zookeeper/explain/explainer.ts";
 export type * from "./zookeeper/explain/explanation.ts";

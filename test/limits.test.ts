@@ -34,7 +34,7 @@ import { maxDepth } from "../src/text/limit-json-nesting.ts";
 import { maxSearchBytes, maxVoters } from "../src/zookeeper/check/check-election.ts";
 import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/election-runner.ts";
 import { stalledAfterResends } from "../src/zookeeper/simulation/simulation-loop.ts";
-import { maxRuns as maxTrials } from "../src/zookeeper/what-if/rerun-with-changes.ts";
+import { maxRuns as maxTrials } from "../src/zookeeper/what-if/rerun.ts";
 import { maxEpoch, maxZxid } from "../src/zxid.ts";
 
 /** The figures of each row, by its "Quantity" cell. Sizes are in bytes. */

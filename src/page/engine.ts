@@ -8,7 +8,7 @@ import { titleOf } from "../render/headings.ts";
 import { symbolsFor } from "../render/style.ts";
 import { encodeLine } from "../trace/format/encode-as-ndjson.ts";
 import { TraceView } from "../trace/trace-view.ts";
-import { buildElectionAnimation } from "../zookeeper/views/animation/election-animation.ts";
+import { buildElectionAnimation } from "../zookeeper/views/animation/animation.ts";
 import { texts as animation } from "../zookeeper/views/animation/messages.en.ts";
 import { texts as traditionalAnimation } from "../zookeeper/views/animation/messages.zh-CN.ts" with {
   script: "traditional",

@@ -1,6 +1,5 @@
-import type { ElectionSummary } from "../../logs/election-summary.ts";
 import { escapeJsonForTerminal } from "../errors/quote-value.ts";
-import type { ElectionSummary } from "../logs/model/election-summary.ts";
+import type { ElectionSummary } from "../logs/election-summary.ts";
 import type { LogMessages } from "../messages/logs.en.ts";
 import type { TableMessages } from "../messages/translations.ts";
 import { sanitize } from "../text/strip-control-characters.ts";

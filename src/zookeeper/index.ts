@@ -1,15 +1,29 @@
 import { compareMessagesOf } from "../compare/translations.ts";
-import type { ProtocolService } from "../protocols/service.ts";
-import { createMeasuredRuns } from "./api/simulate-for-protocol-comparison.ts";
-import { createTracePrinter } from "./api/trace-printer.ts";
+import type { ProtocolService, TableOptions, TracePrinter } from "../protocols/service.ts";
+import type { Style } from "../render/style.ts";
+import { createMeasuredRuns } from "./measure.ts";
 import { simulate } from "./simulation/simulate.ts";
+import { createDiagramPrinter, createElectionTablePrinter } from "./views/election-table/print.ts";
 
 export const zookeeper: ProtocolService = {
   name: "zookeeper",
   questions: ["rounds", "phases", "server", "round", "why-not", "what-if"],
   simulate: (cluster, emit) => simulate(cluster, emit),
   tables: createTracePrinter,
-  explain: async (...asked) => (await import("./api/run-explain-command.ts")).explain(...asked),
+  explain: async (...asked) => (await import("./views/explain.ts")).explain(...asked),
   decides: (language) => compareMessagesOf(language).zookeeper,
   measured: createMeasuredRuns,
 };
+
+async function createTracePrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
+  const { format } = options;
+  if (format === "animation") return (await import("./views/animation/print.ts")).createAnimationPrinter();
+  if (format === "mermaid") return createDiagramPrinter(options, style);
+  if (format !== "csv" && (format === "svg" || !showsMessages(options)))
+    return createElectionTablePrinter(options, format, style);
+  return (await import("./views/message-tables/print.ts")).createRoundsPrinter(options, style);
+}
+
+function showsMessages({ messages, rounds, server, phases }: TableOptions): boolean {
+  return messages === true || rounds !== undefined || server !== undefined || phases === true;
+}

@@ -5,7 +5,7 @@ import { readDescription } from "../../src/scenario/importers/read-scenario-text
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
-import { ZooKeeperSummary } from "../../src/zookeeper/api/metrics-for-protocol-comparison.ts";
+import { ZooKeeperSummary } from "../../src/zookeeper/measure.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 
 function measureRun(cluster: Cluster) {

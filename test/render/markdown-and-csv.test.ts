@@ -5,8 +5,8 @@ import { blocksToMarkdown } from "../../src/render/markdown.ts";
 import { symbolsFor } from "../../src/render/style.ts";
 import type { TraceEvent } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
-import { renderMessageTables } from "../../src/zookeeper/views/message-tables/render-message-tables.ts";
-import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/votes-as-csv.ts";
+import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";
+import { renderMessageTables } from "../../src/zookeeper/views/message-tables/render.ts";
 import { buildRoundLog, roundLogFromYaml } from "./round-fixtures.ts";
 
 test("markup in a title is escaped in Markdown", async () => {

@@ -9,10 +9,7 @@ import { traceHeader } from "../../src/simulation/trace-header.ts";
 import { RoundLogBuilder } from "../../src/zookeeper/rounds/history.ts";
 import type { RoundLog } from "../../src/zookeeper/rounds/voting-round-types.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
-import {
-  type RoundSelection,
-  renderMessageTables,
-} from "../../src/zookeeper/views/message-tables/render-message-tables.ts";
+import { type RoundSelection, renderMessageTables } from "../../src/zookeeper/views/message-tables/render.ts";
 import { zookeeperScenarios } from "../scenario/zookeeper-scenarios.ts";
 
 export function buildRoundLog(cluster: Cluster, condenses = true): RoundLog {

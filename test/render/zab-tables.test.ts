@@ -7,8 +7,8 @@ import { widthOf } from "../../src/render/text-width.ts";
 import type { Header, ServerState, TraceEvent } from "../../src/trace/format/events.ts";
 import { RoundLogBuilder } from "../../src/zookeeper/rounds/history.ts";
 import type { RoundLog } from "../../src/zookeeper/rounds/voting-round-types.ts";
-import { renderMessageTables } from "../../src/zookeeper/views/message-tables/render-message-tables.ts";
-import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/votes-as-csv.ts";
+import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";
+import { renderMessageTables } from "../../src/zookeeper/views/message-tables/render.ts";
 import {
   accepts,
   commit,

@@ -21,7 +21,7 @@ import { ElectionFinder, type ElectionListener } from "../../zookeeper/replay/fi
 import { LiveElections } from "../../zookeeper/replay/latest-elections.ts";
 import { AllElections, type ElectionFilter, SelectedElections } from "../../zookeeper/replay/select-elections.ts";
 import type { Divergence } from "../../zookeeper/replay/server/mismatch.ts";
-import { renderReplayJson, renderReplayText } from "../../zookeeper/views/common/replay-result.ts";
+import { renderReplayJson, renderReplayText } from "../../zookeeper/views/replay-result.ts";
 import type { OpenLogs } from "./identify-logs.ts";
 
 export type { ElectionFilter, ReplayCounters };

@@ -4,16 +4,16 @@ import type { Symbols } from "../../render/style.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { TraceView } from "../../trace/trace-view.ts";
+import { buildChapters, type Frame, votesIn } from "../../zookeeper/views/election-table/build-rows.ts";
+import { splitFirstRounds } from "../../zookeeper/views/election-table/collapse-rows.ts";
+import { describeExampleVote, describeSpecialCells } from "../../zookeeper/views/election-table/header.ts";
+import { createHeaderJoiner, selectStep } from "../../zookeeper/views/election-table/render.ts";
+import { buildElectionTable } from "../../zookeeper/views/election-table/render-rows.ts";
 import {
   chooseElectionTableNotation,
   type ElectionTableNotation,
   needsEpochs,
-} from "../../zookeeper/views/common/notation.ts";
-import { buildChapters, type Frame, votesIn } from "../../zookeeper/views/election-table/build-rows.ts";
-import { splitFirstRounds } from "../../zookeeper/views/election-table/collapse-rows.ts";
-import { describeExampleVote, describeSpecialCells } from "../../zookeeper/views/election-table/header.ts";
-import { createHeaderJoiner, selectStep } from "../../zookeeper/views/election-table/index.ts";
-import { buildElectionTable } from "../../zookeeper/views/election-table/render-rows.ts";
+} from "../../zookeeper/views/notation.ts";
 import type { Question } from "./questions/question-types.ts";
 
 /** Of a longer table, only the last scenario step is shown. */

@@ -11,7 +11,7 @@ import {
   formatElectionTableVote,
   formatElectionTableZxid,
   toElectionTableVoteText,
-} from "../../zookeeper/views/common/notation.ts";
+} from "../../zookeeper/views/notation.ts";
 import type { QuizMessages } from "./messages.en.ts";
 import { chooseQuizNotation, renderElectionTableBefore } from "./question-table.ts";
 import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "./questions/question-types.ts";

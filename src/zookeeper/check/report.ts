@@ -8,7 +8,7 @@ import { widthOf } from "../../render/text-width.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
 import { TraceView } from "../../trace/trace-view.ts";
-import { renderElectionTable } from "../views/election-table/index.ts";
+import { renderElectionTable } from "../views/election-table/render.ts";
 import type { CheckResult } from "./check-election.ts";
 import type { Counterexample } from "./counterexample.ts";
 import type { PropertyName } from "./result-types.ts";

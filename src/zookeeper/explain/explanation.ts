@@ -5,13 +5,9 @@
 
 import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
 import type { LocalizedText, StepAction, TraceServer, Vote } from "../../trace/format/events.ts";
-import type { Comparison, Fact } from "./election-event-types.ts";
-import type { OfServer, Proven } from "./line-references.ts";
-import type { Fate } from "./zab-phase-types.ts";
+import type { Comparison, Fact, Fate, OfServer, Proven } from "./facts.ts";
 
-export type * from "./election-event-types.ts";
-export type * from "./line-references.ts";
-export type * from "./zab-phase-types.ts";
+export type * from "./facts.ts";
 
 /** One section of an explanation: a scenario step and the election that it causes, or an election by itself. */
 export interface Part {

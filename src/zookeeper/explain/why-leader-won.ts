@@ -3,9 +3,8 @@ import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
 import type { TraceServer, Vote } from "../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ElectionTracker, WonElection } from "../timeline/election-tracker.ts";
-import { findFinalLeader, isFollowedByQuorum, mayHaveQuorum } from "../timeline/final-leader.ts";
-import { endsMidElection } from "../timeline/unfinished-election.ts";
-import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
+import { ownVote, type VoteTracker } from "../timeline/election-tracker.ts";
+import { endsMidElection, findFinalLeader, isFollowedByQuorum, mayHaveQuorum } from "../timeline/outcome.ts";
 import type { Answer, Field } from "./explanation.ts";
 
 export function buildAnswer(elections: ElectionTracker): Answer {

@@ -2,9 +2,9 @@ import { firstDifference, isBetterVote } from "../../trace/cluster/compare-votes
 import type { Header, TraceServer, Vote } from "../../trace/format/events.ts";
 import { linkLatency } from "../../trace/trackers/reachability.ts";
 import type { ElectionTracker, NetworkReach, WonElection } from "../timeline/election-tracker.ts";
-import { ownVote, type VoteTracker } from "../timeline/vote-tracker.ts";
+import { ownVote, type VoteTracker } from "../timeline/election-tracker.ts";
 import type { Answer, Criterion, Loss } from "./explanation.ts";
-import { comparisonOf } from "./trackers/vote-comparison.ts";
+import { comparisonOf } from "./vote-comparison.ts";
 import { findBestSupportedVote } from "./why-leader-won.ts";
 
 export function explainLosses(elections: ElectionTracker, answer: Answer): Loss[] {

@@ -4,7 +4,7 @@ import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import { maxEpoch, maxZxid } from "../../zxid.ts";
 import type { Explanation, Loss } from "../explain/explanation.ts";
-import { startOrder } from "./describe-change.ts";
+import { startOrder } from "./rerun.ts";
 
 /** Alternative ways to help a server win, in the order in which to try them. */
 export type Fixes = readonly (readonly Change[])[];

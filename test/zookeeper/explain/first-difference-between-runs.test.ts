@@ -9,7 +9,7 @@ import {
   type FirstDivergence,
   findFirstDivergence,
   type ServerAction,
-} from "../../../src/zookeeper/explain/first-difference.ts";
+} from "../../../src/zookeeper/what-if/first-difference.ts";
 import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
 import { runOf } from "../simulation/arbitrary.ts";

@@ -1,6 +1,6 @@
 /** Checks the data behind the captions of the web page's animation against the raw trace events. */
 import type { TraceLine } from "../../../src/trace/format/events.ts";
-import type { CaptionStatement } from "../../../src/zookeeper/explain/short/animation-caption-types.ts";
+import type { CaptionStatement } from "../../../src/zookeeper/views/animation/messages.en.ts";
 import { type Conditions, checkWait, haveSameServers, isCountTrue, listFaults } from "./check-steps.ts";
 import { isSameVote, RawTrace, winningField } from "./raw-trace.ts";
 

@@ -1,6 +1,6 @@
 /** Checks the items in the explanation's list "What happened" against the raw trace events. */
 import type { Support } from "../../../src/trace/cluster/quorum.ts";
-import type { StepStatement } from "../../../src/zookeeper/explain/short/item-types.ts";
+import type { StepStatement } from "../../../src/zookeeper/explain/short/statements.ts";
 import { isSameVote, type RawTrace, winningField } from "./raw-trace.ts";
 
 type Statement<Kind> = Extract<StepStatement, { kind: Kind }>;

@@ -4,7 +4,7 @@ import { symbolsFor } from "../../../src/render/style.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/trace-view.ts";
 import { buildChapters } from "../../../src/zookeeper/views/election-table/build-rows.ts";
-import { renderElectionTable } from "../../../src/zookeeper/views/election-table/index.ts";
+import { renderElectionTable } from "../../../src/zookeeper/views/election-table/render.ts";
 import {
   findElectionStatements,
   findOutcomeStatement,

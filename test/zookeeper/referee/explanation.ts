@@ -4,16 +4,19 @@
 import { electionTableMessagesOf } from "../../../src/messages/translations.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import { ConclusionTracker } from "../../../src/zookeeper/explain/election-result-tracker.ts";
-import type { CaptionStatement } from "../../../src/zookeeper/explain/short/animation-caption-types.ts";
-import { describeWhatHappened } from "../../../src/zookeeper/explain/short/list-main-events.ts";
+import { ConclusionTracker } from "../../../src/zookeeper/explain/conclusion.ts";
+import { describeWhatHappened } from "../../../src/zookeeper/explain/short/main-events.ts";
 import { describeAnswer } from "../../../src/zookeeper/explain/short/who-leads.ts";
 import { describeLosses } from "../../../src/zookeeper/explain/short/why-others-lost.ts";
 import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
-import { planScenes } from "../../../src/zookeeper/views/animation/election-animation.ts";
+import { planScenes } from "../../../src/zookeeper/views/animation/animation.ts";
+import type { CaptionStatement } from "../../../src/zookeeper/views/animation/messages.en.ts";
+import { animationMessagesOf } from "../../../src/zookeeper/views/animation/print.ts";
 import { buildChapters } from "../../../src/zookeeper/views/election-table/build-rows.ts";
-import { renderShortExplanation } from "../../../src/zookeeper/views/explain-short/index.ts";
-import { animationMessagesOf, shortExplanationMessagesOf } from "../../../src/zookeeper/views/translations.ts";
+import {
+  renderShortExplanation,
+  shortExplanationMessagesOf,
+} from "../../../src/zookeeper/views/explain-short/render.ts";
 import { checkAnswer, checkLosses, checkText } from "./check-answer.ts";
 import { checkSteps } from "./check-steps.ts";
 import { RawTrace } from "./raw-trace.ts";

@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { builtin } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
-import type { StepStatement } from "../../../src/zookeeper/explain/short/item-types.ts";
+import type { StepStatement } from "../../../src/zookeeper/explain/short/statements.ts";
 import { texts as en } from "../../../src/zookeeper/views/explain-short/messages.en.ts";
 import { argumentsOf, run } from "../../cli/fake-io.ts";
 import { read } from "../../trace/helpers.ts";

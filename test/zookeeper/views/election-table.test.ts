@@ -9,7 +9,7 @@ import { symbolsFor } from "../../../src/render/style.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/trace-view.ts";
-import { renderElectionTable } from "../../../src/zookeeper/views/election-table/index.ts";
+import { renderElectionTable } from "../../../src/zookeeper/views/election-table/render.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";

@@ -6,7 +6,7 @@ import { applyChanges } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { parseChanges } from "../../../src/scenario/what-if.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
-import { findSmallestChange } from "../../../src/zookeeper/what-if/smallest-change.ts";
+import { findSmallestChange } from "../../../src/zookeeper/what-if/why-not.ts";
 import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";

@@ -1,10 +1,10 @@
 import { applyChanges, builtin } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
-import { Explainer } from "../../../src/zookeeper/explain/build-full-explanation.ts";
+import { Explainer } from "../../../src/zookeeper/explain/explainer.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
-import type { RerunnableScenario } from "../../../src/zookeeper/what-if/rerun-with-changes.ts";
-import type { ExplainedRun } from "../../../src/zookeeper/what-if/result-types.ts";
+import type { RerunnableScenario } from "../../../src/zookeeper/what-if/rerun.ts";
+import type { ExplainedRun } from "../../../src/zookeeper/what-if/results.ts";
 
 /** Returns the built-in scenario with this name. */
 export function scenario(name: string): Cluster {

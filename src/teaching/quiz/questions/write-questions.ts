@@ -1,7 +1,7 @@
 import { majorityOf } from "../../../trace/cluster/quorum.ts";
 import type { SyncReason } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
-import { trackLastWrites } from "../../../zookeeper/explain/trackers/last-zxids.ts";
+import { trackLastWrites } from "../../../zookeeper/timeline/history.ts";
 import {
   buildChoices,
   type DataQuestion,

@@ -1,9 +1,8 @@
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { DecideEvent } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/leaderships.ts";
-import type { LeaderTerm } from "../../timeline/leadership-periods.ts";
-import type { Timeline } from "../../timeline/timeline.ts";
-import type { StepClaim } from "./item-types.ts";
+import type { LeaderTerm, Timeline } from "../../timeline/timeline.ts";
+import type { StepClaim } from "./statements.ts";
 
 /** Servers that elect the same leader decide within this many ms of each other, unless messages are very slow. */
 const sameElectionMs = 1000;

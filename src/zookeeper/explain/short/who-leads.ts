@@ -3,8 +3,8 @@ import type { ServerState, Vote } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import type { Answer, Proven } from "../explanation.ts";
-import type { TwoLeadersClaim } from "./item-types.ts";
 import { describeOverlap } from "./main-events.ts";
+import type { TwoLeadersClaim } from "./statements.ts";
 
 export type AnswerClaim =
   /** `hasQuorum` is false if the leader has too few followers to serve clients. */

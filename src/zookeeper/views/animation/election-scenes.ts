@@ -1,18 +1,29 @@
-import type { ComparedField } from "../../../render/animation.ts";
+import type { ComparedField, KnownVote } from "../../../render/animation.ts";
 import { isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
+import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { findWait } from "../../explain/short/how-elected.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import { formatElectionTableVote, formatElectionTableZxid } from "../common/notation.ts";
-import { isRestartedWait } from "../common/outage-timeouts.ts";
 import type { Frame, VoteChange } from "../election-table/build-rows.ts";
-import type { CellState } from "../election-table/table-cell-content.ts";
+import { type CellState, isSameCellState } from "../election-table/cells.ts";
 import { decidingRuleOf } from "../election-table/vote-change-reasons.ts";
-import { buildLabelScene, buildScene, buildTallies, type PlannedScene, type SceneContext } from "./build-one-scene.ts";
-import { sceneSourceCode } from "./java-source.ts";
-import { findCountedVotes } from "./vote-counts.ts";
-import { FlightFinder } from "./votes-in-flight.ts";
+import { formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
+import { isRestartedWait } from "../timing.ts";
+import { FlightFinder } from "./flights.ts";
+import { buildLabelScene, buildScene, buildTallies, type PlannedScene, type SceneContext } from "./scene.ts";
+
+/** From FastLeaderElection.lookForLeader in release 3.8.0. */
+const sceneSourceCode = {
+  looking: "logicalclock.incrementAndGet(), updateProposal(getInitId(), …)",
+  sent: "sendNotifications()",
+  newerElection: "n.electionEpoch > logicalclock: recvset.clear(), updateProposal(…), sendNotifications()",
+  taken: "totalOrderPredicate(…) is true: updateProposal(n.leader, …), sendNotifications()",
+  refused: "totalOrderPredicate(…) is false: recvset.put(n.sid, …)",
+  majority: "getVoteTracker(recvset, …).hasAllQuorums()",
+  wait: "recvqueue.poll(finalizeWait, …) returns null",
+  leads: "setPeerState(proposedLeader, …), leaveInstance(endVote)",
+} as const;
 
 /** `row` is the index of `frame` in the election table, and `above` is the previous row. */
 export function buildElectionScenes(
@@ -222,4 +233,42 @@ function compareFields(
 function columnsOf({ cellStates }: Frame, sids: readonly number[]): number[] {
   const all = [...cellStates.keys()];
   return sids.map((sid) => all.indexOf(sid)).filter((column) => column >= 0);
+}
+
+const maxServers = 9;
+
+/**
+ * The votes that each server counted in the rounds before `frame`. Undefined outside an election, or for many servers.
+ */
+function findCountedVotes(
+  frame: Frame,
+  shownStates: ReadonlyMap<number, CellState>,
+  { view, rows: { notation } }: SceneContext,
+): readonly (readonly KnownVote[])[] | undefined {
+  const { election, cellStates, traceRound = Number.POSITIVE_INFINITY } = frame;
+  if (!election || cellStates.size > maxServers) return undefined;
+  const counted = new Map<number, Map<number, Vote>>();
+  const decided = new Set<number>();
+  for (let index = election.from; index < election.to; index++) {
+    const event = view.trace.events[index];
+    if (event?.type === "decide") decided.add(event.sid);
+    if (event?.type !== "receive") continue;
+    const { sid, from, state, vote, round, outcome } = event;
+    const isCounted = state === "LOOKING" && (outcome === "adopted" || outcome === "kept");
+    if (!isCounted || decided.has(sid) || from === sid || round >= traceRound) continue;
+    const votes = counted.get(sid) ?? new Map<number, Vote>();
+    counted.set(sid, votes.set(from, vote));
+  }
+  return [...shownStates].map(([sid, cellState]) => {
+    if (cellState.kind !== "vote") return [];
+    const heard = isSameCellState(cellStates.get(sid), cellState) ? counted.get(sid) : undefined;
+    const votes = new Map(heard).set(sid, cellState.vote);
+    return [...votes]
+      .sort(([a], [b]) => a - b)
+      .map(([from, vote]) => ({
+        from: `S${from}`,
+        text: formatElectionTableVote(vote, notation),
+        ...(isSameCellState(cellState, { kind: "vote", vote }) && { agrees: true }),
+      }));
+  });
 }

@@ -5,11 +5,17 @@ import type { StateReason, StepAction, Vote } from "../../../trace/format/events
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
-import { type Election, findElectedLeader, findElections, isJoinOnly } from "./find-elections.ts";
+import { type CellState, countSettledVotes, countVotes, isSameCellState, type VoteCount } from "./cells.ts";
+import {
+  dropRepeatedElections,
+  type Election,
+  findElectedLeader,
+  findElections,
+  findRepetition,
+  isJoinOnly,
+  type Repetition,
+} from "./elections.ts";
 import { type EventGroup, groupEvents, maxGapMs } from "./group-events.ts";
-import { dropRepeatedElections, findRepetition, type Repetition } from "./repeated-elections.ts";
-import { type CellState, isSameCellState } from "./table-cell-content.ts";
-import { countSettledVotes, countVotes, type VoteCount } from "./vote-counts.ts";
 
 interface RowTime {
   /** The time since the previous row. */

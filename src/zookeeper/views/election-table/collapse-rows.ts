@@ -1,7 +1,7 @@
 import { collapseSteps } from "../../../render/election-table/collapse-rows.ts";
 import { sortUnique } from "../../../trace/lists.ts";
 import { type Chapter, type Frame, splitFirstRound } from "./build-rows.ts";
-import { findElectedLeader } from "./find-elections.ts";
+import { findElectedLeader } from "./elections.ts";
 
 /** So that the table fits on a screen with the text around it. */
 export const maxScreenRows = 20;

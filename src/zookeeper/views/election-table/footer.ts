@@ -3,10 +3,10 @@ import type { Block } from "../../../render/document.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import { type ElectionTableNotation, formatElectionTableZxid } from "../common/notation.ts";
+import { type ElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
 import type { Chapter } from "./build-rows.ts";
-import { describeWrites } from "./describe-write-outcomes.ts";
 import { describeOutcome } from "./header.ts";
+import { findPassedOverServer } from "./passed-over.ts";
 import {
   type FooterStatement,
   findElectionStatements,
@@ -15,7 +15,7 @@ import {
   findServiceStatements,
 } from "./summary.ts";
 import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
-import { findPassedOverServer } from "./why-expected-server-lost.ts";
+import { describeWrites } from "./writes.ts";
 
 interface Context {
   readonly words: ElectionTableMessages;

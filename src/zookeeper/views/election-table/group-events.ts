@@ -7,7 +7,7 @@ import type { DecideEvent, StateEvent, TraceEvent, Vote, VoteEvent } from "../..
 import type { ZooKeeperSegment } from "../../../trace/trace-view.ts";
 import { votersOf } from "../../timeline/history.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
-import type { Election } from "./find-elections.ts";
+import type { Election } from "./elections.ts";
 
 export interface EventGroup {
   /** "begin": servers become LOOKING and cast their first votes. "change": they change their votes. */

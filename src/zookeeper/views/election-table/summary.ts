@@ -3,9 +3,9 @@ import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import type { Chapter } from "./build-rows.ts";
-import { findElectedLeader, isJoinOnly } from "./find-elections.ts";
-import type { Repetition } from "./repeated-elections.ts";
-import { findPassedOverServer, type PassedOver } from "./why-expected-server-lost.ts";
+import type { Repetition } from "./elections.ts";
+import { findElectedLeader, isJoinOnly } from "./elections.ts";
+import { findPassedOverServer, type PassedOver } from "./passed-over.ts";
 
 interface Proof {
   /** The trace lines that prove the statement. Line 1 is the header. */

@@ -15,7 +15,7 @@ import type { SyncTimeout } from "../../../messages/outages.ts";
 import { parseWriteStep } from "../../../messages/scenario-steps.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
-import type { StepClaim, VoteRule } from "../../explain/short/item-types.ts";
+import type { StepClaim, VoteRule } from "../../explain/short/statements.ts";
 import type { AnswerClaim } from "../../explain/short/who-leads.ts";
 import type { LossStatement } from "../../explain/short/why-others-lost.ts";
 import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText } from "../votes.en.ts";

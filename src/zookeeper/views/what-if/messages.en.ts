@@ -1,6 +1,6 @@
 import { capitalize, list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { ServerState } from "../../../trace/format/events.ts";
-import type { NoChange, StartOrder } from "../../what-if/result-types.ts";
+import type { NoChange, StartOrder } from "../../what-if/results.ts";
 import { formatCandidate, formatLabelledPairs, type VoteText } from "../votes.en.ts";
 
 export interface ChangeText {

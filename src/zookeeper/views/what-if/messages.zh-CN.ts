@@ -1,5 +1,5 @@
 import { padAfterChinese, servers } from "../../../messages/grammar.zh-CN.ts";
-import type { NoChange } from "../../what-if/result-types.ts";
+import type { NoChange } from "../../what-if/results.ts";
 import type { VoteText } from "../votes.en.ts";
 import { formatLabelledPairs, votedFor } from "../votes.zh-CN.ts";
 import type { ActionText, ChangeText, FirstDifferenceText, WhatIfMessages } from "./messages.en.ts";

@@ -1,12 +1,12 @@
 import type { TableMessages } from "../../../messages/translations.ts";
 import type { Block } from "../../../render/document.ts";
 import type { Vote } from "../../../trace/format/events.ts";
+import { epochOf } from "../../../zxid.ts";
 import type { Explanation, Loss } from "../../explain/explanation.ts";
-import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/result-types.ts";
-import { chooseVoteNotation, toRoundVoteText } from "../common/notation.ts";
-import { describeAnswer, describeLoss } from "../explain-full/describe-election-result.ts";
+import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../what-if/results.ts";
 import type { ExplainMessages } from "../explain-full/messages.en.ts";
-import { describeChange, formatChangedValue } from "./describe-changes.ts";
+import { describeAnswer, describeLoss } from "../explain-full/result.ts";
+import { chooseVoteNotation, formatRoundZxid, toRoundVoteText } from "../notation.ts";
 import type { ChangeText, WhatIfMessages } from "./messages.en.ts";
 
 export interface WhyNotMessages {
@@ -93,4 +93,42 @@ function attemptText(
   whatIf: WhatIfMessages,
 ): string {
   return whatIf.lesser(sid, textOf(change), instead && formatChangedValue(instead, whatIf), leader);
+}
+
+/** `sid` is the server that the sentence is about, whose name is not repeated. */
+export function describeChange(change: ChangeFact, sid: number | undefined, words: WhatIfMessages): ChangeText {
+  const other = change.field === "start" || change.sid === sid ? undefined : change.sid;
+  return { field: change.field, other, value: formatChangedValue(change, words), was: wasText(change, words) };
+}
+
+function formatChangedValue(change: ChangeFact, words: WhatIfMessages): string {
+  switch (change.field) {
+    case "start":
+      return words.startOrder(change.value);
+    case "up":
+    case "down":
+      return "";
+    case "zxid":
+      return formatRoundZxid(change.value, splitOf(change));
+    default:
+      return String(change.value);
+  }
+}
+
+function wasText(change: ChangeFact, words: WhatIfMessages): string | null {
+  switch (change.field) {
+    case "start":
+      return words.startOrder(change.was);
+    case "up":
+    case "down":
+      return null;
+    case "zxid":
+      return formatRoundZxid(change.was, splitOf(change));
+    default:
+      return change.was === null ? null : String(change.was);
+  }
+}
+
+function splitOf({ value, was }: Extract<ChangeFact, { field: "zxid" }>): { split: boolean } {
+  return { split: epochOf(value) > 0 || epochOf(was) > 0 };
 }

@@ -3,9 +3,9 @@ import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { type Batch, batchOutcomeOf } from "../../rounds/transactions-proposed-together.ts";
 import type { RoundLog, Section } from "../../rounds/voting-round-types.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
-import type { SectionContext } from "../rounds/vote-table.ts";
-import { countTransactions, formatZxidRanges, mergeRanges } from "./format-zxids.ts";
-import type { ZabContext } from "./rendering-options.ts";
+import type { SectionContext } from "../message-tables/vote-table.ts";
+import type { ZabContext } from "./context.ts";
+import { countTransactions, formatZxidRanges, mergeRanges } from "./context.ts";
 
 /** When a new leader starts serving, it commits the uncommitted writes in its log, and the rest are lost. */
 export function describeSettledWrites({ batches, serving }: Section, context: ZabContext): string[] {

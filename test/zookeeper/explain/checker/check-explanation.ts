@@ -1,7 +1,7 @@
 /** Checks an explanation against its trace, claim by claim. */
 
 import type { TraceLine } from "../../../../src/trace/format/events.ts";
-import { Explainer } from "../../../../src/zookeeper/explain/build-full-explanation.ts";
+import { Explainer } from "../../../../src/zookeeper/explain/explainer.ts";
 import type { Explanation } from "../../../../src/zookeeper/explain/explanation.ts";
 import { stringifySorted } from "../../election/step-results.ts";
 import { assertEqual } from "./assertions.ts";

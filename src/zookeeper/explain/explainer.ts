@@ -1,0 +1,99 @@
+import { supportOf } from "../../trace/cluster/quorum.ts";
+import { condenseThreshold, initialServerStates } from "../../trace/cluster/servers.ts";
+import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
+import { RoundLogBuilder } from "../rounds/history.ts";
+import { ElectionTracker } from "../timeline/election-tracker.ts";
+import { ConclusionTracker } from "./conclusion.ts";
+import { EventIndex } from "./event-index.ts";
+import type { Explanation } from "./explanation.ts";
+import { buildPart, type PartContext } from "./parts.ts";
+import { TransactionTracker } from "./transaction-tracker.ts";
+import { buildAnswer } from "./why-leader-won.ts";
+
+/**
+ * Builds the full explanation of a trace, event by event. It reads only the trace, so simulated and real elections are
+ * explained in the same way.
+ */
+export class Explainer {
+  readonly #header: Header;
+  readonly #conclusion: ConclusionTracker;
+  readonly #story: RoundLogBuilder;
+  readonly #notes: EventIndex;
+  readonly #account: TransactionTracker;
+  readonly #condenses: boolean;
+
+  /** @param condenses if true, the explanation of a large ensemble omits individual notifications */
+  constructor(header: Header, { condenses }: { readonly condenses: boolean }) {
+    const { servers, leader = null } = header.cluster;
+    this.#header = header;
+    this.#conclusion = new ConclusionTracker(header);
+    this.#condenses = condenses && servers.length > condenseThreshold;
+    this.#story = new RoundLogBuilder(header, condenses, (event) => this.#notes.discard(event));
+    this.#account = new TransactionTracker(header);
+    this.#notes = new EventIndex(initialServerStates(header.cluster), leader, this.#condenses);
+  }
+
+  /** Processes the next trace event. `line` is its line number in the trace, where the header is line 1. */
+  add(event: TraceEvent, line: number): void {
+    // Real logs can show two processes with the same sid. Ignore what the duplicate received.
+    if (event.type === "receive" && event.claimed) return;
+    this.#notes.add(event, line);
+    this.#conclusion.add(event, line);
+    this.#account.add(event, line);
+    this.#story.add(event);
+  }
+
+  /**
+   * Returns the explanation, after the last event has been added.
+   *
+   * @param result the trace's result line; undefined if the trace is truncated
+   * @param line the line number of the result, or of the last line that could be read
+   */
+  finish(result: ResultEvent | undefined, line: number): Explanation {
+    const { answer, others, unknown, expect } = this.#conclusion.finish(result, line);
+    const { elections, seen } = this.#conclusion;
+    const { cluster, source } = elections.header;
+    const context: PartContext = {
+      header: this.#header,
+      eventIndex: this.#notes,
+      transactions: this.#account,
+      sections: this.#story.close(result?.t),
+      seen,
+      elections,
+    };
+    const condensed = this.#condenses
+      ? [{ kind: "condensed", servers: this.#header.cluster.servers.length } as const]
+      : [];
+    return {
+      ...(cluster.title !== undefined && { title: cluster.title }),
+      source,
+      servers: [...cluster.servers].sort((a, b) => a.sid - b.sid),
+      quorum: supportOf(cluster, []),
+      leader: cluster.leader ?? null,
+      answer,
+      parts: context.sections.map((section, index) => buildPart(section, index, context)),
+      others,
+      transactions: this.#account.fates(),
+      unknown: [...unknown, ...condensed],
+      ...(expect && { expect }),
+    };
+  }
+}
+
+/** For `explain --brief`. It stores no events, so it can handle a trace of any length. */
+export class BriefExplainer {
+  readonly #elections: ElectionTracker;
+
+  constructor(header: Header) {
+    this.#elections = new ElectionTracker(header);
+  }
+
+  add(event: TraceEvent, line: number): void {
+    this.#elections.add(event, line);
+  }
+
+  finish(result: ResultEvent | undefined, line: number): Pick<Explanation, "answer" | "unknown"> {
+    if (result) this.#elections.finish(result, line);
+    return { answer: buildAnswer(this.#elections), unknown: result ? [] : [{ kind: "cut", line }] };
+  }
+}

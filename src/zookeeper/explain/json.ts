@@ -1,0 +1,68 @@
+import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
+import { hexZxid } from "../../zxid.ts";
+import type { WhatIfData, WhyNotData } from "../what-if/results.ts";
+import type { Explanation, Fact, Part } from "./explanation.ts";
+import { type FactFilter, filterExplanation } from "./filter.ts";
+import { javaReferencesOf } from "./java-references.ts";
+
+interface JsonOptions extends FactFilter {
+  readonly source?: boolean;
+}
+
+type Brief = Pick<Explanation, "answer" | "unknown">;
+
+interface Answered {
+  readonly whyNot?: WhyNotData;
+  readonly whatIf?: WhatIfData;
+}
+
+interface Envelope {
+  readonly type: "explanation";
+  readonly version: 1;
+  /** The protocol, as named by `--protocol`. */
+  readonly protocol: "zookeeper";
+}
+
+interface SourcedPart extends Omit<Part, "facts"> {
+  /**
+   * What happened in this scenario step or election, in narrative order: the cause, the voting rounds, the decisions,
+   * and their results.
+   */
+  readonly facts: readonly (Fact & {
+    /** With `--source`: the ZooKeeper Java methods that perform what this entry describes. */
+    readonly source?: readonly string[];
+  })[];
+}
+
+interface WholeDocument extends Envelope, Omit<Explanation, "parts">, Answered {
+  readonly parts: readonly SourcedPart[];
+}
+
+interface BriefDocument extends Envelope, Brief {}
+
+/** Explains why a ZooKeeper election ended as it did. */
+export type ExplanationDocument = WholeDocument | BriefDocument;
+
+export function renderExplanationJson(
+  explanation: Explanation | Brief,
+  options: JsonOptions = {},
+  whatIfResults: Answered = {},
+): string {
+  const envelope: Envelope = { type: "explanation", version: 1, protocol: "zookeeper" };
+  const document: ExplanationDocument =
+    "parts" in explanation
+      ? { ...envelope, ...withSource(filterExplanation(explanation, options), options), ...whatIfResults }
+      : { ...envelope, ...explanation };
+  const plain = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
+  return `${escapeJsonForTerminal(JSON.stringify(document, plain, 2))}\n`;
+}
+
+function withSource(explanation: Explanation, { source }: JsonOptions): Omit<WholeDocument, keyof Envelope> {
+  if (!source) return explanation;
+  const { unit } = explanation.quorum;
+  const parts = explanation.parts.map((part) => ({
+    ...part,
+    facts: part.facts.map((fact) => ({ ...fact, source: javaReferencesOf(fact, unit) })),
+  }));
+  return { ...explanation, parts };
+}

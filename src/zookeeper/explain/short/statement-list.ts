@@ -1,0 +1,108 @@
+import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
+import type { Vote, VoteEvent } from "../../../trace/format/events.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import type { StepClaim, StepStatement, VoteRule } from "./statements.ts";
+
+/** Similar events within this time may share an item. */
+export const mergeWindowMs = 100;
+
+type Writable<T> = { -readonly [Field in keyof T]: T[Field] extends readonly (infer Item)[] ? Item[] : T[Field] };
+
+export type DraftItem<Kind extends StepClaim["kind"] = StepClaim["kind"]> = Writable<
+  Extract<StepStatement, { kind: Kind }>
+>;
+
+export class StatementList {
+  readonly statements: StepStatement[] = [];
+  readonly #step: number;
+
+  constructor(step: number) {
+    this.#step = step;
+  }
+
+  /** Returns the item, so that later events can be merged into it. `lines` are the trace lines that prove it. */
+  add<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines: readonly number[] = [first.line]) {
+    const { t, at } = first.event as { t: number; at?: string };
+    const statement = { ...claim, t, at, step: this.#step, events: [...lines] };
+    this.statements.push(statement);
+    return statement as unknown as DraftItem<Claim["kind"]>;
+  }
+
+  /** Finds a recent item that reports the same event for other servers. */
+  findMergeTarget<Kind extends StepClaim["kind"]>(
+    kind: Kind,
+    { sid, t }: { readonly sid: number; readonly t: number },
+    fits: (statement: DraftItem<Kind>) => boolean,
+  ): DraftItem<Kind> | undefined {
+    for (let at = this.statements.length - 1; at >= 0; at--) {
+      const statement = this.statements[at];
+      if (statement?.kind !== kind || t - statement.t > mergeWindowMs) break;
+      if ("sids" in statement && statement.sids.includes(sid)) break;
+      if (fits(statement as unknown as DraftItem<Kind>)) return statement as unknown as DraftItem<Kind>;
+    }
+    return undefined;
+  }
+}
+
+/** With more different vote changes in a row, all but the last are merged into one item. */
+const maxGroups = 5;
+
+/** Buffers vote changes, so that only each server's latest vote is listed. */
+export class VoteChanges {
+  readonly #view: ZooKeeperView;
+  /** The event index of each server's latest vote that is not listed yet. */
+  readonly #pending = new Map<number, number>();
+  readonly #lastListed = new Map<number, Vote>();
+  readonly #joinedNewerElection = new Set<number>();
+
+  constructor(view: ZooKeeperView) {
+    this.#view = view;
+  }
+
+  add({ sid, by }: VoteEvent, index: number): void {
+    this.#pending.set(sid, index);
+    if (by === "electionEpoch") this.#joinedNewerElection.add(sid);
+  }
+
+  /** Discards a server's buffered change. `vote` is its current vote, if that is already listed. */
+  reset(sid: number, vote?: Vote): void {
+    this.#pending.delete(sid);
+    this.#joinedNewerElection.delete(sid);
+    if (vote) this.#lastListed.set(sid, vote);
+    else this.#lastListed.delete(sid);
+  }
+
+  flush(list: StatementList): void {
+    if (this.#pending.size === 0) return;
+    const indexes = [...this.#pending.values()].sort((a, b) => a - b);
+    const changes = indexes.flatMap((index) => {
+      const cast = this.#view.occurrence(index);
+      const { sid, vote, electionEpoch } = cast.event as VoteEvent;
+      const was = this.#lastListed.get(sid);
+      const rule = was && findVoteRule(was, vote);
+      const newerElection = this.#joinedNewerElection.has(sid) ? electionEpoch : undefined;
+      this.reset(sid, vote);
+      return was && !rule && newerElection === undefined ? [] : [{ cast, sid, vote, was, rule, newerElection }];
+    });
+    const groups = groupBy(changes, ({ vote, was, rule, newerElection }) =>
+      [vote.leader, vote.zxid, vote.peerEpoch, was === undefined, rule, newerElection].join(" "),
+    );
+    const summarized = groups.length > maxGroups ? groups.splice(0, groups.length - 1).flat() : [];
+    const linesOf = (some: typeof changes) => sortUnique(some.map(({ cast }) => cast.line));
+    if (summarized[0])
+      list.add({ kind: "votes-changed", sids: sidsOf(summarized) }, summarized[0].cast, linesOf(summarized));
+    for (const group of groups) {
+      const [{ cast, vote, rule, newerElection }] = group;
+      const was = [...group].sort((a, b) => a.sid - b.sid).flatMap((change) => change.was ?? []);
+      list.add({ kind: "vote-changed", sids: sidsOf(group), vote, was, rule, newerElection }, cast, linesOf(group));
+    }
+  }
+}
+
+function findVoteRule(was: Vote, vote: Vote): VoteRule | undefined {
+  const field = firstDifference(vote, was);
+  if (field === "equal") return undefined;
+  return isBetterVote(vote, was) ? field : "restart";
+}

@@ -1,0 +1,136 @@
+import type { Summary } from "../compare/results.ts";
+import { type ProtocolMeasurements, RunMeter } from "../compare/run-meter.ts";
+import type { MeasuredRuns } from "../protocols/service.ts";
+import type { Cluster } from "../scenario/model/cluster.ts";
+import { withSeed } from "../scenario/normalize/network.ts";
+import { isRandomNetwork } from "../simulation/network-links.ts";
+import { traceHeader } from "../simulation/trace-header.ts";
+import { initialServerStates } from "../trace/cluster/servers.ts";
+import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
+import { OutageTracker } from "../trace/trackers/outages.ts";
+import { type Batch, batchOutcomeOf } from "./rounds/transactions-proposed-together.ts";
+import { HistoryTracker } from "./rounds/zxid-tracker.ts";
+import { simulate } from "./simulation/simulate.ts";
+
+export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
+  const header = traceHeader(cluster);
+  return {
+    run: (seed) => {
+      const meter = new RunMeter(cluster.leader);
+      const summary = new ZooKeeperSummary(header);
+      const result = simulate(withSeed(cluster, seed), (event) => {
+        meter.add(event);
+        summary.add(event);
+      });
+      // FastLeaderElection uses no randomness, so only the network can make runs differ.
+      return { run: meter.finish(result, summary.finish(result)), drawn: isRandomNetwork(cluster.network) };
+    },
+  };
+}
+
+/** The measurements for `compare`: rounds, the outcome of writes, and the time without service. */
+export class ZooKeeperSummary {
+  readonly #history: HistoryTracker;
+  readonly #rounds = new RoundCounter();
+  readonly #outages: OutageTracker;
+  readonly #simulatesZab: boolean;
+  /** True if the scenario makes clear which writes were already committed before the trace began. */
+  readonly #knowsInitialCommits: boolean;
+  #lostLeader = false;
+
+  constructor(header: Header) {
+    this.#history = new HistoryTracker(header);
+    this.#outages = new OutageTracker(header.cluster, initialServerStates(header.cluster));
+    // With `until: elected`, no server gets to serve clients, so downtime cannot be measured.
+    this.#simulatesZab = header.cluster["until"] !== "elected";
+    const { leader, committed } = header.cluster;
+    this.#knowsInitialCommits = leader != null || committed !== undefined;
+  }
+
+  add(event: TraceEvent): void {
+    this.#history.add(event);
+    this.#rounds.add(event);
+    this.#outages.add(event);
+    if (event.type === "state" && event.from === "LEADING") this.#lostLeader = true;
+  }
+
+  finish({ leader }: ResultEvent): ProtocolMeasurements {
+    return {
+      // Unlike Raft, ZooKeeper always elects the same server as long as every vote arrives in time.
+      eligible: leader === null ? [] : [leader],
+      watches: null,
+      attempts: { count: this.#rounds.finish(), unit: "round" },
+      write: this.#writeOutcome(leader),
+      ...(this.#simulatesZab && this.#withoutService()),
+    };
+  }
+
+  #withoutService(): Pick<Summary, "withoutServiceMs" | "withoutServiceUntil"> {
+    this.#outages.finish();
+    const { outages, isServed } = this.#outages;
+    if (!isServed) return { withoutServiceMs: null, withoutServiceUntil: null };
+    return {
+      withoutServiceMs: outages.reduce((sum, { ms }) => sum + ms, 0),
+      withoutServiceUntil: outages.findLast(({ endedBy }) => endedBy !== null)?.endedBy ?? null,
+    };
+  }
+
+  #writeOutcome(leader: number | null): Summary["write"] {
+    // Only a leader failure puts writes at risk.
+    if (!this.#lostLeader) return "none";
+    if (this.#history.committedLosses.length > 0) return "committed-lost";
+    const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knowsInitialCommits);
+    if (known.some((batch) => batchOutcomeOf(batch) === "committed-lost")) return "committed-lost";
+    const lost = known.some((batch) => batchOutcomeOf(batch) === "lost");
+    const kept = known.some(isCommittedByNewLeader);
+    if (kept && lost) return "split";
+    if (kept) return "kept";
+    if (lost) return "lost";
+    return leader === null && known.some((batch) => batchOutcomeOf(batch) === "open") ? "open" : "none";
+  }
+}
+
+function isCommittedByNewLeader({ committed }: Batch): boolean {
+  return committed?.type === "phase";
+}
+
+interface LookingPeriod {
+  /** How many leaders had been elected when the server became LOOKING. It identifies the server's election. */
+  readonly leadersBefore: number;
+  round: number;
+}
+
+/** Counts the voting rounds of all elections in a simulation, including elections without a winner. */
+class RoundCounter {
+  readonly #lookingPeriods = new Map<number, LookingPeriod>();
+  /** Keyed by `leadersBefore`. */
+  readonly #roundsByElection = new Map<number, number>();
+  #elected = 0;
+
+  add(event: TraceEvent): void {
+    if (event.type === "vote") {
+      const period = this.#lookingPeriodOf(event.sid);
+      period.round = Math.max(period.round, event.round);
+    } else if (event.type === "state" && event.from === "LOOKING") {
+      const period = this.#lookingPeriodOf(event.sid);
+      this.#lookingPeriods.delete(event.sid);
+      if (event.reason !== "joined" || period.leadersBefore < this.#elected) this.#count(period);
+      if (event.to === "LEADING") this.#elected++;
+    }
+  }
+
+  finish(): number {
+    for (const period of this.#lookingPeriods.values()) this.#count(period);
+    return [...this.#roundsByElection.values()].reduce((all, rounds) => all + rounds, 0);
+  }
+
+  #lookingPeriodOf(sid: number): LookingPeriod {
+    const period = this.#lookingPeriods.get(sid) ?? { leadersBefore: this.#elected, round: 0 };
+    this.#lookingPeriods.set(sid, period);
+    return period;
+  }
+
+  #count({ leadersBefore, round }: LookingPeriod): void {
+    this.#roundsByElection.set(leadersBefore, Math.max(round, this.#roundsByElection.get(leadersBefore) ?? 0));
+  }
+}

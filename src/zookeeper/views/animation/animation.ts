@@ -1,0 +1,178 @@
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
+import type { Animation, Moment, Scene } from "../../../render/animation.ts";
+import { splitIntoCaptions } from "../../../render/animation.ts";
+import { dropShortOnlyRows } from "../../../render/election-table/columns.ts";
+import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
+import { buildFailedExpectationBlocks } from "../../../render/headings.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { sortUnique } from "../../../trace/lists.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import { counterOf } from "../../../zxid.ts";
+import { trackLastWrites } from "../../timeline/history.ts";
+import { buildChapters, type Chapter, type Frame, votesIn } from "../election-table/build-rows.ts";
+import { renderFooter } from "../election-table/footer.ts";
+import { describeOutcome, describeSubject, renderLegend } from "../election-table/header.ts";
+import { buildElectionTable, type RowContext } from "../election-table/render-rows.ts";
+import {
+  chooseElectionTableNotation,
+  type ElectionTableNotation,
+  formatElectionTableZxid,
+  toElectionTableVoteText,
+} from "../notation.ts";
+import { buildElectionScenes } from "./election-scenes.ts";
+import type { AnimationMessages, CaptionStatement } from "./messages.en.ts";
+import { buildLabelScene, type PlannedScene, type SceneContext, trackOwnVotes } from "./scene.ts";
+
+type Writes = ReadonlyMap<number, { readonly zxid: bigint }>;
+
+interface Options {
+  readonly words: ElectionTableMessages;
+  readonly messages: AnimationMessages;
+  readonly signs: Symbols;
+  readonly title: string | undefined;
+}
+
+/** To show votes in flight, the trace must include `send` and `receive` events. */
+export function planScenes(
+  view: ZooKeeperView,
+  chapters: readonly Chapter[],
+  rows: RowContext,
+  messages: AnimationMessages,
+): PlannedScene[] {
+  const context: SceneContext = {
+    view,
+    rows,
+    messages,
+    lastWrites: trackLastWrites(view),
+    ownVotes: trackOwnVotes(view),
+    networkAt: trackNetwork(view),
+  };
+  const frames = chapters.flatMap((chapter) => chapter.frames);
+  let row = -1;
+  return chapters.flatMap((chapter) => {
+    const scenes = chapter.frames.flatMap((frame) => {
+      row++;
+      if (frame.cause.kind === "first") return [buildInitialScene(frame, row, context)];
+      return buildElectionScenes(frame, frames[row - 1], row, context);
+    });
+    if (view.trace.header.source === "log") return scenes;
+    return scenes.map((scene, at) => ({ moment: momentOf(scene, chapter, at === scenes.length - 1), ...scene }));
+  });
+}
+
+function momentOf({ t }: PlannedScene, { segment }: Chapter, isLast: boolean): Moment {
+  const { number: steps, start, end, settled } = segment;
+  return isLast && settled ? { steps } : { steps, ms: Math.max(0, (isLast ? end : t) - start) };
+}
+
+export function buildElectionAnimation(view: ZooKeeperView, { words, messages, signs, title }: Options): Animation {
+  const chapters = buildChapters(view);
+  const frames = chapters.flatMap((chapter) => chapter.frames);
+  const notation = chooseElectionTableNotation(view, frames.map(votesIn));
+  const context = { words, signs, notation };
+  const { columns, rows } = addNetwork(dropShortOnlyRows(buildElectionTable(frames, context)), trackNetwork(view));
+  const scenes = planScenes(view, chapters, context, messages).map((planned, at, all): Scene => {
+    const { label: _label, statement: _statement, t: _t, ...scene } = planned;
+    const caption = renderCaption(planned, { words, messages, notation });
+    return { caption, ...scene, ...(at === all.length - 1 && { isOver: true }) };
+  });
+  const footer = [
+    ...renderFooter(view, chapters, context),
+    ...buildFailedExpectationBlocks(view.trace, words.expected),
+  ];
+  const notes = footer.flatMap((block) => ("text" in block ? splitIntoCaptions(block.text) : []));
+  const subject = title ?? describeSubject(view, chapters, words);
+  return {
+    subject,
+    title: words.headline(subject, describeOutcome(view, chapters, words)).replace(/[.。]$/, ""),
+    rule: renderAnimationLegend(view, frames, context, messages),
+    columns,
+    rows,
+    scenes: [...scenes, ...notes.map((caption) => buildClosingScene(caption, scenes.at(-1), rows.length))],
+  };
+}
+
+function buildClosingScene(caption: string, last: Scene | undefined, rowCount: number): Scene {
+  const { cells = [], follows, network, writes, presence, moment } = last ?? {};
+  const simulated = writes && presence && moment && { writes, presence, moment };
+  const settled = cells.map(({ changed: _, ...cell }) => cell);
+  return { caption, cells: settled, rowCount, network, follows: follows ?? [], isOver: true, ...simulated };
+}
+
+/** The legend has no example vote, which could reveal the winner. */
+function renderAnimationLegend(
+  view: ZooKeeperView,
+  frames: readonly Frame[],
+  context: RowContext,
+  messages: AnimationMessages,
+): string {
+  const { words, notation } = context;
+  const hasEpochStart = frames.flatMap(votesIn).some(({ zxid }) => zxid > 0n && counterOf(zxid) === 0);
+  return words.sentences([
+    renderLegend(view, [], context),
+    messages.voteNotation(notation.withEpoch),
+    words.rule,
+    ...(notation.split ? [messages.zxidNotation(hasEpochStart)] : []),
+  ]);
+}
+
+function buildInitialScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
+  const scene = buildLabelScene(frame, row, context);
+  // Real logs do not show the initial zxids.
+  if (context.view.trace.header.source === "log") return scene;
+  const moment = { steps: 0 };
+  const [leader, rival] = [...frame.cellStates].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
+  if (leader === undefined || rival !== undefined) return { ...scene, moment };
+  const { label: _, ...rest } = scene;
+  const compared = compareWithLeader(leader, context.lastWrites.at(0));
+  return { ...rest, moment, statement: { kind: "initial", leader, ...compared, events: [1] } };
+}
+
+function compareWithLeader(leader: number, writes: Writes) {
+  const own = writes.get(leader)?.zxid ?? 0n;
+  const having = (fits: (zxid: bigint) => boolean) =>
+    sortUnique([...writes].flatMap(([sid, { zxid }]) => (fits(zxid) ? [sid] : [])));
+  return {
+    zxid: own,
+    behind: having((zxid) => zxid < own && counterOf(own) > 0),
+    ahead: having((zxid) => zxid > own && counterOf(zxid) > 0),
+    isSame: having((zxid) => zxid !== own).length === 0,
+  };
+}
+
+interface Context {
+  readonly words: ElectionTableMessages;
+  readonly messages: AnimationMessages;
+  readonly notation: ElectionTableNotation;
+}
+
+function renderCaption({ label, statement }: PlannedScene, context: Context): string {
+  const { words } = context;
+  return words.sentences([
+    ...(label === undefined ? [] : [words.ends(label)]),
+    ...(statement ? [renderStatement(statement, context)] : []),
+  ]);
+}
+
+function renderStatement(statement: CaptionStatement, { messages, notation }: Context): string {
+  switch (statement.kind) {
+    case "initial":
+      return messages.initial(statement, formatElectionTableZxid(statement.zxid, notation));
+    case "looking":
+      return messages.looking(statement);
+    case "own-votes":
+      return messages.ownVotes(statement.sids);
+    case "sent":
+      return messages.sent(statement.sids);
+    case "taken":
+      return messages.taken(statement, toElectionTableVoteText(statement.vote, notation));
+    case "refused":
+      return messages.refused(statement);
+    case "majority":
+      return messages.majority(statement, toElectionTableVoteText(statement.vote, notation));
+    case "waited":
+      return messages.waited(statement);
+    case "leading":
+      return messages.leading(statement);
+  }
+}

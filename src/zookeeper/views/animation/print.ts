@@ -1,0 +1,28 @@
+import { createMessageLookup, languages } from "../../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../../messages/translations.ts";
+import type { TracePrinter } from "../../../protocols/service.ts";
+import { titleOf } from "../../../render/headings.ts";
+import { symbolsFor } from "../../../render/style.ts";
+import { collectView } from "../election-table/print.ts";
+import { buildElectionAnimation } from "./animation.ts";
+import * as en from "./messages.en.ts";
+import * as zh from "./messages.zh-CN.ts";
+
+export const animationMessagesOf = createMessageLookup({ en, "zh-CN": zh });
+
+export function createAnimationPrinter(): TracePrinter {
+  return collectView(
+    (type) => type !== "timeout",
+    (view) => {
+      const inLanguages = languages.map((language) => {
+        const words = {
+          words: electionTableMessagesOf(language),
+          messages: animationMessagesOf(language),
+          signs: symbolsFor(false),
+        };
+        return [language, buildElectionAnimation(view, { ...words, title: titleOf(view.trace.header, language) })];
+      });
+      return JSON.stringify(Object.fromEntries(inLanguages));
+    },
+  );
+}

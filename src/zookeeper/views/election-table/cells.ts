@@ -1,0 +1,68 @@
+import type { CandidateCount } from "../../../messages/vote-counts.ts";
+import { sameVote } from "../../../trace/cluster/compare-votes.ts";
+import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import type { ServerSituation } from "../../timeline/timeline.ts";
+
+export type CellState = ServerSituation & {
+  /** The cell shows the state just after this trace line. */
+  readonly line?: number;
+};
+
+export function isUnresponsive({ kind }: CellState): boolean {
+  return kind === "off" || kind === "stopped" || kind === "down" || kind === "paused" || kind === "silent";
+}
+
+export function isSameCellState(a: CellState | undefined, b: CellState): boolean {
+  if (a?.kind !== b.kind) return false;
+  if (a.kind === "vote" && b.kind === "vote") return sameVote(a.vote, b.vote);
+  if ("leader" in a && "leader" in b) return a.leader === b.leader;
+  return true;
+}
+
+export interface VoteCount extends Support {
+  readonly vote: Vote;
+  readonly sids: readonly number[];
+  /** True if one of these servers can reach enough of the others to form a quorum. False if its size is a guess. */
+  readonly isEnough: boolean;
+}
+
+export function countVotes(cells: ReadonlyMap<number, CellState>, moment: number, view: ZooKeeperView): VoteCount[] {
+  const cluster = view.clusterAt(moment);
+  const voters = [...cells].flatMap(([sid, cell]) => (cell.kind === "vote" ? [{ sid, vote: cell.vote }] : []));
+  const groups = groupBy(voters, ({ vote }) => `${vote.leader} ${vote.zxid} ${vote.peerEpoch}`);
+  const counts = groups.map((same): VoteCount => {
+    const sids = sidsOf(same);
+    const support = supportOf(cluster, sids);
+    const reachesQuorum = (sid: number) => {
+      const reaches = view.servers.of(sid, moment)?.reaches;
+      return (
+        !reaches ||
+        isQuorum(
+          supportOf(
+            cluster,
+            sids.filter((other) => reaches.includes(other)),
+          ),
+        )
+      );
+    };
+    const isEnough = isQuorum(support) && !support.guessed && sids.some(reachesQuorum);
+    return { ...support, vote: same[0].vote, sids, isEnough };
+  });
+  return counts.sort((a, b) => b.have - a.have || b.sids.length - a.sids.length);
+}
+
+/** The count has no check mark, because it decides no election. */
+export function countSettledVotes(
+  leader: number,
+  cells: ReadonlyMap<number, CellState>,
+  moment: number,
+  view: ZooKeeperView,
+): CandidateCount {
+  const sids = [...cells].flatMap(([sid, cell]) =>
+    sid === leader || (cell.kind === "follows" && cell.leader === leader) ? [sid] : [],
+  );
+  return { ...supportOf(view.clusterAt(moment), sids), vote: { leader }, sids, isEnough: false };
+}

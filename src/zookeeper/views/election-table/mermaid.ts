@@ -1,0 +1,29 @@
+import { blocksToMermaid, type DiagramMessage } from "../../../render/mermaid.ts";
+import { excerptStep } from "../../../trace/excerpt.ts";
+import type { ReceiveEvent, SendEvent } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import { type ElectionTableNotation, formatElectionTableVote } from "../notation.ts";
+import { chooseSlideNotation, type ElectionTableOptions, renderElectionTable } from "./render.ts";
+
+export function renderVoteDiagram(view: ZooKeeperView, options: ElectionTableOptions): string {
+  const { words, step, full = false } = options;
+  const notation = chooseSlideNotation(view, step === undefined ? view : excerptStep(view, step).view);
+  // For real logs, draw the arrows from `receive` events. Logs usually do not show which notifications were sent.
+  const type = view.trace.header.source === "log" ? "receive" : "send";
+  const messages = view.ofType(type).map(({ event, line }) => toDiagramMessage(event, line, notation));
+  return blocksToMermaid(renderElectionTable(view, options), messages, { words, full });
+}
+
+function toDiagramMessage(
+  event: SendEvent | ReceiveEvent,
+  line: number,
+  notation: ElectionTableNotation,
+): DiagramMessage {
+  const { sid, vote, state } = event;
+  const [from, to] = event.type === "send" ? [sid, event.to] : [event.from, sid];
+  const hasDecided = state !== "LOOKING";
+  const shown = vote.leader === null ? [] : [formatElectionTableVote(vote, notation)];
+  const text = [...shown, ...(hasDecided || shown.length === 0 ? [state] : [])].join(" ");
+  const kind = event.type === "send" && event.lost ? "lost" : hasDecided ? "reply" : undefined;
+  return { line, from, to, text, ...(kind && { kind }) };
+}

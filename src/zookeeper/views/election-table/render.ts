@@ -1,0 +1,109 @@
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
+import type { Block } from "../../../render/document.ts";
+import { maxSlideRows } from "../../../render/election-table/collapse-rows.ts";
+import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
+import { buildElectionTableHeading, buildFailedExpectationBlocks } from "../../../render/headings.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { excerptStep } from "../../../trace/excerpt.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import { trackLastWrites } from "../../timeline/history.ts";
+import { chooseElectionTableNotation, type ElectionTableNotation } from "../notation.ts";
+import { buildChapters, type Chapter, type Frame, votesIn } from "./build-rows.ts";
+import { collapseChapters, maxScreenRows, splitFirstRounds } from "./collapse-rows.ts";
+import { describeSlideResult, renderFooter, renderVoteReasons } from "./footer.ts";
+import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
+import { buildElectionTable } from "./render-rows.ts";
+
+export interface ElectionTableOptions {
+  readonly words: ElectionTableMessages;
+  readonly signs: Symbols;
+  readonly title: string | undefined;
+  readonly full?: boolean;
+  readonly step?: number | undefined;
+  /** A slide has room for fewer rows. */
+  readonly isSlide?: boolean;
+}
+
+export function renderElectionTable(whole: ZooKeeperView, options: ElectionTableOptions): Block[] {
+  const { words, signs, title, full = false, step, isSlide = false } = options;
+  const { view, before } = step === undefined ? { view: whole } : excerptStep(whole, step);
+  const builtChapters = buildChapters(view);
+  const adjustedChapters =
+    isSlide && step === undefined ? withoutWrites(builtChapters) : withLastWrites(builtChapters, view);
+  const all = step === undefined ? adjustedChapters : selectStep(step, adjustedChapters);
+  const limit = isSlide ? maxSlideRows : maxScreenRows;
+  const maxRows = full || step !== undefined ? Number.POSITIVE_INFINITY : limit;
+  const chapters = collapseChapters(all, maxRows);
+  const frames = splitFirstRounds(chapters, maxRows);
+  const notation = isSlide ? chooseSlideNotation(whole, view) : chooseElectionTableNotation(view, frames.map(votesIn));
+  const context = { words, signs, notation };
+  // The title describes all steps, so one of several steps gets its own headline.
+  const subject =
+    (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
+  const outcome = describeOutcome(view, all, words);
+  const [needed, special] = [renderLegend(view, frames, context), describeSpecialCells(view, frames, words)];
+  // A slide has no notes below the table, so its legend explains the result.
+  const paragraphs = isSlide
+    ? [words.sentences([needed, special]).trim(), ...describeSlideResult(view, all, words)]
+    : [needed, words.rule, special];
+  const electionTable = buildElectionTable(frames, context);
+  const legend = paragraphs.filter((text) => text !== "");
+  return [
+    ...buildElectionTableHeading({ subject, outcome, legend }, view.trace.header, words),
+    {
+      kind: "election-table",
+      electionTable: isSlide ? addNetwork(electionTable, trackNetwork(whole)) : electionTable,
+      join: createHeaderJoiner(words),
+    },
+    ...renderVoteReasons(chapters, context),
+    ...renderFooter(view, chapters, context, before),
+    ...buildFailedExpectationBlocks(whole.trace, words.expected),
+  ];
+}
+
+/** Considers the votes of all steps. `shown` is the trace up to the last step that is shown. */
+export function chooseSlideNotation(whole: ZooKeeperView, shown: ZooKeeperView): ElectionTableNotation {
+  const frames = buildChapters(whole).flatMap((chapter) => chapter.frames);
+  return chooseElectionTableNotation(shown, frames.map(votesIn));
+}
+
+export function selectStep(step: number, chapters: readonly Chapter[]): readonly Chapter[] {
+  const at = chapters.findIndex(({ segment }) => segment.number === step);
+  const chapter = chapters[at];
+  const before = chapters[at - 1]?.frames.at(-1);
+  if (!chapter) return [];
+  if (!before) return [chapter];
+  const { moment, cellStates } = before;
+  const first: Frame = { cause: { kind: "first" }, moment, cellStates, counts: [], changes: [] };
+  return [{ ...chapter, frames: [first, ...chapter.frames] }];
+}
+
+export function createHeaderJoiner(words: ElectionTableMessages) {
+  return (heads: readonly string[]) => words.columns(heads.map((head) => Number(head.replace(/\D+/g, ""))));
+}
+
+/** Saves room on a slide. The new zxids still appear in later votes. */
+function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
+  const isWrite = ({ segment, elections }: Chapter) =>
+    segment.step?.action["write"] !== undefined && elections.length === 0;
+  const rest = chapters.filter((chapter, at) => at === 0 || !isWrite(chapter));
+  return rest.length < 2 ? [...chapters] : rest;
+}
+
+/** Makes the effect of a write visible. A step that shows votes needs no such row, because votes contain zxids. */
+function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
+  // Real logs do not record each write.
+  if (view.trace.header.source === "log") return [...chapters];
+  const writes = trackLastWrites(view);
+  const at = (index: number) =>
+    new Map([...writes.at(index)].sort(([a], [b]) => a - b).map(([sid, { zxid }]) => [sid, zxid]));
+  return chapters.map((chapter) => {
+    const { segment, frames } = chapter;
+    const last = frames.at(-1);
+    const [before, after] = [at(segment.from), at(segment.to)];
+    const hasChanged = [...after].some(([sid, zxid]) => before.get(sid) !== zxid);
+    const isVoted = frames.some(({ counts }) => counts.length > 0);
+    if (!last || !hasChanged || isVoted) return chapter;
+    return { ...chapter, frames: [...frames.slice(0, -1), { ...last, lastWrites: after }] };
+  });
+}

@@ -1,0 +1,148 @@
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
+import { createMessageLookup } from "../../../messages/languages.ts";
+import type { Block } from "../../../render/document.ts";
+import { describeNetwork } from "../../../render/headings.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import type { Conclusion } from "../../explain/conclusion.ts";
+import { describeWhatHappened, shortenEarlierSteps } from "../../explain/short/main-events.ts";
+import { type AnswerStatement, describeAnswer } from "../../explain/short/who-leads.ts";
+import { describeLosses, type LossStatement } from "../../explain/short/why-others-lost.ts";
+import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
+import { buildChapters, votesIn } from "../election-table/build-rows.ts";
+import { describeIdleCluster } from "../election-table/footer.ts";
+import { timeOfDay } from "../election-table/render-rows.ts";
+import { describeWrites } from "../election-table/writes.ts";
+import { chooseElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
+import type { ShortExplanationMessages } from "./messages.en.ts";
+import * as en from "./messages.en.ts";
+import * as zh from "./messages.zh-CN.ts";
+import { formatFieldComparison, renderStepItems, type SentenceContext, type StepItem } from "./what-happened.ts";
+
+export const shortExplanationMessagesOf = createMessageLookup({ en, "zh-CN": zh });
+
+export interface ShortExplanationOptions {
+  readonly words: ShortExplanationMessages;
+  readonly electionTable: ElectionTableMessages;
+  readonly step: number | undefined;
+  /** Sentences about what the trace does not show. */
+  readonly unknown: readonly string[];
+}
+
+/** How many items of a long "What happened" list are shown: the first ones, important ones, and the last ones. */
+const keptItems = { first: 8, major: 12, last: 20 };
+
+export function renderShortExplanation(
+  view: ZooKeeperView,
+  conclusion: Conclusion,
+  options: ShortExplanationOptions,
+): Block[] {
+  const { words, electionTable, step } = options;
+  const timeline = timelineOf(view);
+  // Votes are written as in the election table, whose notation depends on its rows.
+  const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));
+  const context = { words, electionTable, view, notation: chooseElectionTableNotation(view, rows) };
+  const answer = describeAnswer(conclusion.answer, timeline);
+  const headline = answer.filter(({ kind }) => kind !== "last-seen").map((one) => renderAnswerStatement(one, context));
+  const heading: Block[] =
+    step === undefined ? [{ kind: "line", text: words.sentences(headline), tone: "strong" }] : [];
+  const why = answer.find((one) => one.kind === "leader-unknown")?.why;
+  if (why === "no-votes") {
+    const seen = answer.filter(({ kind }) => kind === "last-seen").map((one) => renderAnswerStatement(one, context));
+    return [...heading, ...seen.map(toEntry), { kind: "line", text: words.diagnose }];
+  }
+  const { expect } = conclusion;
+  // If the trace does not show how the election ends, no server is known to have lost.
+  const isOpen = why !== undefined || (conclusion.answer.kind === "none" && conclusion.answer.open);
+  const losses = step === undefined && !isOpen ? describeLosses(conclusion, timeline) : [];
+  return [
+    ...heading,
+    ...(expect?.met === false
+      ? [{ kind: "line", text: electionTable.expected(expect.leader), tone: "bad" } as const]
+      : []),
+    ...section(words.happened, renderWhatHappened(timeline, step, context)),
+    ...section(
+      conclusion.answer.kind === "none" ? words.whyNobody : words.whyNot,
+      losses.map((loss) => ({
+        kind: "entry",
+        label: words.servers(loss.sids),
+        text: renderLossStatement(loss, context),
+      })),
+    ),
+    ...section(words.unknown, [...renderUnknownStretches(timeline, words), ...options.unknown].map(toEntry)),
+  ];
+}
+
+function toEntry(text: string): Block {
+  return { kind: "entry", text };
+}
+
+function section(heading: string, entries: readonly Block[]): Block[] {
+  return entries.length === 0 ? [] : [{ kind: "subheading", text: heading }, ...entries];
+}
+
+function renderWhatHappened(timeline: Timeline, step: number | undefined, context: SentenceContext): Block[] {
+  const { words, electionTable, notation, view } = context;
+  const idle = describeIdleCluster(view, electionTable);
+  if (idle !== undefined) return [toEntry(idle)];
+  const all = describeWhatHappened(timeline);
+  const statements = step === undefined ? shortenEarlierSteps(all) : all.filter((one) => one.step === step);
+  const rendered = renderStepItems(statements, context);
+  const items = (step === undefined ? shortenList(rendered, context) : rendered).map(
+    ({ label, text }): Block => ({ kind: "entry", label, text }),
+  );
+  const network = describeNetwork(view.trace.header, electionTable);
+  const writes = step === undefined ? describeWrites(view, { words: electionTable, notation }) : [];
+  const toNote = (text: string): Block => ({ kind: "entry", label: "", text });
+  const notes = [network, step === undefined && statements.length < all.length ? words.shortened : ""];
+  return [...notes.filter((note) => note !== "").map(toNote), ...items, ...writes.map(toNote)];
+}
+
+function shortenList(items: readonly StepItem[], { words, view }: SentenceContext): readonly StepItem[] {
+  const { first, major, last } = keptItems;
+  if (items.length <= first + major + last) return items;
+  const middle = items.slice(first, -last);
+  const kept = middle.filter(({ isMajor }) => isMajor).slice(-major);
+  const note = { label: "", text: words.leftOut(middle.length - kept.length, view.steps.length > 0), isMajor: false };
+  return [...items.slice(0, first), note, ...kept, ...items.slice(-last)];
+}
+
+function renderUnknownStretches({ unknownStretches, view }: Timeline, words: ShortExplanationMessages): string[] {
+  const first = view.trace.events[0];
+  const late = unknownStretches.flatMap(({ sid, reason, to }) => {
+    const at = timeOfDay(view.trace.events[to]?.at);
+    return reason === "before-log" && at !== timeOfDay(first?.at) ? [{ sid, at }] : [];
+  });
+  return groupBy(late, ({ at }) => String(at)).map((same) => words.unknownUntil(sidsOf(same), same[0].at));
+}
+
+function renderAnswerStatement(statement: AnswerStatement, { words, notation }: SentenceContext): string {
+  switch (statement.kind) {
+    case "leads":
+      return words.leads(statement);
+    case "won-by":
+      return words.wonBy(statement, formatElectionTableZxid(statement.vote.zxid, notation), notation.split);
+    case "leads-unelected":
+      return words.leadsUnelected(statement);
+    case "two-leaders":
+      return words.twoLeadersAnswer(statement);
+    case "leader-unknown":
+      return words.leaderUnknown[statement.why];
+    case "no-leader": {
+      const hasMinority = statement.why !== "other" && statement.support.have > 0;
+      return words.sentences([words.noLeader(statement), ...(hasMinority ? [words.whyMajority] : [])]);
+    }
+    case "undecided":
+      return words.undecided(statement);
+    case "last-seen":
+      return words.lastSeen(statement);
+  }
+}
+
+function renderLossStatement(statement: LossStatement, { words, notation }: SentenceContext): string {
+  const { criterion, better, own, winner } = statement;
+  const field = better ?? criterion;
+  const isCompared = winner && (field === "peerEpoch" || field === "zxid" || field === "sid");
+  const numbers = isCompared ? formatFieldComparison(field, own, better ? ">" : "<", [winner], notation) : undefined;
+  return words.loss(statement, numbers);
+}

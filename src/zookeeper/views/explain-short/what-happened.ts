@@ -1,0 +1,221 @@
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
+import type { StepAction, Vote } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
+import type { StepStatement } from "../../explain/short/statements.ts";
+import { timeOfDay } from "../election-table/render-rows.ts";
+import { type ElectionTableNotation, formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
+import { findDetectionTimeout, isRestartedWait, timingOf } from "../timing.ts";
+import type { ShortExplanationMessages } from "./messages.en.ts";
+
+export interface SentenceContext {
+  readonly words: ShortExplanationMessages;
+  readonly electionTable: ElectionTableMessages;
+  readonly notation: ElectionTableNotation;
+  readonly view: ZooKeeperView;
+}
+
+/** Such as `7 < 8`. Undefined if the votes on one side differ in that field. */
+export function formatFieldComparison(
+  field: "peerEpoch" | "zxid" | "sid",
+  left: readonly Vote[],
+  sign: "<" | ">",
+  right: readonly Vote[],
+  notation: ElectionTableNotation,
+): string | undefined {
+  const format = (vote: Vote) => {
+    return field === "zxid"
+      ? formatElectionTableZxid(vote.zxid, notation)
+      : String(field === "sid" ? vote.leader : vote.peerEpoch);
+  };
+  const sides = [left, right].map((votes) => [...new Set(votes.map(format))]);
+  return sides.every((numbers) => numbers.length === 1) ? sides.join(` ${sign} `) : undefined;
+}
+
+export interface StepItem {
+  readonly label: string;
+  readonly text: string;
+  readonly isMajor: boolean;
+}
+
+type Statement<Kind> = Extract<StepStatement, { kind: Kind }>;
+
+const maxListedVotes = 5;
+
+const slowStartMs = 1000;
+
+/** After this long, the list for real logs prints a time of day instead of "+20 ms", and counts from there. */
+const maxRelativeMs = 5000;
+
+const majorKinds: ReadonlySet<string> = new Set(["step", "elected", "two-leaders", "takes-over", "serves"]);
+
+export function renderStepItems(statements: readonly StepStatement[], context: SentenceContext): StepItem[] {
+  const renderer = new StepRenderer(context);
+  const labelOf = createLabeller(context);
+  const items: { label: string; sentences: string[]; isMajor: boolean }[] = [];
+  statements.forEach((statement, at) => {
+    const before = statements[at - 1];
+    const sentences = renderer.render(statement, before);
+    const last = items.at(-1);
+    const isMajor = majorKinds.has(statement.kind) || (statement.kind === "looking" && statement.from === "LEADING");
+    if (last && before && continues(statement, before)) {
+      last.sentences.push(...sentences);
+      last.isMajor ||= isMajor;
+    } else items.push({ label: labelOf(statement), sentences, isMajor });
+  });
+  return items.map(({ sentences, ...item }) => ({ ...item, text: context.words.sentences(sentences) }));
+}
+
+function continues(statement: StepStatement, before: StepStatement): boolean {
+  if (statement.step !== before.step) return false;
+  switch (statement.kind) {
+    case "quorum-size":
+    case "takes-over":
+      return before.kind === "looking" || before.kind === "members";
+    case "looking":
+      return isStartedByStep(statement, before);
+    case "elected":
+      return before.kind === "waited";
+    case "outage":
+      return before.kind === "serves" || before.t === statement.t;
+    case "no-quorum":
+      return before.kind === "looking" || before.kind === "quorum-size" || before.kind === "vote-changed";
+    default:
+      return false;
+  }
+}
+
+/** If so, "S1 starts and becomes LOOKING" would add nothing. */
+function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepStatement | undefined): boolean {
+  if (before?.kind !== "step" || before.action["failed"] || from !== "DOWN" || t !== before.t) return false;
+  const started = parseSidList(before.action["start"] ?? before.action["restart"]);
+  return started.length === sids.length;
+}
+
+/**
+ * A label is a step number, a time of day, or an offset from the last one. So call the result on the items in order.
+ */
+function createLabeller({ words, view: { steps } }: SentenceContext): (statement: StepStatement) => string {
+  let logStart: number | undefined;
+  return ({ kind, step, t, at }) => {
+    const time = timeOfDay(at) || undefined;
+    if (time !== undefined && (logStart === undefined || t - logStart > maxRelativeMs)) {
+      logStart = t;
+      return time;
+    }
+    const since = words.duration(t - (logStart ?? steps[step - 1]?.start ?? 0));
+    if (logStart === undefined && steps.length <= 1) return since;
+    return kind === "step" ? words.stepLabel(step) : `+${since}`;
+  };
+}
+
+class StepRenderer {
+  readonly #context: SentenceContext;
+  /** Each rule is explained only once. */
+  readonly #explained = new Set<string>();
+
+  constructor(context: SentenceContext) {
+    this.#context = context;
+  }
+
+  render(statement: StepStatement, before: StepStatement | undefined): string[] {
+    const { words, view } = this.#context;
+    switch (statement.kind) {
+      case "step":
+        return [this.#renderStep(statement.action, statement.leader)];
+      case "looking":
+        return [
+          ...(isStartedByStep(statement, before) ? [] : [words.looking(statement)]),
+          ...(statement.silent.length > 0 ? [words.silent(statement.silent)] : []),
+          ...this.#renderFirstVotes(statement),
+        ];
+      case "quorum-size":
+        return [words.quorumSize(statement.support)];
+      case "vote-changed":
+        return this.#renderVoteChange(statement);
+      case "votes-changed":
+        return [words.votesChanged(statement.sids)];
+      case "wait-broken":
+        return [words.waitBroken(statement)];
+      case "waited": {
+        const { finalizeWait } = timingOf(view);
+        const isLonger = isRestartedWait(statement.ms, view);
+        return isLonger
+          ? this.#once("longer", words.waitedLonger(statement, finalizeWait))
+          : this.#once("wait", words.waited(statement));
+      }
+      case "elected":
+        return [words.elected(statement)];
+      case "follows":
+        return [words.follows(statement)];
+      case "joins":
+        return [words.joins(statement), ...(statement.observes ? [] : this.#once("joins", words.whyJoins))];
+      case "serves": {
+        const { afterMs = 0 } = statement;
+        return [words.serves(statement), ...(afterMs >= slowStartMs ? [words.noServiceBefore(afterMs)] : [])];
+      }
+      case "outage": {
+        const { outage, isResumed } = statement;
+        return [
+          isResumed
+            ? words.resumedInTime(outage, timingOf(view))
+            : words.outage(outage, findDetectionTimeout(outage, view)),
+        ];
+      }
+      case "two-leaders":
+        return [
+          words.twoLeaders(statement),
+          ...this.#once("two", words.whyTwoLeaders(view.trace.header.source === "log")),
+        ];
+      case "no-quorum":
+        return [words.noQuorum(statement)];
+      case "down":
+        return [words.down(statement)];
+      case "seen":
+        return [words.seen(statement)];
+      case "members":
+        return [words.members(statement.sids)];
+      case "takes-over":
+        return [words.takesOver(statement.leader)];
+      case "repeats":
+        return [words.repeats(statement.ms)];
+    }
+  }
+
+  #once(rule: string, sentence: string): string[] {
+    return !this.#explained.has(rule) && this.#explained.add(rule) ? [sentence] : [];
+  }
+
+  #renderStep(action: StepAction, leader: number | undefined): string {
+    const { words, electionTable } = this.#context;
+    const { write, partition, fail } = action;
+    if (write !== undefined) return words.writes(write, leader);
+    if (Array.isArray(partition))
+      return words.step(electionTable.subject(electionTable.sides(partition.map(parseSidList))));
+    const failed = parseSidList(fail);
+    if (leader === undefined || !failed.includes(leader))
+      return words.step(electionTable.subject(electionTable.step(action, leader)));
+    return words.step(
+      electionTable.failsWithLeader(
+        leader,
+        failed.filter((sid) => sid !== leader),
+      ),
+    );
+  }
+
+  #renderFirstVotes({ sids, votes }: Statement<"looking">): string[] {
+    const { words, notation } = this.#context;
+    if (votes.length === 0) return [];
+    const voters = votes.length === sids.length ? undefined : votes.flatMap(({ leader }) => leader ?? []);
+    const listed = votes.length > maxListedVotes ? [] : votes.map((vote) => toElectionTableVoteText(vote, notation));
+    return [words.firstVotes(voters, votes.length, listed)];
+  }
+
+  #renderVoteChange(statement: Statement<"vote-changed">): string[] {
+    const { words, notation } = this.#context;
+    const { vote, was, rule, newerElection } = statement;
+    const numbers = rule && rule !== "restart" ? formatFieldComparison(rule, [vote], ">", was, notation) : undefined;
+    const note = newerElection === undefined ? [] : this.#once("election", words.electionNumber);
+    return [words.voteChanged(statement, toElectionTableVoteText(vote, notation), numbers), ...note];
+  }
+}

@@ -1,0 +1,86 @@
+import { electionTableMessagesOf } from "../../messages/translations.ts";
+import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/service.ts";
+import { checkStep } from "../../protocols/service.ts";
+import { renderBlocks } from "../../render/print.ts";
+import { symbolsFor } from "../../render/style.ts";
+import type { Explanation } from "../explain/explanation.ts";
+import { roundOf } from "../explain/filter.ts";
+import { buildBriefExplanation, buildConclusionWithView, buildExplanation } from "../explain/from-source.ts";
+import { renderExplanationJson } from "../explain/json.ts";
+import { sourceTourMessagesOf } from "../source-tour/translations.ts";
+import { checkRounds, checkServers } from "./check-options.ts";
+import { describeUnknown, explainMessagesOf, renderFullExplanation, renderHeadline } from "./explain-full/render.ts";
+import { renderShortExplanation, shortExplanationMessagesOf } from "./explain-short/render.ts";
+import { explainWithChanges } from "./what-if/answer.ts";
+
+export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<ExplainResult> {
+  // For ZooKeeper, the output formats "document" and "json" are the same.
+  const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
+  if (options.whyNot !== undefined || options.whatIf !== undefined) return explainWithChanges(source, options, tools);
+  if (options.brief) return explainBrief(source, options, tools);
+  if (isShort(options)) return explainShort(source, options, tools);
+  const explanation = await buildExplanation(source, { condenses: options.format !== "json" });
+  checkStep(options.step, { steps: explanation.parts.filter(({ step }) => step) });
+  checkServers(options.server ?? [], explanation.servers);
+  const rounds = explanation.parts.flatMap(({ facts }) => facts.flatMap((fact) => roundOf(fact) ?? []));
+  checkRounds(options.round, rounds, "--round");
+  return { text: await print(explanation, options, tools), met: explanation.expect?.met !== false };
+}
+
+function isShort({ format, full, server, round, source }: ExplainOptions): boolean {
+  return format !== "json" && !full && server === undefined && round === undefined && !source;
+}
+
+async function explainShort(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
+  const { conclusion, view } = await buildConclusionWithView(source);
+  checkStep(options.step, view);
+  const outputStyle = style();
+  const { language } = outputStyle.messages;
+  const blocks = renderShortExplanation(view, conclusion, {
+    words: shortExplanationMessagesOf(language),
+    electionTable: electionTableMessagesOf(language),
+    step: options.step,
+    unknown: conclusion.unknown.map((what) => describeUnknown(what, explainMessagesOf(language))),
+  });
+  const text = renderBlocks(blocks, options.format, outputStyle);
+  const { result } = view.trace;
+  return {
+    text,
+    met: conclusion.expect?.met !== false,
+    ...(source.kind === "cluster" && result && { outcome: result }),
+  };
+}
+
+async function explainBrief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
+  const { answer, unknown, expect } = await buildBriefExplanation(source);
+  const met = expect !== "failed";
+  if (options.format === "json") return { text: renderExplanationJson({ answer, unknown }), met };
+  const { messages } = style();
+  const words = explainMessagesOf(messages.language);
+  const texts = [renderHeadline({ answer, unknown }, words), ...unknown.map((what) => describeUnknown(what, words))];
+  return { text: `${words.paragraph(texts)}\n`, met };
+}
+
+async function print(explanation: Explanation, options: ExplainOptions, { style }: ExplainTools): Promise<string> {
+  const { format, server, round, step, source = false } = options;
+  if (format === "json") return renderExplanationJson(explanation, { server, round, step, source });
+  const outputStyle = style();
+  const { messages } = outputStyle;
+  const words = explainMessagesOf(messages.language);
+  const blocks = [
+    ...renderFullExplanation(
+      explanation,
+      { server, round, step, source },
+      messages,
+      words,
+      symbolsFor(outputStyle.ascii),
+    ),
+    ...(source && round === undefined
+      ? (await import("../source-tour/render.ts")).renderExecutedBranches(
+          explanation,
+          sourceTourMessagesOf(messages.language),
+        )
+      : []),
+  ];
+  return renderBlocks(blocks, format, outputStyle);
+}

@@ -1,0 +1,76 @@
+import { escapeJsonForTerminal, omitTypeAndVersion } from "../../errors/quote-value.ts";
+import type { FormattedAction, LogMessages } from "../../messages/logs.en.ts";
+import type { TableMessages } from "../../messages/translations.ts";
+import { sanitize } from "../../text/strip-control-characters.ts";
+import { hexZxid } from "../../zxid.ts";
+import type { Act, Divergence } from "../replay/server/mismatch.ts";
+
+/**
+ * The result of checking logs against the election algorithm: how much was checked, and where the logs differ from it.
+ */
+export interface ReplayReport {
+  /** The number of elections that were selected for checking. */
+  readonly elections: number;
+  readonly all: number;
+  readonly notifications: number;
+  readonly votes: number;
+  readonly decisions: number;
+  readonly divergences: readonly Divergence[];
+  /**
+   * The number of logged votes and decisions that could not be checked, for example because the received votes were not
+   * logged.
+   */
+  readonly unknown: number;
+}
+
+export function renderReplayText(replayed: ReplayReport, words: LogMessages, messages: TableMessages): string {
+  const { elections, notifications, votes, decisions, divergences, unknown } = replayed;
+  const open = unknown > 0 ? `${words.unknown(unknown)}\n` : "";
+  if (divergences.length === 0) return `${words.agrees(elections, notifications, votes, decisions)}\n${open}`;
+  const lines = divergences.map(({ sid, record, expected, found }) => {
+    const place = `${sanitize(record.file)}:${record.line}: ${sanitize(record.at)}`;
+    return `${place}: ${words.divergence(sid, actText(expected, messages), actText(found, messages))}\n`;
+  });
+  return `${words.disagrees(divergences.length)}\n${lines.join("")}${open}`;
+}
+
+function actText(act: Act, { noVote }: TableMessages): FormattedAction {
+  if (act.kind !== "vote") return act;
+  const { leader, zxid, peerEpoch } = act.vote;
+  const vote = leader === null ? noVote : `(${leader}, ${hexZxid(zxid)}, e${peerEpoch})`;
+  return { kind: "vote", vote, election: act.electionEpoch };
+}
+
+/** The result of checking real logs against the election algorithm, as printed by `--json`. */
+export interface ReplayDocument extends Omit<ReplayReport, "divergences"> {
+  readonly type: "replay";
+  readonly version: 1;
+  /** True if no server deviated from the election algorithm. */
+  readonly agrees: boolean;
+  readonly divergences: readonly (Pick<Divergence, "sid" | "expected" | "found"> & {
+    /** The log line that disagrees with the algorithm, as `file:line`. */
+    readonly log: string;
+    readonly file: string;
+    /**
+     * The number of the log line in which a server acted differently than ZooKeeper's election algorithm predicts. The
+     * first line is 1.
+     */
+    readonly line: number;
+    /** The timestamp as written in the log. */
+    readonly at: string;
+  })[];
+}
+
+/** `isTyped` includes the `type` and `version` fields. */
+export function renderReplayJson({ divergences, ...replayed }: ReplayReport, isTyped: boolean): string {
+  const places = divergences.map(({ sid, record: { file, line, at }, expected, found }) => {
+    return { sid, log: `${file}:${line}`, file, line, at, expected, found };
+  });
+  const document: ReplayDocument = {
+    ...{ type: "replay", version: 1, agrees: places.length === 0 },
+    ...replayed,
+    divergences: places,
+  };
+  const plain = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
+  return `${escapeJsonForTerminal(JSON.stringify(isTyped ? document : omitTypeAndVersion(document), plain, 2))}\n`;
+}

@@ -1,0 +1,92 @@
+import { InputError, type LocatedError } from "../../../errors/input-error.ts";
+import { summarizeSids } from "../../../errors/quote-value.ts";
+import { createMessageLookup } from "../../../messages/languages.ts";
+import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../../protocols/service.ts";
+import type { Block } from "../../../render/document.ts";
+import { renderBlocks } from "../../../render/print.ts";
+import { parseChanges } from "../../../scenario/what-if.ts";
+import { formatWhatIfCommand } from "../../../text/shell-quote.ts";
+import { clusterOf, simulateAndExplain } from "../../explain/from-source.ts";
+import { renderExplanationJson } from "../../explain/json.ts";
+import { type Runner, runWhatIf } from "../../what-if/rerun.ts";
+import { toWhatIfData, toWhyNotData } from "../../what-if/results.ts";
+import { runWhyNot } from "../../what-if/why-not.ts";
+import { explainMessagesOf } from "../explain-full/render.ts";
+import { renderWhatIf } from "./comparison.ts";
+import * as en from "./messages.en.ts";
+import * as zh from "./messages.zh-CN.ts";
+import { renderWhyNot, type WhyNotMessages } from "./why-not.ts";
+
+const whatIfMessagesOf = createMessageLookup({ en, "zh-CN": zh });
+
+export async function explainWithChanges(
+  source: Source,
+  options: ExplainOptions,
+  tools: ExplainTools,
+): Promise<ExplainResult> {
+  checkOptions(options);
+  return options.whatIf === undefined
+    ? explainWhyNot(source, options.whyNot ?? -1, options, tools)
+    : explainWhatIf(source, options.whatIf, options, tools);
+}
+
+async function explainWhyNot(
+  source: Source,
+  sid: number,
+  options: ExplainOptions,
+  tools: ExplainTools,
+): Promise<ExplainResult> {
+  const found = await clusterOf(source, tools);
+  // The search discards a variant that never settles, so it need not run it up to the event limit.
+  const runner: Runner = { change: tools.applyChanges, run: (cluster) => simulateAndExplain(cluster, true) };
+  const baseline = "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runner };
+  const { servers, expect } = "others" in baseline ? baseline : baseline.before.explanation;
+  const known = servers.map((server) => server.sid);
+  if (!known.includes(sid))
+    throw new InputError([{ path: "--why-not", fault: ["noServer", sid, summarizeSids(known)] }]);
+  const answer = runWhyNot(baseline, sid);
+  const rerunArguments = "others" in found ? [] : tools.argumentsFor(found);
+  const blocks = (words: WhyNotMessages) =>
+    renderWhyNot(answer, (changes) => formatWhatIfCommand(rerunArguments, changes), words);
+  const json = () => renderExplanationJson(answer.before, {}, { whyNot: toWhyNotData(answer) });
+  return { text: print(json, blocks, options, tools), met: expect?.met !== false };
+}
+
+async function explainWhatIf(
+  source: Source,
+  text: string,
+  options: ExplainOptions,
+  tools: ExplainTools,
+): Promise<ExplainResult> {
+  const changes = parseChanges(text);
+  const found = await clusterOf(source, tools);
+  if ("others" in found) throw new InputError([{ path: "--what-if", fault: ["onlySimulated"] }]);
+  const answer = runWhatIf(found, changes, { change: tools.applyChanges, run: simulateAndExplain });
+  const blocks = (words: WhyNotMessages) => renderWhatIf(answer, words);
+  const { explanation } = answer.before;
+  const json = () => renderExplanationJson(explanation, {}, { whatIf: toWhatIfData(answer) });
+  return { text: print(json, blocks, options, tools), met: explanation.expect?.met !== false };
+}
+
+function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainOptions): void {
+  const flag = whyNot === undefined ? "--what-if" : "--why-not";
+  const others = { "--what-if": whyNot === undefined ? undefined : whatIf, "--server": server, "--round": round };
+  const given = Object.entries({ ...others, "--brief": brief, "--source": source })
+    .filter(([, value]) => value !== undefined)
+    .map(([path]): LocatedError => ({ path, fault: ["goesNotWith", flag] }));
+  if (given.length > 0) throw new InputError(given);
+}
+
+function print(
+  json: () => string,
+  blocks: (words: WhyNotMessages) => Block[],
+  { format }: ExplainOptions,
+  { style }: ExplainTools,
+): string {
+  if (format === "json") return json();
+  const outputStyle = style();
+  const { messages } = outputStyle;
+  const { language } = messages;
+  const words = { tables: messages, explain: explainMessagesOf(language), whatIf: whatIfMessagesOf(language) };
+  return renderBlocks(blocks(words), format, outputStyle);
+}

@@ -1,0 +1,96 @@
+import { InputError } from "../../errors/input-error.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { type Change, formatChange, formatChanges } from "../../scenario/model/what-if-change.ts";
+import { finalLeaderOf, findFirstDivergence } from "./first-difference.ts";
+import type { ChangeFact, ExplainedRun, StartOrder, WhatIf } from "./results.ts";
+
+/** Passed in, so that the search does not import the simulator. */
+export interface Runner {
+  /** @throws InputError if the changed cluster is invalid */
+  change(cluster: Cluster, changes: readonly Change[]): Cluster;
+  run(cluster: Cluster): ExplainedRun;
+}
+
+export interface RerunnableScenario extends Runner {
+  readonly cluster: Cluster;
+  readonly before: ExplainedRun;
+}
+
+interface Trial {
+  readonly cluster: Cluster;
+  readonly run: ExplainedRun;
+}
+
+/** The built-in scenarios need about ten. */
+export const maxRuns = 300;
+
+/** Simulates and caches variants of a scenario, to find one in which server `sid` wins. */
+export class Trials {
+  readonly cluster: Cluster;
+  readonly sid: number;
+  readonly #runner: Runner;
+  readonly #known = new Map<string, Trial | undefined>();
+
+  constructor({ cluster, before, ...runner }: RerunnableScenario, sid: number) {
+    this.cluster = cluster;
+    this.sid = sid;
+    this.#runner = runner;
+    this.#known.set("", { cluster, run: before });
+  }
+
+  /** Undefined if the changes make the scenario invalid, or if `maxRuns` is reached. */
+  runWith(changes: readonly Change[]): Trial | undefined {
+    const key = formatChanges(changes);
+    if (!this.#known.has(key)) this.#known.set(key, this.#known.size < maxRuns ? this.#try(changes) : undefined);
+    return this.#known.get(key);
+  }
+
+  wins(changes: readonly Change[]): boolean {
+    const trial = this.runWith(changes);
+    return trial !== undefined && finalLeaderOf(trial.run.explanation) === this.sid;
+  }
+
+  #try(changes: readonly Change[]): Trial | undefined {
+    try {
+      const cluster = this.#runner.change(this.cluster, changes);
+      return { cluster, run: this.#runner.run(cluster) };
+    } catch (error) {
+      if (error instanceof InputError) return undefined;
+      throw error;
+    }
+  }
+}
+
+/** @throws InputError if the changes make the cluster invalid */
+export function runWhatIf(cluster: Cluster, changes: readonly Change[], { change, run }: Runner): WhatIf {
+  const [before, after] = [run(cluster), run(change(cluster, changes))];
+  return {
+    changes: changes.map((change) => toChangeFact(change, cluster)),
+    text: formatChanges(changes),
+    before,
+    after,
+    parting: findFirstDivergence(before.explanation, after.explanation),
+  };
+}
+
+export function toChangeFact(change: Change, cluster: Cluster): ChangeFact {
+  const text = formatChange(change);
+  if (change.field === "start") return { text, field: "start", value: change.order, was: startOrder(cluster) };
+  const { sid } = change;
+  const server = cluster.servers.find((other) => other.sid === sid);
+  switch (change.field) {
+    case "zxid":
+      return { text, field: change.field, sid, value: change.value, was: server?.zxid ?? 0n };
+    case "role":
+      return { text, field: change.field, sid, value: change.value, was: server?.role ?? "participant" };
+    case "up":
+    case "down":
+      return { text, field: change.field, sid };
+    default:
+      return { text, field: change.field, sid, value: change.value, was: server?.[change.field] ?? null };
+  }
+}
+
+export function startOrder({ steps }: Cluster): StartOrder {
+  return steps.flatMap(({ action }) => (action.kind === "start" ? [action.sids] : []));
+}
