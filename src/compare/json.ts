@@ -1,5 +1,4 @@
-import { escapeJsonForTerminal } from "../errors/quote-value.ts";
-import { hexZxid } from "../zxid.ts";
+import { encodeDocument } from "../trace/format/encode-as-ndjson.ts";
 import type { Comparison } from "./differences.ts";
 import type { Row } from "./results.ts";
 
@@ -31,6 +30,5 @@ export function comparisonToJson(
     rows: rows.map((row) => ({ ...row, decides: decides.get(row.protocol) })),
     differences,
   };
-  const plain = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
-  return `${escapeJsonForTerminal(JSON.stringify(document, plain, 2))}\n`;
+  return encodeDocument(document);
 }

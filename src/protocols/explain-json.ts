@@ -1,8 +1,7 @@
-import { escapeJsonForTerminal } from "../errors/quote-value.ts";
 import { expectedLeader } from "../trace/cluster/servers.ts";
+import { encodeDocument } from "../trace/format/encode-as-ndjson.ts";
 import type { StepAction } from "../trace/format/events.ts";
 import type { ProtocolResult, ProtocolTrace } from "../trace/format/protocol-events.ts";
-import { hexZxid } from "../zxid.ts";
 import type { Fact, ProtocolExplanation, Statement } from "./presenter.ts";
 
 /**
@@ -95,8 +94,7 @@ export function renderExplanationJson(
   const envelope: Envelope = { type: "explanation", version: 1, protocol: trace.header.protocol };
   const body =
     options.format === "json" ? toLegacyJson(explanation, trace, options) : toDocument(explanation, trace, options);
-  const hex = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
-  return `${escapeJsonForTerminal(JSON.stringify({ ...envelope, ...body }, hex, 2))}\n`;
+  return encodeDocument({ ...envelope, ...body });
 }
 
 function toLegacyJson(

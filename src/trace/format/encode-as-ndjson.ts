@@ -57,3 +57,9 @@ function holdsBigint(value: unknown): boolean {
 function voteJson({ leader, zxid, peerEpoch }: Vote): object {
   return { leader, zxid: hexZxid(zxid), peerEpoch };
 }
+
+/** Encodes a command's result as indented JSON, with zxids as `"0x…"` and a final line break. */
+export function encodeDocument(document: object): string {
+  const replacer = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
+  return `${escapeJsonForTerminal(JSON.stringify(document, replacer, 2))}\n`;
+}

@@ -1,5 +1,4 @@
-import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
-import { hexZxid } from "../../zxid.ts";
+import { encodeDocument } from "../../trace/format/encode-as-ndjson.ts";
 import type { WhatIfData, WhyNotData } from "../what-if/results.ts";
 import type { Explanation, Fact, Part } from "./explanation.ts";
 import { type FactFilter, filterExplanation } from "./filter.ts";
@@ -53,8 +52,7 @@ export function renderExplanationJson(
     "parts" in explanation
       ? { ...envelope, ...withSource(filterExplanation(explanation, options), options), ...whatIfResults }
       : { ...envelope, ...explanation };
-  const plain = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
-  return `${escapeJsonForTerminal(JSON.stringify(document, plain, 2))}\n`;
+  return encodeDocument(document);
 }
 
 function withSource(explanation: Explanation, { source }: JsonOptions): Omit<WholeDocument, keyof Envelope> {

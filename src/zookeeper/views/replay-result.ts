@@ -1,4 +1,5 @@
-import { escapeJsonForTerminal, omitTypeAndVersion } from "../../errors/quote-value.ts";
+import { encodeDocument } from "../../../trace/format/encode-as-ndjson.ts";
+import { omitTypeAndVersion } from "../../errors/quote-value.ts";
 import type { FormattedAction, LogMessages } from "../../messages/logs.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
@@ -71,6 +72,5 @@ export function renderReplayJson({ divergences, ...replayed }: ReplayReport, isT
     ...replayed,
     divergences: places,
   };
-  const plain = (_: string, value: unknown) => (typeof value === "bigint" ? hexZxid(value) : value);
-  return `${escapeJsonForTerminal(JSON.stringify(isTyped ? document : omitTypeAndVersion(document), plain, 2))}\n`;
+  return encodeDocument(isTyped ? document : omitTypeAndVersion(document));
 }
