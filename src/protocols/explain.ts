@@ -16,7 +16,7 @@ import {
   type ProtocolResult,
   type ProtocolTrace,
 } from "../trace/format/protocol-events.ts";
-import { sidsOf, sortUnique } from "../trace/lists.ts";
+import { firstTimeTest, sidsOf, sortUnique } from "../trace/lists.ts";
 import { viewOf } from "../trace/trace-view.ts";
 import { renderExplanationJson } from "./explain-json.ts";
 import type { ProtocolMessages } from "./messages.en.ts";
@@ -167,8 +167,7 @@ function formatShortExplanation(
   { header, result }: ProtocolTrace,
   step: number | undefined,
 ): Omit<ShortExplanationText, "others" | "cut"> {
-  const told = new Set<string>();
-  const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
+  const isNew = firstTimeTest();
   const formatFact = (fact: Fact): string[] => {
     const formatter = short[fact.kind] ?? all[fact.kind];
     if (!formatter) throw new Error(`no words for a fact of kind ${fact.kind}`);

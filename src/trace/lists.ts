@@ -26,3 +26,13 @@ export function groupBy<T>(items: readonly T[], key: (item: T) => string): [T, .
   }
   return [...groups.values()];
 }
+
+/** Returns a function that is true only the first time that it gets a key. */
+export function firstTimeTest(): (key: string) => boolean {
+  const seen = new Set<string>();
+  return (key) => {
+    const isNew = !seen.has(key);
+    seen.add(key);
+    return isNew;
+  };
+}

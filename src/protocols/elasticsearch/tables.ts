@@ -4,7 +4,7 @@ import type { Block, Cell, CellLine } from "../../render/document.ts";
 import type { ElectionTableCell } from "../../render/election-table/table.ts";
 import type { Symbols } from "../../render/style.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
-import { groupBy } from "../../trace/lists.ts";
+import { firstTimeTest, groupBy } from "../../trace/lists.ts";
 import { type Range, viewOf } from "../../trace/trace-view.ts";
 import { renderProtocolElectionTable } from "../election-table.ts";
 import type { ElectionTableOptions, Section } from "../presenter.ts";
@@ -125,8 +125,7 @@ export function renderZenElectionTable(trace: ZenTrace, options: ElectionTableOp
 }
 
 function renderReasons(trace: ZenTrace, shownSteps: ReadonlySet<number>, { reasons: say }: Texts): Block[] {
-  const statedRules = new Set<string>();
-  const isNew = (rule: string) => !statedRules.has(rule) && statedRules.add(rule).has(rule);
+  const isNew = firstTimeTest();
   const { steps } = viewOf(trace);
   const parts = explain(trace).parts.filter((_, at) => at >= steps.length || shownSteps.has(at + 1));
   const texts = parts.flatMap((part) => part.told.flatMap(({ fact }) => say[fact.kind]?.(fact as never, isNew) ?? []));

@@ -1,6 +1,6 @@
 import type { Block } from "../../render/document.ts";
 import type { ElectionTableCell } from "../../render/election-table/table.ts";
-import { maxOf, minOf } from "../../trace/lists.ts";
+import { firstTimeTest, maxOf, minOf } from "../../trace/lists.ts";
 import { viewOf } from "../../trace/trace-view.ts";
 import type { ServerStatus } from "../../trace/trackers/server-status.ts";
 import { renderProtocolElectionTable } from "../election-table.ts";
@@ -71,8 +71,7 @@ function createElectionTableExtension(
 }
 
 function renderReasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: Texts): Block[] {
-  const statedRules = new Set<string>();
-  const isNew = (rule: string) => !statedRules.has(rule) && statedRules.add(rule).has(rule);
+  const isNew = firstTimeTest();
   const parts = explain(trace).parts.filter((_, at) => steps.has(at + 1));
   const texts = parts.flatMap((part) => part.told.flatMap(({ fact }) => say[fact.kind]?.(fact as never, isNew) ?? []));
   return texts.map((text): Block => ({ kind: "line", text }));

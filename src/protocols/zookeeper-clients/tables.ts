@@ -3,6 +3,7 @@ import type { ElectionTableCell } from "../../render/election-table/table.ts";
 import type { ArrowLabel } from "../../render/mermaid.ts";
 import type { ServerState } from "../../trace/format/events.ts";
 import type { AnyEvent, MessageEvent } from "../../trace/format/protocol-events.ts";
+import { firstTimeTest } from "../../trace/lists.ts";
 import type { Range, TraceView } from "../../trace/trace-view.ts";
 import type { Fact, ProtocolExplanation, ShortFactMessages } from "../presenter.ts";
 import type { ProtocolRow } from "../step-rows.ts";
@@ -118,8 +119,7 @@ export function renderFooterSentences<F extends Fact>(
   isShown: (fact: F) => boolean,
   steps: readonly number[],
 ): Block[] {
-  const told = new Set<string>();
-  const isNew = (rule: string) => !told.has(rule) && told.add(rule).has(rule);
+  const isNew = firstTimeTest();
   const formatters = words as Readonly<
     Record<string, ((fact: F, isNew: (rule: string) => boolean) => string | undefined) | undefined>
   >;
