@@ -1,4 +1,3 @@
-import { addFileToError, TraceError } from "../errors/input-error.ts";
 import type { ExplanationMessages } from "../messages/headings.en.ts";
 import type { Language } from "../messages/languages.ts";
 import { explanationMessagesOf, type TableMessages } from "../messages/translations.ts";
@@ -9,6 +8,7 @@ import type { Cluster } from "../scenario/model/cluster.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
 import { expectedLeader } from "../trace/cluster/servers.ts";
+import { consumeTrace } from "../trace/consume-trace.ts";
 import {
   isHeader,
   isResult,
@@ -131,29 +131,18 @@ function simulateTrace(simulate: ProtocolService["simulate"], cluster: Cluster):
 async function readTrace({ name, lines }: Extract<Source, { kind: "trace" }>): Promise<LocatedTrace> {
   let header: ProtocolTrace["header"] | undefined;
   let result: ProtocolResult | undefined;
-  let cutAfter: number | undefined;
   const events: ProtocolEvent[] = [];
   const inputLines: number[] = [];
-  let last = 1;
-  try {
-    for await (const batch of lines) {
-      for (const { line, place } of batch) {
-        last = place;
-        if (isHeader(line)) header = line;
-        else if (isResult(line)) result = line as ProtocolResult;
-        else {
-          events.push(line as ProtocolEvent);
-          inputLines.push(place);
-        }
-      }
+  const { last, isCut } = await consumeTrace(name, lines, (line, place) => {
+    if (isHeader(line)) header = line;
+    else if (isResult(line)) result = line as ProtocolResult;
+    else {
+      events.push(line as ProtocolEvent);
+      inputLines.push(place);
     }
-  } catch (error) {
-    // A truncated trace can still be explained up to its last complete line.
-    if (!(header && error instanceof TraceError && error.cut)) throw addFileToError(name, error);
-    cutAfter = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
-  }
+  });
   if (!header) throw new Error("a trace was read to its end without a header");
-  return { trace: { header, events, result }, inputLines, cutAfter };
+  return { trace: { header, events, result }, inputLines, cutAfter: isCut ? last : undefined };
 }
 
 /** Line numbers of the trace and of the input file differ if the file also contains other text. */

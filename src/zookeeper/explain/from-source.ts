@@ -1,8 +1,9 @@
 import { type Path, pathToLocation } from "../../errors/field-path.ts";
-import { addFileToError, InputError, TraceError } from "../../errors/input-error.ts";
+import { InputError } from "../../errors/input-error.ts";
 import type { ExplainTools, Source } from "../../protocols/service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
+import { consumeTrace } from "../../trace/consume-trace.ts";
 import { toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
@@ -119,22 +120,12 @@ async function feedTrace(
   start: (header: Header) => EventSink,
 ): Promise<TraceEnd> {
   let sink: EventSink | undefined;
-  let last = 0;
   let result: ResultEvent | undefined;
-  try {
-    for await (const batch of source.lines) {
-      for (const { line: any, place } of batch) {
-        const line = any as TraceLine;
-        last = place;
-        if (line.type === "trace") sink = start(line);
-        else if (line.type === "result") result = line;
-        else sink?.add(line, place);
-      }
-    }
-  } catch (error) {
-    // A truncated trace is explained as far as it goes.
-    if (!(sink && error instanceof TraceError && error.cut)) throw addFileToError(source.name, error);
-    last = Math.max(last, error.fault[0] === "cutLine" ? error.line - 1 : error.line);
-  }
+  const { last } = await consumeTrace(source.name, source.lines, (any, place) => {
+    const line = any as TraceLine;
+    if (line.type === "trace") sink = start(line);
+    else if (line.type === "result") result = line;
+    else sink?.add(line, place);
+  });
   return { result, line: last };
 }
