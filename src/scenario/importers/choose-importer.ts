@@ -32,7 +32,7 @@ interface Importer {
 const importers: readonly Importer[] = [
   { name: "html-table", read: readHtmlTable },
   { name: "unsupported", read: rejectUnsupported },
-  { name: "containers", read: (text, file) => readContainers(text, file) },
+  { name: "containers", read: readContainers },
   { name: "kraft", read: rejectKraftConfig },
   { name: "json", read: (text, file) => (isJson(text, file) ? canonicalize(readJsonScenario(text, file)) : undefined) },
   { name: "zoo.cfg", read: (text, file) => (looksLikeZooCfg(text, file) ? readZooCfg(text, file) : undefined) },

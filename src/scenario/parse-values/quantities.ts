@@ -40,13 +40,9 @@ const kindsByField: ReadonlyMap<string, Kind> = new Map(
   (Object.keys(fields) as Kind[]).flatMap((kind) => fields[kind].split(" ").map((field) => [field, kind] as const)),
 );
 
-function kindOf(field: string): Kind | undefined {
-  return kindsByField.get(field);
-}
-
 /** Parses `30s`, `10%` or `S3`, if the field takes that kind of value. Other text is returned unchanged. */
 export function parseNumberWithUnit(field: string, text: string): unknown {
-  const kind = kindOf(field);
+  const kind = kindsByField.get(field);
   return kind ? readers[kind](text) : text;
 }
 
@@ -54,8 +50,9 @@ export function parseNumberWithUnit(field: string, text: string): unknown {
 export function convertUnits(field: string, value: unknown, cache = new Map<string, Map<object, unknown>>()): unknown {
   if (typeof value === "string") return parseNumberWithUnit(field, value);
   if (typeof value !== "object" || value === null) return value;
-  const inField = cache.get(kindOf(field) ?? "") ?? new Map<object, unknown>();
-  cache.set(kindOf(field) ?? "", inField);
+  const kind = kindsByField.get(field) ?? "";
+  const inField = cache.get(kind) ?? new Map<object, unknown>();
+  cache.set(kind, inField);
   const known = inField.get(value);
   if (known !== undefined) return known;
   const plain = Array.isArray(value)

@@ -1,4 +1,4 @@
-import { supportOf } from "../cluster/quorum.ts";
+import { isQuorum, supportOf } from "../cluster/quorum.ts";
 import { applyMembershipToCluster } from "../cluster/servers.ts";
 import type {
   DecideEvent,
@@ -220,8 +220,7 @@ export class OutageTracker {
   }
 
   #isQuorum(sids: readonly number[]): boolean {
-    const { have, need } = supportOf(this.#cluster, sids);
-    return have >= need;
+    return isQuorum(supportOf(this.#cluster, sids));
   }
 
   #updateQuorumPossible(now: number, isNew: boolean): void {

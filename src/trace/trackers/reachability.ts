@@ -113,16 +113,12 @@ export class NetworkSplit {
     const side = this.sideOf(sid);
     if (this.#cut.length === 0) return side;
     const others = side ?? this.#cluster.servers.map((server) => server.sid);
-    return others.filter((other) => other === sid || (this.#carries(sid, other) && this.#carries(other, sid)));
+    return others.filter((other) => other === sid || (!this.isCut(sid, other) && !this.isCut(other, sid)));
   }
 
   /** Regardless of any partition. */
   isCut(from: number, to: number): boolean {
-    return !this.#carries(from, to);
-  }
-
-  #carries(from: number, to: number): boolean {
-    return !this.#cut.some((link) => linkConnects(link, from, to));
+    return this.#cut.some((link) => linkConnects(link, from, to));
   }
 }
 

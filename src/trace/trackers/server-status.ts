@@ -1,5 +1,5 @@
 import { countLeading } from "../../binary-search.ts";
-import { supportOf } from "../cluster/quorum.ts";
+import { isQuorum, supportOf } from "../cluster/quorum.ts";
 import { initialServerStates } from "../cluster/servers.ts";
 import type { Header, ServerState, StepEvent, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
@@ -133,9 +133,7 @@ function createReachLookup(
 }
 
 function isTooFew(sids: readonly number[] | undefined, cluster: TraceCluster): boolean {
-  if (!sids) return false;
-  const { have, need } = supportOf(cluster, sids);
-  return have < need;
+  return sids !== undefined && !isQuorum(supportOf(cluster, sids));
 }
 
 /** One value per server, such as its state, and how it changes from event to event. */

@@ -419,10 +419,6 @@ class FlagBuilder {
   }
 }
 
-function buildFlags(facts: readonly Fact[], known?: KnownServers): FlagConversion | undefined {
-  return new FlagBuilder(facts, known).conversion();
-}
-
 export const maxFacts = 200;
 
 /** Throws an InputError if there are too many, because dropping some would simulate the wrong scenario. */
@@ -445,12 +441,12 @@ export function factsToFlags(
   facts: readonly Fact[],
   known?: KnownServers,
 ): FlagConversion | undefined {
-  const conversion = buildFlags(facts, known);
+  const conversion = new FlagBuilder(facts, known).conversion();
   const hasLeader = known?.leader !== undefined || conversion?.flags.leader !== undefined;
   if (!hasLeader || conversion?.flags.steps || !sentences.some(({ parsed }) => parsed.hasQuestion)) return conversion;
   const rules = sentences.flatMap(({ generalRuleFacts = [] }) => generalRuleFacts);
   const failure = rules.find(
     (fact) => fact.says === "event" && fact.event === "fail" && fact.who.roleOrPronoun === "leader",
   );
-  return failure ? buildFlags([...facts, failure], known) : conversion;
+  return failure ? new FlagBuilder([...facts, failure], known).conversion() : conversion;
 }
