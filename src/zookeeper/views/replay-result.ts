@@ -1,8 +1,8 @@
-import { encodeDocument } from "../../../trace/format/encode-as-ndjson.ts";
 import { omitTypeAndVersion } from "../../errors/quote-value.ts";
 import type { FormattedAction, LogMessages } from "../../messages/logs.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
+import { encodeDocument } from "../../trace/format/encode-as-ndjson.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { Act, Divergence } from "../replay/server/mismatch.ts";
 
