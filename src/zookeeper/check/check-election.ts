@@ -65,7 +65,7 @@ interface CheckControl {
  * and each voter needs one bit in a bit mask.
  */
 export const maxVoters = 15;
-/** With this many running voters or more, an election is too large for the model checker to try every message order. */
+/** From this many running voters on, an election is too large to try every message order. */
 const largeElection = 5;
 const defaultSlow = 2;
 const defaultStates = 8_000_000;

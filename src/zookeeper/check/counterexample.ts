@@ -28,7 +28,7 @@ export function buildCounterexample(
   property: PropertyName,
   path: readonly number[],
 ): Counterexample {
-  // Drop the title and the expected result. They describe the scenario's normal run, not the counterexample.
+  // The title and the expected result describe the scenario's normal run, not the counterexample.
   const { title, expect, ...scenario } = cluster;
   const actions = path.map((action) => model.describe(action));
   const sids = start.servers.map(({ state }) => state.self.sid);
@@ -54,10 +54,7 @@ export function buildCounterexample(
   return { property, steps: path.length, actions, decisions, trace: { header, events, result } };
 }
 
-/**
- * Simplifies network settings so that only the completely broken links remain. Latency and random loss are reset to
- * their defaults, because the model checker decides when each message arrives.
- */
+/** Keeps only the broken links, because the model checker decides when each message arrives. */
 function keepOnlyCuts({ cut = [], slow = [] }: Network): Network {
   const dead = [...cut, ...slow.filter(({ loss }) => loss === 1).map(({ latency, loss, ...ends }) => ends)];
   return { ...defaultNetwork, ...(dead.length > 0 && { cut: dead }) };

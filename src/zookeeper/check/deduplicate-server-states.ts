@@ -26,9 +26,9 @@ export interface Transition {
   readonly sends: readonly { readonly to: number | undefined; readonly message: number }[];
 }
 
-/** The message id that the model checker delivers to a server to simulate a timeout. */
+/** Delivering this message id stands for a timeout. */
 export const noMessage = 0;
-/** The state id that the model checker gives to a crashed server. */
+/** The state id of a crashed server. */
 export const down = 0;
 
 /**
@@ -38,7 +38,7 @@ export const down = 0;
 export class ServerTable {
   readonly #servers = new IdTable<ServerEntry | undefined>();
   readonly #messages = new IdTable<Notification | undefined>();
-  /** Caches what a server does when it receives a message. The lookup is `#transitions[serverStateId][messageId]`. */
+  /** By server state id, then by message id. */
   readonly #transitions: (Transition | undefined)[][] = [[]];
 
   constructor() {
@@ -79,7 +79,7 @@ export class ServerTable {
     return this.#run({ state: newServer(self, 0), data, leader: undefined }, { kind: "look", ...data });
   }
 
-  /** Applies one input, such as a message, to a server. If the server broadcasts, it receives its own copy at once. */
+  /** A server that broadcasts receives its own copy at once. */
   #run({ state, data, leader }: ServerEntry, input: ElectionInput): Transition {
     const sends: Transition["sends"][number][] = [];
     const inputs = [input];

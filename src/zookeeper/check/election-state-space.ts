@@ -4,32 +4,23 @@ import type { CheckAction, CheckBounds, FaultKind } from "./result-types.ts";
 import { createLabeller } from "./safety-properties.ts";
 import { IdTable, type Model } from "./search/model-interface.ts";
 
-/** The messages in flight on one connection in the model checker, oldest first. */
+/** The messages in flight on one connection, oldest first. */
 interface Queue {
   readonly messages: readonly number[];
   readonly rest: number;
-  /** Each distinct queue has a numeric id. `afterAppend[messageId]` caches the id of this queue plus that message. */
+  /** By message id: the id of this queue plus that message. */
   readonly afterAppend: number[];
 }
 
-/**
- * Tracks the model checker's limits along one sequence of actions. `faults` says how many more lost messages, timeouts
- * and crashes are allowed. `slow` lists the connections that have delayed a message so far.
- */
+/** The faults that are still allowed in a run, and the connections that have delayed a message so far. */
 interface Budget {
   readonly faults: CheckBounds["faults"];
   readonly slow: readonly number[];
-  /**
-   * A cache for the model checker's `#spend` method, which uses up one allowed fault or message delay. The key is the
-   * kind of fault, or the index of the connection that delays a message. The value is the method's result.
-   */
+  /** Caches the results of `#spend`, by kind of fault or by connection. */
   readonly next: Map<FaultKind | number, number>;
 }
 
-/**
- * One thing that the model checker can make happen, such as a crash or a message delivery. `server` and `connection`
- * are indexes into the lists in `ElectionStart`. `connection` is -1 if the action involves no message.
- */
+/** `server` and `connection` are indexes into `ElectionStart`. `connection` is -1 if no message is involved. */
 interface IndexedAction {
   readonly kind: CheckAction["kind"];
   readonly server: number;
@@ -37,10 +28,7 @@ interface IndexedAction {
 }
 
 const emptyQueue = 0;
-/**
- * Returned instead of an id if an action is not allowed, because it would cause more faults or delayed connections than
- * the model checker permits.
- */
+/** Returned instead of a budget's id if an action would cause too many faults or slow connections. */
 const exceeded = -1;
 
 /**
@@ -63,9 +51,8 @@ export class ElectionModel implements Model {
   readonly #queues = new IdTable<Queue>();
   readonly #budgets = new IdTable<Budget>();
   readonly #restarts: readonly Transition[];
-  /** The outgoing connections of each server, with the receiver's array index and sid. */
+  /** For each server: its connections, with the receiver's index and sid. */
   readonly #outgoing: readonly (readonly { connection: number; to: number; sid: number }[])[];
-  /** The index in a state array at which the ids of the message queues begin. */
   readonly #queuesAt: number;
   readonly #budgetAt: number;
   readonly #lastSentAt: number;
@@ -97,7 +84,7 @@ export class ElectionModel implements Model {
     this.labelsOf = createLabeller(start, (state, server) => this.serverIn(state, server));
   }
 
-  /** Returns the state of the server with this index, or undefined if it has crashed. */
+  /** Undefined if the server has crashed. */
   serverIn(state: Uint16Array, server: number): ServerEntry | undefined {
     return this.#servers.get(state[server]);
   }
@@ -130,7 +117,6 @@ export class ElectionModel implements Model {
     return true;
   }
 
-  /** Checks whether a crash, a restart or a timer expiry is possible for this server in this state. */
   #canAct(state: Uint16Array, kind: IndexedAction["kind"], server: number): boolean {
     const election = this.serverIn(state, server)?.state;
     if (kind === "crash" || kind === "restart") return (election === undefined) === (kind === "restart");
@@ -139,7 +125,7 @@ export class ElectionModel implements Model {
     return wait === "any" || this.#hasNothingInFlight(state, wait === "own" ? server : undefined);
   }
 
-  /** Returns true if no message is in flight to `server`. If `server` is undefined, all servers are checked. */
+  /** If `server` is undefined, all servers are checked. */
   #hasNothingInFlight(state: Uint16Array, server: number | undefined): boolean {
     return this.#start.connections.every(
       ({ to }, index) => state[this.#queuesAt + index] === emptyQueue || to !== (server ?? to),
@@ -147,15 +133,9 @@ export class ElectionModel implements Model {
   }
 
   /**
-   * Marks connections as slow when the model checker skips their waiting messages. `--slow` limits the number of slow
-   * connections.
-   *
-   * The normal order is to deliver messages by connection index, and then to fire timers. Going out of that order skips
-   * the earlier connections. A delivery on a connection that is already slow marks nothing.
-   *
-   * @param budget the id of the record that lists the slow connections so far
-   * @param connection the connection that delivers now, or -1 if a timer expires
-   * @returns the id of the updated record, or `exceeded` if too many connections are slow
+   * The normal order is to deliver messages by connection index, and then to fire timers (`connection` -1). Going out
+   * of that order makes the skipped connections slow, which `--slow` limits. A delivery on a connection that is already
+   * slow marks nothing.
    */
   #markSkippedAsSlow(state: Uint16Array, budget: number, connection: number): number {
     if (this.#bounds.slow === undefined || budget === exceeded) return budget;
@@ -168,12 +148,7 @@ export class ElectionModel implements Model {
     return after;
   }
 
-  /**
-   * Uses up one of the faults or delayed connections that the model checker allows.
-   *
-   * @param budget the id of the `Budget` object that says what is still allowed
-   * @returns the id of the `Budget` that is left, or `exceeded`
-   */
+  /** Uses up one fault or slow connection. Returns the id of the budget that is left, or `exceeded`. */
   #spend(budget: number, on: FaultKind | number): number {
     const { faults, slow, next } = this.#budgets.get(budget);
     let after = next.get(on);
@@ -197,7 +172,7 @@ export class ElectionModel implements Model {
     }
   }
 
-  /** Stops a server. The messages in flight to and from it are lost. */
+  /** The messages in flight to and from the server are lost. */
   #crash(state: Uint16Array, server: number): void {
     state[server] = down;
     this.#start.connections.forEach(({ from, to }, connection) => {
@@ -206,7 +181,7 @@ export class ElectionModel implements Model {
     });
   }
 
-  /** Restarts a crashed server. Each other server reconnects and resends its last message (SendWorker.run). */
+  /** Each other server reconnects and resends its last message (SendWorker.run). */
   #restart(state: Uint16Array, server: number): void {
     this.#start.connections.forEach(({ to }, connection) => {
       const message = state[this.#lastSentAt + connection] as number;
@@ -215,10 +190,7 @@ export class ElectionModel implements Model {
     this.#perform(state, server, this.#restarts[server] as Transition);
   }
 
-  /**
-   * Forgets the last message sent to each running server, once no more crashes are allowed. Those messages are needed
-   * only to resend them after a restart. Forgetting them reduces the number of distinct states.
-   */
+  /** The last messages are needed only after a restart. Forgetting them once no crash is left saves many states. */
   #forgetLastSent(state: Uint16Array): void {
     if (this.#budgets.get(state[this.#budgetAt]).faults.crash > 0) return;
     this.#start.connections.forEach(({ to }, connection) => {
@@ -252,10 +224,7 @@ export class ElectionModel implements Model {
   }
 }
 
-/**
- * Lists all actions that the model checker can try. Message deliveries come first, so that the search prefers them to
- * faults and timeouts.
- */
+/** Deliveries come first, so that the search prefers them to faults and timeouts. */
 function listActions({ servers, connections }: ElectionStart, { faults }: CheckBounds): IndexedAction[] {
   const perConnection = (kind: "deliver" | "loss") =>
     connections.map(({ to }, connection) => ({ kind, server: to, connection }));

@@ -1,4 +1,4 @@
-/** Finds the election that `check` explores in a scenario, and the state of the cluster when that election begins. */
+/** The state of the cluster when the election that `check` explores begins. */
 
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
@@ -69,11 +69,7 @@ export function findElectionStart(cluster: Cluster): ElectionStart {
   }).value;
 }
 
-/**
- * Finds the start of a scenario's last election: the moment when all servers that take part have become LOOKING.
- *
- * An election counts even if it ends without a leader. Joining an existing leader does not count.
- */
+/** An election starts when all its servers are LOOKING. One without a leader counts, but joining a leader does not. */
 function findLastElection(cluster: Cluster): ElectionPosition {
   const events: TraceEvent[] = [];
   simulate(cluster, (event) => events.push(event));

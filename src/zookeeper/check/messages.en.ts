@@ -23,11 +23,8 @@ function describeFaults({ faults: { loss, timeout, crash } }: CheckBounds): stri
   return allowed.length === 0 ? "no faults" : `at most ${list(allowed)}`;
 }
 
-/** English messages of `zk-elect check`. */
 export const texts = {
-  /**
-   * The heading that names the checked election and its voters. `step` is undefined if the scenario has only one step.
-   */
+  /** `step` is undefined if the scenario has only one step. */
   election: (voters: readonly number[], step: number | undefined) =>
     `Election${step === undefined ? "" : ` in step ${step}`}${voters.length === 0 ? "" : ` among ${servers(voters)}`}:`,
   winners: (sids: readonly number[], complete: boolean): string => {

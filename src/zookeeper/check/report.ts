@@ -1,5 +1,3 @@
-/** The text output of `zk-elect check`. */
-
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../../render/document.ts";
 import type { ElectionTableRow } from "../../render/election-table/table.ts";
@@ -14,14 +12,12 @@ import type { Counterexample } from "./counterexample.ts";
 import type { PropertyName } from "./result-types.ts";
 import { checkMessagesOf } from "./translations.ts";
 
-/** What the report of `zk-elect check` needs to know about the scenario. */
 export interface ScenarioTraits {
   readonly hasSeveralSteps: boolean;
-  /** True if the scenario sets a network latency or a loss rate. `zk-elect check` ignores both. */
+  /** True if the scenario sets a latency or a loss rate, which the check ignores. */
   readonly hasNetworkSettings: boolean;
 }
 
-/** Renders the output of `zk-elect check`: who can win, which properties hold, and an example of each violation. */
 export function renderCheckReport(result: CheckResult, scenario: ScenarioTraits, style: Style): Block[] {
   const { complete, violations, walks } = result;
   const { language } = style.messages;
@@ -52,7 +48,6 @@ export function renderCheckReport(result: CheckResult, scenario: ScenarioTraits,
   ];
 }
 
-/** Describes how far `zk-elect check` searched: the number of states or random runs, and the search limits. */
 export function describeCoverage(result: CheckResult, { messages: { language } }: Style): string {
   const { states = 0, walks, seed = 0, depth, complete, bounds } = result;
   const words = checkMessagesOf(language);
@@ -63,7 +58,7 @@ export function describeCoverage(result: CheckResult, { messages: { language } }
   ]);
 }
 
-/** Renders a run that violates a checked property. Its election table ends at the violation. */
+/** The election table ends at the violation. */
 function renderViolation(violation: Counterexample, isShortest: boolean, style: Style): Block[] {
   const { property, steps, actions, trace } = violation;
   const { language } = style.messages;
@@ -79,7 +74,6 @@ function renderViolation(violation: Counterexample, isShortest: boolean, style: 
   const isOneStep = step > 1 && view.steps.length === step;
   const options = { words: electionTable, signs: symbolsFor(style.ascii), title: undefined, full: true };
   const blocks = renderElectionTable(view, { ...options, step: isOneStep ? step : undefined });
-  // To save space, hide the election table's first row if all its cells say LOOKING.
   const isShown = (row: ElectionTableRow, at: number) => at > 0 || row.cells.some(({ text }) => text !== "LOOKING");
   return [
     { kind: "subheading", text: words.run(property, steps, isShortest), note },
@@ -92,8 +86,8 @@ function renderViolation(violation: Counterexample, isShortest: boolean, style: 
 }
 
 /**
- * Finds a server that chose its leader too early. For example, S1 chooses S2 before any vote for S3 reaches it, while
- * another server chooses the better candidate S3. The result is then `{ sid: 1, better: 3 }`.
+ * For example, S1 chooses S2 before any vote for S3 reaches it, while another server chooses S3: `{ sid: 1, better: 3
+ * }`.
  */
 function findEarlyDecision({ decisions }: Counterexample, events: readonly TraceEvent[]) {
   const decided = decisions.flatMap(({ sid }) =>

@@ -2,12 +2,12 @@ import type { ServerData, ServerEntry } from "./deduplicate-server-states.ts";
 import type { ElectionStart } from "./find-election.ts";
 import { type PropertyName, propertyNames } from "./result-types.ts";
 
-/** Returns the bit flag that means "this property is violated". */
+/** The bit that means "this property is violated". */
 export function violationLabel(property: PropertyName): number {
   return 1 << propertyNames.indexOf(property);
 }
 
-/** Returns the bit flag that means "the server with this index is LEADING". */
+/** The bit that means "the server with this index is LEADING". */
 export function winnerLabel(server: number): number {
   return 1 << (propertyNames.length + server);
 }
@@ -15,10 +15,8 @@ export function winnerLabel(server: number): number {
 const [disagreement, twoLeaders, staleLeader] = propertyNames.map(violationLabel) as [number, number, number];
 
 /**
- * Creates the function with which `zk-elect check` inspects each state of the cluster. The function returns bit flags:
- * which servers are LEADING, and which safety properties are violated.
- *
- * It does not reuse the election code, so a bug in that code cannot hide a violation.
+ * The function returns the bits of the LEADING servers and of the violated properties. It does not reuse the election
+ * code, so a bug in that code cannot hide a violation.
  */
 export function createLabeller(
   { servers, absent, isQuorum }: ElectionStart,
@@ -31,9 +29,7 @@ export function createLabeller(
     }));
     return isQuorum([...running, ...absent].filter(({ data }) => !isNewer(data, leader)).map(({ sid }) => sid));
   };
-  // The `best-vote` property requires a leader's data to be at least as new as the data of a quorum. No server gets
-  // newer data during an election. So a server that meets this requirement at the start does not have to be tested in
-  // every state.
+  // No server gets newer data during an election. So one that meets `best-vote` at the start needs no further test.
   const atStart = [...servers.map(({ state, data }) => ({ sid: state.self.sid, data })), ...absent];
   const alwaysPasses = servers.map(({ dataOnDisk }) =>
     isQuorum(atStart.filter(({ data }) => !isNewer(data, dataOnDisk)).map(({ sid }) => sid)),

@@ -1,5 +1,3 @@
-/** Simulates an election one action at a time. The caller chooses which message arrives or which timer expires next. */
-
 import type { Cluster, Step } from "../../scenario/model/cluster.ts";
 import { serializeStep } from "../../scenario/normalize/to-json.ts";
 import type { ResultEvent, TraceEvent } from "../../trace/format/events.ts";
@@ -47,8 +45,7 @@ export function runWithManualElection<Value>(
     values.push(schedule(election));
     election.deliverRemaining();
   };
-  // Drop the scenario steps after this election, but do not let that start any server too early. In a scenario with an
-  // initial leader, a server runs from the beginning unless it has a `start` step. So keep those steps.
+  // With an initial leader, a server runs from the beginning unless it has a `start` step. So keep the later ones.
   const lateStarts = cluster.steps
     .slice(position.step + 1)
     .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));
@@ -125,7 +122,7 @@ export class ManualElection {
     clock.now = ms;
   }
 
-  /** Ends the current scenario step, and then performs a crash or restart as a new step. */
+  /** Ends the current scenario step, and performs a crash or restart as a new one. */
   #addStep(step: Step): void {
     this.#advanceTo(this.parts.clock.now + 1);
     const [t, index] = [this.parts.clock.now, this.#steps.length];
@@ -158,7 +155,6 @@ export class ManualElection {
     this.#messages.push({ to, notification, event });
   }
 
-  /** Takes all messages in flight out of the simulated network, and returns them. */
   #emptyNetwork() {
     const { network } = this.parts;
     const deliveries = [];

@@ -16,8 +16,7 @@ type Result = StepResult<ServerState>;
 const rules: readonly Rule[] = ["peerEpoch", "zxid", "sid", "weight", "equal"];
 const broadcast: ElectionEffect = Object.freeze({ kind: "broadcast" });
 const poll: ElectionEffect = Object.freeze({ kind: "poll" });
-// Most notifications just make a server keep its vote or adopt the sender's. For speed, the effect lists for these two
-// cases are created once and reused.
+// Most notifications make a server keep its vote or adopt the sender's, so these effects are built only once.
 const kept = effectsByRule((by) => [handled("kept", by), poll]);
 const adopted = effectsByRule((by) => [handled("adopted", by), { kind: "vote", by }, broadcast, poll]);
 
@@ -203,7 +202,7 @@ function countVote(
   const finalizing =
     proposed !== undefined && self.verifier.isQuorum(recvset.supportOfProposal(proposed, proposal, logicalClock));
   if (recvset === server.recvset && proposal === server.proposal && !finalizing) return { state: server, effects };
-  // List the fields instead of using an object spread: it is faster, and this runs for nearly every notification.
+  // Listing the fields is faster than a spread, and this runs for nearly every notification.
   const state: ServerState = {
     self,
     peerState: server.peerState,

@@ -21,7 +21,6 @@ export class QuorumVerifier {
   readonly voters: readonly Voter[];
   readonly none: Support;
   readonly #indexBySid: ReadonlyMap<number, number>;
-  /** Maps each voter's index to the index of its group in a hierarchical quorum. */
   readonly #groups: readonly number[];
   readonly #groupWeights: readonly number[];
   readonly #countedGroups: number;

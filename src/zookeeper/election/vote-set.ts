@@ -21,10 +21,7 @@ interface VoteTotal {
   readonly electionEpoch: number;
   readonly looking: Support;
   readonly decided: Support;
-  /**
-   * Votes for the same candidate are counted separately if they differ in zxid or epoch. These counts form a linked
-   * list, and this is its next entry.
-   */
+  /** Votes for the same candidate are counted separately if they differ in zxid or epoch. */
   readonly next: VoteTotal | undefined;
 }
 
@@ -102,10 +99,7 @@ export class VoteSet {
     return next;
   }
 
-  /**
-   * Implements copy-on-write: returns the array in `chunks` that holds this voter's data, ready to be modified. The
-   * array is copied first if it is still shared with the old vote set.
-   */
+  /** Copy-on-write: the voter's chunk is copied if it is still shared with the old set. */
   #writableChunk(chunks: Chunk[], voter: number): (Notification | VoteTotal | undefined)[] {
     const at = voter >> chunkBits;
     const chunk = chunks[at] ?? [];
@@ -115,7 +109,7 @@ export class VoteSet {
     return copy;
   }
 
-  /** Returns a candidate's vote counts with one vote added. If `sign` is -1, the vote is subtracted instead. */
+  /** With `sign` -1, the vote is subtracted. */
   #updateCount(count: VoteTotal | undefined, voter: number, ballot: Notification, sign: 1 | -1): VoteTotal {
     const { vote, electionEpoch, state } = ballot;
     if (count && !isTotalFor(count, vote, electionEpoch)) {
@@ -170,7 +164,6 @@ export class VoteSet {
   }
 }
 
-/** One cached empty vote set per ensemble. Vote sets are immutable, so all servers can share it. */
 const emptySets = new WeakMap<QuorumVerifier, VoteSet>();
 
 function slotOf(voter: number): number {
@@ -181,10 +174,7 @@ function isTotalFor(count: VoteTotal, vote: Vote, electionEpoch: number): boolea
   return count.electionEpoch === electionEpoch && sameVote(count.vote, vote);
 }
 
-/**
- * Compares two votes loosely: by leader only, or by leader and peerEpoch. If `equality` is "all", no loose match is
- * allowed, so this returns false. The callers test for an exact match themselves.
- */
+/** Only the loose match, so this is false for "all". The callers test for an exact match themselves. */
 function reportsMatch(a: Vote, b: Vote, equality: VoteEquality): boolean {
   if (equality === "all" || a.leader !== b.leader) return false;
   return equality === "leader" || a.peerEpoch === b.peerEpoch;

@@ -18,7 +18,6 @@ export interface Vote {
 export type Rule = "peerEpoch" | "zxid" | "sid" | "weight" | "equal";
 
 export interface Comparison {
-  /** True if the first of the two compared votes beats the second. */
   readonly wins: boolean;
   readonly by: Rule;
 }

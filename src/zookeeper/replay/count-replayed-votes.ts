@@ -8,31 +8,23 @@ import type { Divergence } from "./server/mismatch.ts";
  * algorithm.
  */
 export class ReplayCounters implements ElectionListener {
-  /** Summaries of the logged elections that the user selected. */
   readonly elections: ElectionSummary[] = [];
   all = 0;
   notifications = 0;
   votes = 0;
   decisions = 0;
   readonly divergences: Divergence[] = [];
-  /**
-   * The number of logged votes and decisions that could not be checked against the election algorithm. For example, a
-   * log may omit the votes that the server received.
-   */
+  /** The votes and decisions that could not be checked, for example because a log omits the received votes. */
   unknown = 0;
   readonly #wanted: (election: ElectionSummary) => boolean;
   readonly #onElection: (election: ElectionSummary) => void;
-  /** True once the logs are being read live, as the servers write them. */
   #isLive = false;
   #lastReported = 0;
-  /**
-   * The sids of the servers whose logs contain too little to verify their latest choice of leader. Such a choice is
-   * left out of the total in `decisions`.
-   */
+  /** The servers whose latest decision cannot be verified. It is left out of `decisions`. */
   readonly #uncheckable = new Set<number>();
   #current = { notifications: 0, votes: 0, decisions: 0, divergences: [] as Divergence[] };
 
-  /** @param onElection called with each selected election as soon as it ends; used only for live logs */
+  /** `onElection` gets each selected election as soon as it ends, but only for live logs. */
   constructor(
     wanted: (election: ElectionSummary) => boolean,
     onElection: (election: ElectionSummary) => void = () => {},

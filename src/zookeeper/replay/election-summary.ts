@@ -4,13 +4,11 @@ import type { DecideEvent, StateEvent, TraceEvent } from "../../trace/format/eve
 import { sortUnique } from "../../trace/lists.ts";
 import type { Outage } from "../../trace/trackers/outages.ts";
 
-/** Builds the summary of one election from its events. */
 export class ElectionSummarizer {
   readonly #looking = new Map<number, StateEvent>();
   readonly #stillLooking = new Set<number>();
   /** The servers whose own logs show that they won this election and are still leading. */
   readonly #leading = new Set<number>();
-  /** The servers that became followers in this election. */
   readonly #newFollowers = new Set<number>();
   #start: LogPoint | undefined;
   #end: LogPoint | undefined;
@@ -22,16 +20,12 @@ export class ElectionSummarizer {
   readonly #joined: DecideEvent[] = [];
   #handedOver: { readonly leader: number; readonly point: LogPoint } | undefined;
 
-  /**
-   * Starts the summary of an election.
-   *
-   * @param before the sid of the previous leader, if any
-   */
+  /** `before` is the sid of the previous leader. */
   constructor(before?: number) {
     this.#previousLeader = before;
   }
 
-  /** Adds a trace event and its log record to the election's summary. `event.t` is in ms since 1970. */
+  /** `event.t` is in ms since 1970. */
   add(event: TraceEvent, { at, file, line }: LogRecord): void {
     const { type } = event;
     if (type === "vote") this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
@@ -56,9 +50,7 @@ export class ElectionSummarizer {
   }
 
   /**
-   * Returns the summary, or undefined if there was neither an election nor a change of leader.
-   *
-   * @param outage the outage that this election ended
+   * Undefined if there was neither an election nor a change of leader. `outage` is the one that this election ended.
    */
   finish(number: number, outage: Outage | undefined): ElectionSummary | undefined {
     if (!this.#start) return this.#handOver(number);
@@ -86,10 +78,7 @@ export class ElectionSummarizer {
     };
   }
 
-  /**
-   * Records that a server chose a leader. The result and time of the election are taken from the winner's own log, if
-   * that log is available.
-   */
+  /** The result and its time come from the winner's own log, if that is available. */
   #decide(event: DecideEvent, point: LogPoint): void {
     this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
     if (event.via === "joined") this.#joined.push(event);
@@ -102,8 +91,7 @@ export class ElectionSummarizer {
   #outcome(): ElectionSummary["outcome"] {
     const elected = this.#elected;
     if (elected && elected.sid !== elected.leader && elected.leader === this.#previousLeader) {
-      // A slow server can count a quorum for a leader that was elected earlier. Report this as joining that leader, not
-      // as a new election.
+      // A slow server can count a quorum for a leader that was elected earlier. That is a join, not a new election.
       const sids = [elected, ...this.#joined].map(({ sid }) => sid);
       return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
     }

@@ -14,20 +14,13 @@ import type { Snapshot } from "./states-at.ts";
 
 /** Receives the events found in real logs, one election at a time. */
 export interface ElectionListener {
-  /** Called before the events of each election, with the state of every server. */
   begin(before: Snapshot): void;
-  /** Called for each event with the log record that it comes from. `event.t` is in ms since 1970. */
+  /** `event.t` is in ms since 1970. */
   event(event: TraceEvent, record: LogRecord): void;
-  /**
-   * Called after each group of events from the logs. A group normally contains one election, which `summary` describes.
-   * Otherwise `summary` is undefined.
-   */
+  /** `summary` is undefined if the events since `begin` contain no election. */
   end(summary: ElectionSummary | undefined, after: Snapshot): void;
   divergence(divergence: Divergence): void;
-  /**
-   * Called when logs that are still being written have no new lines for now. `summary` describes the latest election.
-   * This is never called in the middle of an election.
-   */
+  /** Called when live logs have no new lines, but never during an election. `summary` describes the latest one. */
   pause?(summary: ElectionSummary | undefined): void;
 }
 
@@ -50,15 +43,12 @@ export class ElectionFinder implements SegmentSink {
     });
   }
 
-  /** Processes the next log records, which must be in chronological order. */
+  /** The records must be in chronological order. */
   add(records: readonly TimedRecord[]): void {
     for (const timed of records) this.#segmenter.add(timed);
   }
 
-  /**
-   * Call this when logs that are still being written have no new lines for now. It reports the latest election to the
-   * listener, if that election is over.
-   */
+  /** For live logs without new lines: reports the latest election, if it is over. */
   pause(): void {
     if (this.#segmenter.pause() && this.#begun)
       this.#listener.pause?.(this.#summary.finish(this.#number + 1, undefined));
@@ -103,7 +93,7 @@ export class ElectionFinder implements SegmentSink {
   }
 }
 
-/** Converts an ensemble member to a `TraceServer` for counting quorums. Its zxid and epochs are set to 0. */
+/** Good only for counting quorums. */
 function emptyServer({ inferred: _, ...member }: Member): TraceServer {
   return { ...member, zxid: 0n, epoch: 0, electionEpoch: 0 };
 }

@@ -4,22 +4,19 @@ import type { Ballot, ReplayContext } from "./server/settings.ts";
 /** A LOOKING server is assumed to join an existing leader within this many ms. */
 const joinsWithinMs = 1000;
 
-/** A server's attempt to join the existing leader, as seen in other servers' logs. Its own log is missing. */
+/** An attempt by a server without a log to join the existing leader. */
 interface JoinAttempt {
   readonly ballot: Ballot;
-  /** A vote that names the existing leader. A LOOKING server gets this vote as the reply to its own. */
+  /** The reply that the server gets, which names the existing leader. */
   readonly leaderBallot: Ballot;
   readonly firstMs: number;
   readonly lastMs: number;
-  /** The time between the last two notifications from the LOOKING server, in ms. */
+  /** The time between its last two votes. */
   readonly gapMs: number;
   readonly record: LogRecord;
 }
 
-/**
- * Guesses when a server joined the leader, if that server's own log is missing. A LOOKING server keeps sending votes,
- * so the guess is the time of its last vote in the other servers' logs.
- */
+/** A LOOKING server keeps sending votes. So a server without a log is assumed to have joined at its last vote. */
 export class InferredJoins {
   readonly #context: ReplayContext;
   readonly #attempts = new Map<number, JoinAttempt>();
@@ -28,28 +25,17 @@ export class InferredJoins {
     this.#context = context;
   }
 
-  /**
-   * Records that server `sid` is searching for the leader. Its own log is missing, but another server logged its vote.
-   *
-   * @param leaderBallot the reply that `sid` gets, which names the existing leader
-   */
   look(sid: number, ballot: Ballot, leaderBallot: Ballot, t: number, record: LogRecord): void {
     const { firstMs, lastMs } = this.#attempts.get(sid) ?? { firstMs: t, lastMs: t };
     this.#attempts.set(sid, { ballot, leaderBallot, firstMs, lastMs: t, gapMs: t - lastMs, record });
   }
 
-  /**
-   * Stops assuming that server `sid` is about to join the leader. Called if the server dies or votes in another
-   * election.
-   */
+  /** For a server that dies, or votes in another election. */
   forget(sid: number): void {
     this.#attempts.delete(sid);
   }
 
-  /**
-   * Emits a "joined the leader" event for each server that seems to have stopped resending its vote by `now`. This is a
-   * guess for servers whose own logs are missing.
-   */
+  /** A server has joined if it seems to have stopped resending its vote by `now`. */
   emitCompletedJoins(now: number): void {
     for (const [sid, look] of this.#attempts) {
       const { firstMs, lastMs, gapMs } = look;
@@ -58,10 +44,7 @@ export class InferredJoins {
     }
   }
 
-  /**
-   * Records in the trace that server `sid` joined the existing leader and became FOLLOWING. Does nothing unless the
-   * server was searching for that leader.
-   */
+  /** Does nothing unless the server was searching for the leader. */
   emitJoin(sid: number): void {
     const look = this.#attempts.get(sid);
     if (!look) return;

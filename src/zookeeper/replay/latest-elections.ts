@@ -23,15 +23,11 @@ export class LiveElections implements ElectionListener {
     this.#latestElections = new SelectedElections(null, diverged);
   }
 
-  /** The number of elections found in the logs so far. */
   get elections(): number {
     return this.#latestElections.elections + (this.#stream?.elections ?? 0);
   }
 
-  /**
-   * The number of elections to report as shown to the user. While the trace is streamed from growing logs, all
-   * elections count as shown, even skipped ones.
-   */
+  /** While the trace is streamed, all elections count as shown, even skipped ones. */
   get shown(): number {
     return this.#stream ? this.elections : this.#latestElections.shown;
   }

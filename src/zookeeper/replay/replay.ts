@@ -15,24 +15,17 @@ import type { AnnotatedRecord } from "./split-log.ts";
 import type { Snapshot } from "./states-at.ts";
 import { InferredServers } from "./unlogged-servers.ts";
 
-/**
- * If server clocks differ, a vote can seem to arrive before it was sent. To correct this, log lines are reordered by at
- * most this many ms.
- */
+/** If clocks differ, a vote can seem to arrive before it was sent. Lines are reordered by at most this much. */
 const maxReorderMs = 1000;
 
-/**
- * Replaces a negative electionEpoch with 0, because the trace format does not allow it in most events. The exceptions
- * are `send` and `receive` events, which keep the -1 that a real notification can carry.
- */
+/** The trace format allows a negative electionEpoch only in `send` and `receive`, where real notifications have -1. */
 function clampElectionEpoch(event: TraceEvent): TraceEvent {
   if (!("electionEpoch" in event) || event.electionEpoch >= 0) return event;
   return event.type === "receive" || event.type === "send" ? event : { ...event, electionEpoch: 0 };
 }
 
-/** Receives the trace events made from real logs, and any mismatch between a log and the election algorithm. */
 export interface ReplayListener {
-  /** Called for each event with the log record that it comes from. `event.t` is in ms since 1970. */
+  /** `event.t` is in ms since 1970. */
   readonly event: (event: TraceEvent, record: LogRecord) => void;
   readonly divergence: (divergence: Divergence) => void;
 }
@@ -42,29 +35,24 @@ export interface ReplayListener {
  * are ordered so that causes come before effects.
  */
 export class Replay {
-  /** All past, present and future members of the ensemble, each with its current role. */
+  /** All past, present and future members, each with its current role. */
   #members: readonly Member[];
-  /** Membership changes, keyed by the log record at which they take effect. */
+  /** By the record at which they take effect. */
   readonly #changes: ReadonlyMap<LogRecord, Membership>;
   readonly #departures: ReadonlyMap<LogRecord, number>;
   readonly #context: ReplayContext;
   readonly #inferred: InferredServers;
-  /**
-   * One `Replica` per server process, which replays that process's log. The key is the sid. If further processes use
-   * the same sid by mistake, their keys are strings: "<sid> <process number>".
-   */
+  /** One per process, by sid. Further processes that use the same sid have the key "<sid> <process number>". */
   readonly #replicas = new Map<number | string, Replica>();
   readonly #logged: ReadonlySet<number>;
   readonly #listener: ReplayListener;
-  /** Events that are waiting to be sorted by time and emitted. */
   #events: { readonly t: number; readonly event: TraceEvent; readonly record: LogRecord }[] = [];
   /** The records in the current batch in which a server logs that it is LEADING. */
   #leadingRecords: readonly AnnotatedRecord[] = [];
-  /** The time of the last emitted event. Later events are never given an earlier time. */
+  /** Later events are never given an earlier time. */
   #lastEmittedMs = Number.NEGATIVE_INFINITY;
   readonly #lastRecordMs = new Map<Replica, number>();
 
-  /** @param logged the sids of the servers whose logs are available */
   constructor(
     { members: all, history, departures }: Ensemble,
     logged: ReadonlySet<number>,
@@ -135,17 +123,14 @@ export class Replay {
     this.#flushEvents();
   }
 
-  /**
-   * Returns a log record's time, corrected for clock errors. Time must not go backwards, and a vote must not arrive
-   * before it was cast.
-   */
+  /** Time must not go backwards, and a vote must not arrive before it was cast. */
   #timeOf({ record: { sid, entry }, ms }: TimedRecord, replica: Replica): number {
     const last = Math.max(ms, this.#lastEmittedMs, this.#lastRecordMs.get(replica) ?? ms);
     if (entry.kind !== "notification" || entry.from === sid) return last;
     return Math.max(last, this.#context.casts.timeOf(entry.from, ballotOf(entry), entry.state) ?? last);
   }
 
-  /** Sorts the buffered events by time and emits them. Events of different servers may have been added out of order. */
+  /** Events of different servers may have been added out of order. */
   #flushEvents(): void {
     const events = this.#events;
     this.#events = [];
@@ -154,16 +139,12 @@ export class Replay {
     this.#lastEmittedMs = events.at(-1)?.t ?? this.#lastEmittedMs;
   }
 
-  /** Emits the remaining events at the end of the logs. */
   finish(): void {
     for (const replica of this.#replicas.values()) replica.finish();
     this.#flushEvents();
   }
 
-  /**
-   * Makes the servers follow `leader`, which took over without an election when a reconfiguration removed the old
-   * leader.
-   */
+  /** A reconfiguration removed the old leader, and `leader` took over without an election. */
   #handOver(leader: number, t: number, record: LogRecord): void {
     for (const [sid, state] of this.states) {
       if (sid !== leader && state === "LEADING" && !this.#logged.has(sid)) this.#inferred.markDown(sid, t, record);
@@ -171,10 +152,7 @@ export class Replay {
     for (const replica of this.#replicas.values()) if (replica.sid !== leader) replica.follow(leader);
   }
 
-  /**
-   * Returns the sid of the leader at time `ms`, ignoring server `sid`. A server that becomes LEADING within the next
-   * second also counts.
-   */
+  /** A server that becomes LEADING within the next second also counts. */
   #leaderBesides(sid: number, ms: number): number | undefined {
     const leadingRecord = this.#leadingRecords.findLast(
       ({ record, ms: at }) => record.sid !== sid && at <= ms + maxReorderMs,
@@ -191,7 +169,6 @@ export class Replay {
     return { verifier: verifierOf(own), canVote: true };
   }
 
-  /** Applies the membership change that takes effect at this record, if there is one. */
   #applyMembershipChange({ record, ms }: TimedRecord): void {
     const change = this.#changes.get(record);
     if (!change) return;
@@ -208,7 +185,6 @@ export class Replay {
     else this.#inferred.markDown(sid, ms, record);
   }
 
-  /** Returns the current state and membership of every server. */
   results(): Snapshot {
     return { members: this.#members, servers: this.#members.map((member) => this.#resultOf(member)) };
   }
@@ -242,17 +218,13 @@ export class Replay {
     return replica;
   }
 
-  /**
-   * Picks the server whose log line to replay next, normally the one with the earliest timestamp. But sending a vote
-   * must come before receiving it, even if the timestamps say otherwise.
-   */
+  /** The earliest line comes next, unless it receives a vote that has not been sent yet. */
   #pickNextServer<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
     const first = earliest(all);
     if (!first || this.#isReady(first.ahead.head as TimedRecord, all)) return first;
     return earliest(all.filter(({ ahead: { head } }) => head && this.#isReady(head, all))) ?? first;
   }
 
-  /** Checks whether a log record can be replayed now. A received vote must wait until its sender has cast it. */
   #isReady(
     { record: { sid, entry }, ms }: TimedRecord,
     all: readonly { replica: Replica; ahead: Lookahead }[],
@@ -264,14 +236,12 @@ export class Replay {
     const ballot = ballotOf(entry);
     const { casts, verifier } = this.#context;
     if (entry.state === "LOOKING") {
-      // Replay a received vote only after the sender's log has shown the sender casting it. An observer need not wait
-      // if the vote names a leader that the sender chose earlier. ZooKeeper can put that old leader in its replies to
-      // observers (FastLeaderElection.WorkerReceiver.run).
+      // An observer need not wait if the vote names a leader that the sender chose earlier. ZooKeeper can put that old
+      // leader in its replies to observers (FastLeaderElection.WorkerReceiver.run).
       const answer = verifier.indexOf(sid) === undefined && casts.hasDecidedOn(entry.from, ballot.vote.leader);
       return answer || casts.hasCast(entry.from, ballot);
     }
-    // The sender says that it is FOLLOWING or LEADING. Wait until the replay of the sender's own log has reached that
-    // state.
+    // The sender says that it has decided, so wait until its own log gets that far.
     return this.states.get(entry.from) !== "LOOKING" || casts.hasDecided(entry.from, ballot);
   }
 
@@ -287,7 +257,6 @@ export class Replay {
   }
 }
 
-/** Returns the server whose next log record has the earliest time. On a tie, the first in the list wins. */
 function earliest<T extends { ahead: Lookahead }>(all: readonly T[]): T | undefined {
   let first: T | undefined;
   let firstMs = Number.POSITIVE_INFINITY;

@@ -14,13 +14,10 @@ import {
   type Snapshot,
 } from "./states-at.ts";
 
-/** Decides which of the elections in the logs are shown. Null means the latest elections. */
+/** Null selects the latest elections. */
 export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;
 
-/**
- * The maximum number of elections that are shown by default. Each time a server joins an existing leader, that counts
- * toward this limit too.
- */
+/** The most elections shown by default. Each join of an existing leader counts too. */
 const maxSegments = 50;
 
 interface SourcedEvent {
@@ -39,15 +36,11 @@ interface Segment {
  * leader, and everything after it.
  */
 export class SelectedElections implements ElectionListener {
-  /** The number of elections found in the logs so far. */
   elections = 0;
   readonly #filter: ElectionFilter;
   readonly #onDivergence: (divergence: Divergence) => void;
   #kept: Segment[] = [];
-  /**
-   * The most recent group of events from the logs. It is used as a fallback if no election is selected, for example
-   * because the logs contain none.
-   */
+  /** Shown if no election is selected, for example because the logs contain none. */
   #last: Segment | undefined;
   #before: Snapshot = emptySnapshot;
   #events: SourcedEvent[] = [];
@@ -75,8 +68,7 @@ export class SelectedElections implements ElectionListener {
     this.#events = [];
     this.#last = segment;
     if (!summary) {
-      // These events contain no election; for example, they may show only the leader's crash. Append them to the
-      // previous election, unless the user asked for specific elections.
+      // Events without an election, such as the leader's crash, go with the previous one, unless a filter is set.
       const last = this.#filter ? undefined : this.#kept.pop();
       if (last) this.#kept.push({ before: last.before, events: [...last.events, ...segment.events], after });
       return;
@@ -96,10 +88,7 @@ export class SelectedElections implements ElectionListener {
   }
 
   /**
-   * Returns the events to show while the logs are still being read. By default, they begin with the last election that
-   * chose a leader.
-   *
-   * @param summary describes the most recent election, whose events may still be arriving
+   * For logs that are still being read. `summary` describes the latest election, whose events may still be arriving.
    */
   eventsSoFar(summary: ElectionSummary | undefined): {
     readonly before: Snapshot;
@@ -110,7 +99,6 @@ export class SelectedElections implements ElectionListener {
     return { before: kept[0]?.before ?? this.#before, events };
   }
 
-  /** Generates the trace of the selected elections. */
   *lines(known: EnsembleInfo): Generator<TraceLine> {
     const kept = this.#kept.length > 0 ? this.#kept : this.#last ? [this.#last] : [];
     const events = kept.flatMap((segment) => segment.events);
@@ -138,17 +126,13 @@ export class SelectedElections implements ElectionListener {
 
 /** Streams the events of all elections as one trace. */
 export class AllElections implements ElectionListener {
-  /** The number of elections found in the logs so far. */
   elections = 0;
   readonly #ensemble: EnsembleInfo;
   readonly #write: (line: TraceLine) => void;
   readonly #onDivergence: (divergence: Divergence) => void;
   readonly #counts: EventCounts = { notifications: 0, rounds: new Map() };
   #before: Snapshot = emptySnapshot;
-  /**
-   * Collects the events of the first election, because the trace's header line is built from them and must be written
-   * first. Null once the header has been written.
-   */
+  /** The events of the first election, from which the header is built. Null once the header has been written. */
   #buffered: SourcedEvent[] | null = [];
   #start = 0;
   #end = 0;
@@ -208,7 +192,6 @@ export class AllElections implements ElectionListener {
   }
 }
 
-/** Adds the log position to an event and makes its time relative to the start of the trace. */
 function toTraceEvent({ event, record: { at, file, line } }: SourcedEvent, start: number): TraceEvent {
   return { ...event, t: event.t - start, at, log: `${file}:${line}` };
 }

@@ -10,7 +10,6 @@ import type {
   TraceServer,
 } from "../../trace/format/events.ts";
 
-/** The state of every server and the ensemble's membership at one moment. */
 export interface Snapshot {
   readonly servers: readonly ServerResult[];
   readonly members: readonly Member[];
@@ -18,25 +17,17 @@ export interface Snapshot {
 
 export const emptySnapshot: Snapshot = { servers: [], members: [] };
 
-/** Information about an ensemble and its logs, used to build the header of a trace from those logs. */
 export interface EnsembleInfo extends Ensemble {
-  /** Checks whether the logs contain any information about this server's state. */
+  /** Whether the logs reveal anything about the server's state. */
   readonly isKnown: (sid: number) => boolean;
-  /**
-   * Checks whether the logs show a refused connection to server `sid`. That usually means that the server was not
-   * running then.
-   */
+  /** A refused connection usually means that the server was not running. */
   readonly wasRefused: (sid: number) => boolean;
-  /** The log files that were read, as the user named them. */
   readonly files: readonly string[];
   readonly skew: ReadonlyMap<number, number>;
   readonly timing: Readonly<Record<string, number>>;
 }
 
-/**
- * Removes servers that play no part in a trace from the server lists `before` and `after`. A server is removed if it is
- * not an ensemble member, was down at the start, and has no events.
- */
+/** Drops each server that is not a member, was down at the start, and has no events. */
 export function dropIdleNonMembers(
   before: Snapshot,
   after: Snapshot,
@@ -53,7 +44,6 @@ export function dropIdleNonMembers(
   return [only(before), only(after)];
 }
 
-/** Builds the first line of a trace made from logs. It describes the ensemble before the first event. */
 export function buildLogTraceHeader(ensemble: EnsembleInfo, before: Snapshot, events: readonly TraceEvent[]): Header {
   const leader = before.servers.find(({ state }) => state === "LEADING")?.sid;
   const cluster: TraceCluster = {
@@ -76,18 +66,17 @@ function buildTraceServer(
   const previous = before.servers.find(({ sid }) => sid === member.sid);
   const initial = events.find((event) => event.type === "vote" && event.sid === member.sid && event.by === "initial");
   const initialVote = initial?.type === "vote" && initial.vote.leader !== null ? initial : undefined;
-  // True if the server's zxid and epochs are unknown, because the logs show none of its votes.
+  // Without any of its votes, the server's zxid and epochs are unknown.
   const unknown = initialVote === undefined && (previous === undefined || previous.leader === null);
   const ownEvents = events.filter(
     (event) => ("sid" in event && event.sid === member.sid) || (event.type === "receive" && event.from === member.sid),
   );
-  // True if the server's zxid is unknown and it is recorded as DOWN throughout. It may still have been running.
+  // Such a server is recorded as DOWN throughout, but may have been running.
   const isUnseen = unknown && (previous?.state ?? "DOWN") === "DOWN" && !ownEvents.some(({ type }) => type === "state");
   const isStateKnown = isKnown(member.sid) && !(isUnseen && (ownEvents.length > 0 || !wasRefused(member.sid)));
   const guessedFields = [
     ...(inferred ? ["role"] : []),
-    // ZooKeeper uses weights only together with groups. So if the server's group is unknown, its weight is only a
-    // guess.
+    // ZooKeeper uses weights only together with groups.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),
     ...(isStateKnown ? [] : ["state"]),
@@ -103,12 +92,11 @@ function buildTraceServer(
     ...(member.group !== undefined && { group: member.group }),
     ...(member.member === false && { member: false as const }),
     state: previous?.state ?? "DOWN",
-    // The names of this server's fields whose values were guessed. The list is written even if it is empty.
+    // Written even if it is empty.
     inferred: guessedFields,
   };
 }
 
-/** Builds the last line of a trace made from logs: the final leader and each server's state. */
 export function buildLogTraceResult(
   ensemble: EnsembleInfo,
   after: Snapshot,
@@ -135,10 +123,9 @@ export function buildLogTraceResult(
   };
 }
 
-/** The totals for the last line of a trace. */
 export interface EventCounts {
   notifications: number;
-  /** The number of vote exchange rounds in each election, by electionEpoch. */
+  /** By electionEpoch. */
   readonly rounds: Map<number, number>;
 }
 

@@ -15,7 +15,6 @@ export class InferredServers {
   readonly #members: readonly Member[];
   readonly #logged: ReadonlySet<number>;
 
-  /** @param logged the sids of the servers whose logs are available */
   constructor(context: ReplayContext, members: readonly Member[], logged: ReadonlySet<number>) {
     this.#context = context;
     this.#joins = new InferredJoins(context);
@@ -23,12 +22,10 @@ export class InferredServers {
     this.#logged = logged;
   }
 
-  /** Returns the last vote received from this server. */
   lastVoteOf(sid: number): Ballot | undefined {
     return this.#lastBallots.get(sid);
   }
 
-  /** Updates the state and vote of a server whose log is missing, from a notification that it sent. */
   handleNotification(sid: number, ballot: Ballot, state: PeerState, t: number, record: LogRecord): void {
     const last = this.#lastBallots.get(sid);
     if (last && last.electionEpoch > ballot.electionEpoch && state === "LOOKING") return;
@@ -36,7 +33,7 @@ export class InferredServers {
     const { electionEpoch, vote } = ballot;
     const from = this.#context.states.get(sid) ?? "DOWN";
     const isNewElection = state === "LOOKING" && last !== undefined && electionEpoch > last.electionEpoch;
-    // Ignore an outdated vote: the server sent it while LOOKING, but is known to have chosen a leader since.
+    // An outdated vote: the server has chosen a leader since it sent this.
     if (state === "LOOKING" && from !== "LOOKING" && from !== "DOWN" && !isNewElection) return;
     this.#lastBallots.set(sid, ballot);
     this.#joins.forget(sid);
@@ -47,12 +44,7 @@ export class InferredServers {
     this.#cast(sid, ballot, was, t, record);
   }
 
-  /**
-   * Records a vote from server `sid`, which is searching for a leader that already exists. The log of `sid` is missing,
-   * so the vote was found in the receiver's log.
-   *
-   * @param leaderBallot the receiver's own vote, which names the existing leader
-   */
+  /** The server is searching for an existing leader, which the receiver's `leaderBallot` names. */
   look(sid: number, ballot: Ballot, look: InferredLooking, leaderBallot: Ballot, t: number, record: LogRecord): void {
     const { electionEpoch, vote } = ballot;
     const from = this.#context.states.get(sid) ?? "DOWN";
@@ -64,18 +56,11 @@ export class InferredServers {
     if (vote.leader !== null) this.#cast(sid, ballot, was, t, record);
   }
 
-  /**
-   * Guesses which servers without a log have joined the leader by `now`, and marks them as FOLLOWING. The only evidence
-   * is that their votes stop arriving: a server stops resending its vote when it finds the leader.
-   */
   emitCompletedJoins(now: number): void {
     this.#joins.emitCompletedJoins(now);
   }
 
-  /**
-   * Uses the result of an election to guess the state of each server whose log is missing. The winner becomes LEADING,
-   * and the servers that voted for it become FOLLOWING.
-   */
+  /** The winner becomes LEADING, and the servers that voted for it become FOLLOWING. */
   applyDecision({ vote: { leader }, electionEpoch }: Ballot, t: number, record: LogRecord): void {
     if (leader === null) return;
     for (const { sid } of this.#members) {
@@ -89,7 +74,6 @@ export class InferredServers {
     }
   }
 
-  /** Marks a server whose log is missing as DOWN, for example because other servers can no longer connect to it. */
   markDown(sid: number, t: number, record: LogRecord): void {
     this.#joins.forget(sid);
     this.#emitStateIfChanged(sid, "DOWN", this.#lastBallots.get(sid)?.electionEpoch ?? 0, t, record);
@@ -99,10 +83,7 @@ export class InferredServers {
     if ((this.#context.states.get(sid) ?? "DOWN") !== to) this.#emitState(sid, to, electionEpoch, t, record);
   }
 
-  /**
-   * Emits a state change for a server whose log is missing. A change from LOOKING to LOOKING is valid: it means that
-   * the server started another election.
-   */
+  /** A change from LOOKING to LOOKING means that the server started another election. */
   #emitState(sid: number, to: ServerState, electionEpoch: number, t: number, record: LogRecord): void {
     const from = this.#context.states.get(sid) ?? "DOWN";
     this.#context.states.set(sid, to);

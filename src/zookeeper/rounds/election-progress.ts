@@ -9,16 +9,13 @@ export class ServerProgress {
   readonly sid: number;
   state: ServerState;
   #electionEpoch = 0;
-  /** The server's initial vote in the current election. */
   #initial: Vote | null = null;
   #vote: Vote | null = null;
   #tally: TallyEvent | undefined = undefined;
-  /** The last notification from each other server. */
   readonly #last = new Map<number, ReceiveEvent>();
   #rows: Row[] = [];
-  /** The voting rounds in which the server has voted during the current scenario step or election. */
+  /** The rounds in which the server has voted in the current section. */
   readonly #castRounds = new Set<number>();
-  /** The number of the voting round that contains the server's latest vote. */
   #castIn = 1;
 
   readonly #onDiscard: OnDiscard | undefined;
@@ -33,7 +30,7 @@ export class ServerProgress {
     return { sid: this.sid, electionEpoch: this.#electionEpoch, vote: this.#vote, tally: this.#tally };
   }
 
-  /** Returns this server's table rows, one per round, and starts afresh for the next scenario step or election. */
+  /** Returns one row per round, and starts afresh for the next section. */
   takeRows(): Row[] {
     const rows = this.#rows;
     this.#rows = [];
@@ -42,10 +39,7 @@ export class ServerProgress {
     return rows;
   }
 
-  /**
-   * Resets the tracked server's vote, vote count and received notifications, after a crash or at the start of an
-   * election.
-   */
+  /** After a crash, or at the start of an election. */
   begin(electionEpoch: number): void {
     this.#electionEpoch = electionEpoch;
     this.#vote = null;
@@ -53,11 +47,7 @@ export class ServerProgress {
     this.#last.clear();
   }
 
-  /**
-   * Records a vote that the server cast.
-   *
-   * @param keepsAll if true, earlier votes of the same round are kept; otherwise this one replaces them
-   */
+  /** Unless `keepsAll`, the vote replaces earlier ones of the same round. */
   cast(event: VoteEvent, keepsAll: boolean): void {
     const row = this.#row(event.round);
     if (keepsAll && row.cast) row.castBefore.push(row.cast);
@@ -86,10 +76,7 @@ export class ServerProgress {
     if (reached) row.reached.push(event);
   }
 
-  /**
-   * Checks whether a received notification is worth showing in the table of voting rounds. It is not if it repeats the
-   * sender's previous notification and has no effect on the receiver.
-   */
+  /** A notification is no news if it repeats the sender's previous one and has no effect. */
   isNews(event: ReceiveEvent): boolean {
     const before = this.#last.get(event.from);
     this.#last.set(event.from, event);
@@ -97,11 +84,8 @@ export class ServerProgress {
   }
 
   /**
-   * Adds a received notification to the table of voting rounds, in the receiver's row.
-   *
-   * @param ofThisSection true if the sender cast this vote during the current scenario step or election
-   * @param keepsAll if false, saves memory: the notification is stored only if it made the receiver change its vote or
-   *   join a leader
+   * @param ofThisSection true if the sender cast this vote in the current section
+   * @param keepsAll if false, only a notification that made the receiver change its vote or join a leader is stored
    */
   hear(event: ReceiveEvent, ofThisSection: boolean, keepsAll: boolean): void {
     const row = this.#row(this.#roundOf(event, ofThisSection));
@@ -114,10 +98,7 @@ export class ServerProgress {
     }
   }
 
-  /**
-   * Returns the voting round in which a received vote is shown. Normally, a vote cast in round 1 is shown as received
-   * in round 2, and so on.
-   */
+  /** Normally, a vote cast in round 1 is shown as received in round 2. */
   #roundOf(event: ReceiveEvent, ofThisSection: boolean): number {
     const casts = event.outcome === "adopted" || (event.by === "electionEpoch" && event.rule !== undefined);
     if (casts) return event.round + 1;
@@ -125,10 +106,7 @@ export class ServerProgress {
     return ofThisSection ? event.round + 1 : 2;
   }
 
-  /**
-   * Returns this server's table row for a voting round, and creates the row if needed. If the server is already in a
-   * later round, returns the row of that later round.
-   */
+  /** If the server is already in a later round, returns that round's row. */
   #row(round: number): Row {
     const last = this.#rows.at(-1);
     if (last && last.round >= round) return last;

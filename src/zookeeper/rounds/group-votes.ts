@@ -1,6 +1,6 @@
 import type { Round, Row } from "./voting-round-types.ts";
 
-/** Groups table rows (one per server and round) by round. All rounds after the last vote change are merged into one. */
+/** All rounds after the last vote change are merged into one. */
 export function groupIntoRounds(rows: Row[]): Round[] {
   const lastCast = Math.max(0, ...rows.filter((row) => row.cast).map((row) => row.round));
   const rounds = new Map<number, Row[]>();

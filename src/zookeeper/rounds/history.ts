@@ -15,7 +15,6 @@ import type { Batch } from "./transactions-proposed-together.ts";
 import { type RoundLog, type Section, simultaneousCrashMs } from "./voting-round-types.ts";
 import { HistoryTracker } from "./zxid-tracker.ts";
 
-/** A section of the output (one scenario step or election), with its sequence number. */
 interface NumberedSection {
   readonly section: Section;
   readonly number: number;
@@ -33,21 +32,13 @@ export class RoundLogBuilder {
   readonly #history: HistoryTracker;
   readonly #progress = new Map<number, ServerProgress>();
   readonly #sections: Section[] = [];
-  /**
-   * The output has one section per scenario step or election. This maps each sid to the section that shows how the
-   * server synchronizes with its leader and starts serving.
-   */
+  /** For each server, the section that shows how it synchronizes with its leader and starts serving. */
   readonly #homes = new Map<number, NumberedSection>();
   readonly #served = new Set<number>();
   #opened = 0;
   #section: Section;
 
-  /**
-   * Starts grouping the events of the trace that begins with `header`.
-   *
-   * @param condenses true to save memory if the ensemble is large. Received votes are then counted, but most are not
-   *   stored.
-   */
+  /** If `condenses`, a large ensemble's received votes are counted, but most are not stored. */
   constructor(header: Header, condenses: boolean, onDiscard?: OnDiscard) {
     this.#onDiscard = onDiscard;
     this.#header = header;
@@ -59,10 +50,7 @@ export class RoundLogBuilder {
     this.#section = this.#newSection(0, undefined);
   }
 
-  /**
-   * The transactions in the trace so far, each with its status: committed, lost or undecided. Transactions that were
-   * committed before the trace began are left out.
-   */
+  /** The transactions so far, except those that were committed before the trace began. */
   get batches(): readonly Batch[] {
     return this.#history.batches();
   }
@@ -117,22 +105,15 @@ export class RoundLogBuilder {
         if (line.repeats !== undefined) this.#section.repeats = line.repeats;
         break;
     }
-    // This must come last. If the event starts a new step or election, the code above saves the servers' zxids for the
-    // previous one. The saved zxids must not include this event.
+    // This must come last: the zxids that were saved for the previous section must not include this event.
     this.#history.add(line);
   }
 
-  /** Returns the whole trace, grouped by scenario step or election and then by round. */
   finish(result: ResultEvent): RoundLog {
     return { header: this.#header, sections: this.close(result.t), batches: this.batches, result };
   }
 
-  /**
-   * Finishes reading and returns the trace's sections, one per scenario step or election. Also works for a trace that
-   * has no result event.
-   *
-   * @param end the end time in ms, if it is later than the last event
-   */
+  /** Also works for a trace without a result. `end` applies if it is later than the last event. */
   close(end = 0): Section[] {
     this.#section.end = Math.max(this.#section.end, end);
     this.#close();
@@ -156,19 +137,13 @@ export class RoundLogBuilder {
     this.#home(sid).phases.push(event);
   }
 
-  /**
-   * Chooses the output section that shows server `sid` synchronizing with `leader`. Normally, that is the section of
-   * the election that `leader` won. If `leader` already serves clients, the current section is used.
-   */
+  /** A synchronization is shown with the election that `leader` won, unless `leader` already serves clients. */
   #begin(sid: number, leader: number): void {
     const leaderSection = sid === leader || this.#served.has(leader) ? undefined : this.#homes.get(leader);
     this.#homes.set(sid, leaderSection ?? { section: this.#section, number: this.#opened });
   }
 
-  /**
-   * Moves a follower's next events forward to the output section that shows its leader. This is needed because a
-   * follower can choose its leader in one scenario step, while the leader wins only in a later step.
-   */
+  /** A follower can choose its leader in one step, while the leader wins only in a later one. Its events move there. */
   #follow(sid: number, leader: number): void {
     const [own, leaderSection] = [this.#homes.get(sid), this.#homes.get(leader)];
     if (leaderSection && own && leaderSection.number > own.number) this.#homes.set(sid, leaderSection);
@@ -208,24 +183,17 @@ export class RoundLogBuilder {
     };
   }
 
-  /** Returns true if the current election is over: a server has decided, and no server is still LOOKING. */
   #isOver(): boolean {
     return this.#section.decisions.length > 0 && this.#looking().length === 0;
   }
 
-  /**
-   * Checks whether a server is LOOKING again after it chose a leader in the current election. Always returns false for
-   * a simulation.
-   */
+  /** Only in traces from logs: whether a server is LOOKING again after it chose a leader in this section. */
   #looksAgain({ sid }: StateEvent): boolean {
     if (this.#header.source !== "log") return false;
     return this.#section.decisions.some((decision) => decision.sid === sid);
   }
 
-  /**
-   * Starts a new section of the output for a leader's crash. If other servers crashed at almost the same time, their
-   * crashes move to the new section too.
-   */
+  /** A leader's crash starts a new section. Crashes at almost the same time move there too. */
   #openCrash(event: StateEvent): void {
     const { crashed, decisions } = this.#section;
     const since = Math.max(event.t - simultaneousCrashMs, ...decisions.map(({ t }) => t));
@@ -250,8 +218,7 @@ export class RoundLogBuilder {
     section.proposals = this.#looking().map((server) => server.proposal);
     section.standings = this.#history.standings;
     if (!section.step && section.looking.length === 0) {
-      // Neither a scenario step nor an election happened, so leave this section out of the output. Also remove all
-      // references to it.
+      // A section with neither a step nor an election is left out.
       for (const [sid, home] of this.#homes) if (home.section === section) this.#homes.delete(sid);
       return;
     }
@@ -262,14 +229,11 @@ export class RoundLogBuilder {
   #addState(event: StateEvent): void {
     const server = this.#server(event.sid);
     if (event.to === "LOOKING") {
-      // Decide whether the server is starting a new election or entering the current one. A new election gets its own
-      // section in the output.
       if (this.#isOver() || this.#looksAgain(event)) this.#open(event);
       this.#section.looking.push(event);
     }
     if (event.to === "DOWN") {
-      // The output for a simulation has one section per scenario step, such as a crash. Real logs have no steps, so
-      // start a section when the leader crashes.
+      // Real logs have no steps, so start a section when the leader crashes.
       if (this.#header.source === "log" && event.from === "LEADING" && this.#isOver()) this.#openCrash(event);
       this.#section.crashed.push(event);
     }
@@ -282,8 +246,7 @@ export class RoundLogBuilder {
   }
 
   #addReceive(event: ReceiveEvent): void {
-    // Skip notifications that the vote tables do not show. Examples are a server's vote to itself, and a vote that
-    // arrives after the receiver has chosen its leader.
+    // The tables do not show a server's vote to itself, or one that arrives after its decision.
     if (event.from === event.sid || event.claimed || event.by === "decided") return;
     const server = this.#server(event.sid);
     if (server.state !== "LOOKING") return;

@@ -17,7 +17,6 @@ function initialDisk({ zxid, log, snapshot }: TraceServer): ZxidSet {
   return disk;
 }
 
-/** Merges consecutive zxids into ranges. */
 function mergeIntoRanges(zxids: readonly bigint[]): ZxidRange[] {
   const found: [bigint, bigint][] = [];
   for (const zxid of zxids) {
@@ -43,8 +42,7 @@ function splitIntoSharedRanges(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[]
   const ranges = [...disks.values()].flatMap((disk) => disk.ranges);
   const ends = [...new Set(ranges.flatMap(([first, last]) => [first - 1n, last]))].sort(compareZxids);
   return ends.slice(1).flatMap((last, at): ZxidRange[] => {
-    // Never let a range start in an earlier epoch. The last zxid of that epoch is unknown, so the range would include
-    // zxids that never existed.
+    // A range must not start in an earlier epoch, whose last zxid is unknown.
     const least = firstOfEpoch(last);
     const before = (ends[at] ?? 0n) + 1n;
     return before > last || least > last ? [] : [[before < least ? least : before, last]];

@@ -3,7 +3,7 @@ import type { CommitEvent, PhaseEvent, ProposeEvent, ZxidRange } from "../../tra
 import { epochOf } from "../../zxid.ts";
 import type { Batch } from "./transactions-proposed-together.ts";
 
-/** The mutable form of `Batch`: transactions that were proposed together, and their outcome so far. */
+/** The mutable form of `Batch`. */
 interface Entry {
   first: bigint;
   last: bigint;
@@ -16,31 +16,22 @@ interface Entry {
 type Holders = (range: ZxidRange) => number[];
 export type BatchFilter = (batch: Pick<Batch, "committed" | "lost">) => boolean;
 
-/**
- * Tracks whether each transaction is committed or lost. Transactions that were proposed together are stored as one zxid
- * range, called a batch.
- */
+/** Tracks whether each transaction is committed or lost. */
 export class Batches {
   readonly #entries: Entry[] = [];
-  /** The batches of transactions that are neither committed nor lost yet. This set stays small even in a long trace. */
+  /** Neither committed nor lost yet. This set stays small even in a long trace. */
   readonly #open = new Set<Entry>();
   #changed = new Set<Entry>();
 
-  /**
-   * Starts tracking transactions.
-   *
-   * @param before the zxid ranges that may be uncommitted when the trace begins
-   */
+  /** `before` has the ranges that may be uncommitted when the trace begins. */
   constructor(before: readonly ZxidRange[]) {
     for (const range of before) this.propose(range, undefined, undefined);
     this.#changed.clear();
   }
 
   /**
-   * Returns the wanted batches of transactions in zxid order.
-   *
-   * @param logged finds the servers that have a batch in their transaction log
-   * @param inTree finds the servers that have a batch only in memory
+   * In zxid order. `logged` finds the servers that have a batch in their log, and `inTree` those with it only in
+   * memory.
    */
   select(isWanted: BatchFilter, logged: Holders, inTree: Holders): Batch[] {
     return this.#entries.filter(isWanted).map((entry) => batchOf(entry, logged, inTree));
@@ -74,17 +65,14 @@ export class Batches {
     for (const entry of this.#within(range)) this.#changed.add(entry);
   }
 
-  /** Marks a zxid range as committed. Returns false if none of its transactions is known to have been proposed. */
+  /** Returns false if none of the transactions is known to have been proposed. */
   commit(range: ZxidRange, event: CommitEvent): boolean {
     const entries = this.#within(range);
     for (const entry of entries) this.#settle(entry, event, undefined);
     return entries.length > 0;
   }
 
-  /**
-   * Decides what happens to uncommitted transactions when a new leader starts serving. A transaction is committed if
-   * the leader has it. A transaction from an earlier epoch is lost if the leader lacks it.
-   */
+  /** A new leader starts serving. That commits what it has, and loses what it lacks of earlier epochs. */
   settle(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (const entry of this.#open) {
       if (has([entry.first, entry.last])) this.#settle(entry, event, undefined);
@@ -93,7 +81,7 @@ export class Batches {
     this.#undo(event, epoch, has);
   }
 
-  /** Marks committed transactions as lost if the new leader lacks them. */
+  /** Even committed transactions are lost if the new leader lacks them. */
   #undo(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (let at = this.#entries.length - 1; at >= 0; at--) {
       const entry = this.#entries[at];
@@ -111,10 +99,7 @@ export class Batches {
     this.#changed.add(entry);
   }
 
-  /**
-   * Returns the stored batches of transactions from zxid `first` to `last`. A batch that crosses either boundary is
-   * split there.
-   */
+  /** A batch that crosses either boundary is split there. */
   #within([first, last]: ZxidRange): Entry[] {
     this.#cut(first - 1n);
     this.#cut(last);
@@ -128,7 +113,7 @@ export class Batches {
     return found;
   }
 
-  /** Splits a batch of transactions after this zxid. Example: cutting 1-5 at 3 gives 1-3 and 4-5. */
+  /** Cutting 1-5 at 3 gives 1-3 and 4-5. */
   #cut(zxid: bigint): void {
     const at = this.#indexAfter(zxid);
     const entry = this.#entries[at - 1];
@@ -140,7 +125,6 @@ export class Batches {
     if (this.#changed.has(entry)) this.#changed.add(rest);
   }
 
-  /** Returns the index of the first transaction batch whose first zxid is above `zxid`, by binary search. */
   #indexAfter(zxid: bigint): number {
     return countLeading(this.#entries, ({ first }) => first <= zxid);
   }

@@ -20,13 +20,9 @@ import type {
 import type { Batch } from "./transactions-proposed-together.ts";
 import type { LogPosition } from "./zxid-tracker.ts";
 
-/** A received notification, and the receiver's vote that it was compared with. */
 export interface ReceivedVote {
   readonly event: ReceiveEvent;
-  /**
-   * The receiver's own vote, with which the received vote was compared. A vote from a newer election is compared with
-   * the receiver's initial vote, not its current one.
-   */
+  /** The receiver's vote that it was compared with. For a vote from a newer election, that is the initial vote. */
   readonly against: Vote | null;
 }
 
@@ -38,35 +34,26 @@ export interface Row {
   held: Vote | null;
   /** The server's vote after the round. */
   holds: Vote | null;
-  /** The last vote that the server cast in this round, if any. */
+  /** The last vote that the server cast in this round. */
   cast: VoteEvent | undefined;
-  /**
-   * A server can change its vote several times in one round. These are the votes before its final one. They may be
-   * dropped to save memory in a large ensemble.
-   */
+  /** Its earlier votes in this round. They may be dropped in a large ensemble. */
   readonly castBefore: VoteEvent[];
-  /**
-   * The notifications that the server handled in this round. To save memory, a large ensemble may keep only the last
-   * one that made the server change its vote or join a leader.
-   */
+  /** A large ensemble may keep only the last notification that made the server change its vote or join a leader. */
   readonly heard: ReceivedVote[];
   /** The number of notifications from other servers that the server handled. Repeats may be left out. */
   heardCount: number;
-  /** Which servers have the same vote as this server, according to its own count at the end of the round. */
+  /** The server's own count at the end of the round. */
   tally: TallyEvent | undefined;
-  /**
-   * One event for each time the server counted a quorum in this round. After changing its vote, a server can reach a
-   * quorum again.
-   */
+  /** Each time the server counted a quorum. After changing its vote, it can do so again. */
   readonly reached: TallyEvent[];
 }
 
 /** One round of an election. Round n+1 contains the votes caused by the votes of round n. */
 export interface Round {
   readonly round: number;
-  /** What each server did in this round of the election, sorted by sid. */
+  /** Sorted by sid. */
   readonly rows: Row[];
-  /** True if any server cast a vote in this round. False if the servers only counted the votes of earlier rounds. */
+  /** False if the servers only counted the votes of earlier rounds. */
   readonly casts: boolean;
 }
 
@@ -90,46 +77,39 @@ export interface Proposal {
  */
 export interface Section {
   readonly step: StepEvent | undefined;
-  /** The cluster, with the members that it had during this election. */
+  /** With the members that it had during this election. */
   cluster: TraceCluster;
   readonly start: number;
-  /** The timestamp of the first log line of this election, as written in the log. Only in traces made from logs. */
+  /** The timestamp of the first log line, as written. Only in traces made from logs. */
   at: string | undefined;
   end: number;
-  /**
-   * Set if this scenario step never settles, because the same events repeat forever. The value is the time between
-   * repetitions, in ms.
-   */
+  /** If the step never settles, the time between repetitions, in ms. */
   repeats?: number;
-  /** The events in which servers became LOOKING, in order. */
   readonly looking: StateEvent[];
-  /** The servers that were already LOOKING when this scenario step or election began, with their votes. */
+  /** The servers that were already LOOKING when the section began. */
   readonly stillLooking: readonly Proposal[];
   readonly crashed: StateEvent[];
   rounds: Round[];
   readonly waits: Waits[];
   readonly decisions: DecideEvent[];
   readonly phases: PhaseEvent[];
-  /**
-   * The events in which a leader started serving clients. That leader may have been elected in an earlier scenario
-   * step.
-   */
+  /** A leader that starts serving here may have been elected in an earlier section. */
   readonly serving: PhaseEvent[];
   readonly epochs: EpochEvent[];
   readonly refusals: RefuseEvent[];
   readonly written: (ProposeEvent | LoggedEvent)[];
   readonly commits: CommitEvent[];
-  /** The transactions whose status changed during this scenario step or election, for example by being committed. */
+  /** The transactions whose status changed in this section. */
   batches: readonly Batch[];
-  /** Each server's last zxid and epochs at the end of this scenario step or election, by sid. */
+  /** At the end of the section, by sid. */
   standings: ReadonlyMap<number, LogPosition>;
-  /** Each server's state at the end of this scenario step or election, by sid. */
+  /** At the end of the section, by sid. */
   states: ReadonlyMap<number, ServerState>;
-  /** The servers that are still LOOKING at the end of this scenario step or election, with their votes. */
+  /** The servers that are still LOOKING at the end of the section. */
   proposals: readonly Proposal[];
 }
 
-/** A whole trace, grouped into sections (one per scenario step or election) and, within those, into rounds of votes. */
+/** A whole trace, grouped into sections and rounds. */
 export interface RoundLog {
   readonly header: Header;
   readonly sections: Section[];
@@ -138,8 +118,5 @@ export interface RoundLog {
   readonly result: ResultEvent;
 }
 
-/**
- * Two crashes count as simultaneous if the logs show them at most this many ms apart. Other servers may notice one
- * crash later than the other.
- */
+/** Other servers may notice one of two simultaneous crashes this much later than the other. */
 export const simultaneousCrashMs = 1000;

@@ -17,11 +17,11 @@ export interface AttemptMember {
 /** One attempt by a leader to synchronize its followers, either after its election or when they join later. */
 export interface LeaderAttempt {
   readonly leader: number;
-  /** The servers that took part in the leader's attempt to establish its epoch, sorted by sid. */
+  /** Sorted by sid. */
   readonly members: AttemptMember[];
 }
 
-/** Groups the Zab events of one scenario step or election by leader. A leader that tries twice gets two groups. */
+/** A leader that tries twice gets two attempts. */
 export function findLeaderAttempts({ phases, epochs, refusals }: Section): LeaderAttempt[] {
   const attempts: LeaderAttempt[] = [];
   for (const event of phases) {
@@ -39,11 +39,7 @@ export function findLeaderAttempts({ phases, epochs, refusals }: Section): Leade
   return attempts;
 }
 
-/**
- * Finds or creates the record of a server's Zab phases under this leader.
- *
- * @param begins true if the server is entering discovery; a second discovery starts a new attempt
- */
+/** `begins` is true if the server is entering discovery. A second discovery starts a new attempt. */
 function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins: boolean): AttemptMember {
   const known = attempts.findLast((attempt) => attempt.leader === leader && (begins || has(attempt, sid)));
   const latest = known ?? attempts.findLast((attempt) => attempt.leader === leader);
@@ -52,7 +48,7 @@ function memberOf(attempts: LeaderAttempt[], leader: number, sid: number, begins
   return addMember(latest && !member ? latest : addAttempt(attempts, leader), sid);
 }
 
-/** Returns how far a server got in joining this leader, in the attempt that was current at time `t`. */
+/** The server's part in the leader's attempt that was current at time `t`. */
 function memberAt(attempts: LeaderAttempt[], leader: number, sid: number, t: number): AttemptMember {
   const members = attempts
     .filter((attempt) => attempt.leader === leader)

@@ -18,9 +18,8 @@ import { Batches, type BatchFilter } from "./track-transaction-outcomes.ts";
 import type { Batch } from "./transactions-proposed-together.ts";
 import { rangeOf, toValidRanges, ZxidSet } from "./zxid-set.ts";
 
-/** A server's last zxid, acceptedEpoch and currentEpoch at some point in a trace. */
 export interface LogPosition {
-  /** The server's last zxid. On a new leader or after a SNAP, it can be the start of an epoch, such as 0x200000000. */
+  /** On a new leader or after a SNAP, this can be the start of an epoch, such as 0x200000000. */
   readonly lastZxid: bigint;
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
@@ -33,7 +32,7 @@ export interface LogPosition {
 export interface CommittedLoss {
   readonly event: PhaseEvent;
   readonly range: ZxidRange;
-  /** The sids of the servers whose wiped disks held the lost transactions. Empty if the loss has another cause. */
+  /** The servers whose wiped disks held them. Empty if the loss has another cause. */
   readonly wiped: readonly number[];
 }
 
@@ -47,10 +46,7 @@ export class HistoryTracker {
   readonly #trees = new Map<number, ZxidSet>();
   readonly #standings: Map<number, LogPosition>;
   readonly #batches: Batches;
-  /**
-   * The followers and observers that are still synchronizing with their leader. Maps each sid to the event that says
-   * what data the leader sends.
-   */
+  /** For each learner that is still synchronizing, the event that says what the leader sends. */
   readonly #pending = new Map<number, PhaseEvent>();
   /** The event in which the newest leader (by epoch) began to serve. */
   #latest: PhaseEvent | undefined = undefined;
@@ -102,25 +98,17 @@ export class HistoryTracker {
     }
   }
 
-  /** The current last zxid and epochs of each server, by sid. */
   get standings(): ReadonlyMap<number, LogPosition> {
     this.#shown ??= new Map(this.#standings);
     return this.#shown;
   }
 
-  /**
-   * The committed transactions that a new leader lacked, in the order of their loss. A loss is listed only if a disk
-   * was wiped, or if the transactions were committed before the trace began.
-   */
+  /** Lists a loss only if a disk was wiped, or if the transactions were committed before the trace began. */
   get committedLosses(): readonly CommittedLoss[] {
     return this.#losses;
   }
 
-  /**
-   * Returns the batches of transactions (zxid ranges proposed together) with their current outcomes, in zxid order.
-   *
-   * @param isWanted selects batches before their servers are looked up, which is the slow part
-   */
+  /** In zxid order. `isWanted` selects batches before their servers are looked up, which is the slow part. */
   batches(isWanted: BatchFilter = () => true): Batch[] {
     return this.#batches.select(
       isWanted,
@@ -129,9 +117,7 @@ export class HistoryTracker {
     );
   }
 
-  /**
-   * Returns the batches of transactions that were proposed, logged, committed, discarded or lost since the last call.
-   */
+  /** The batches that were proposed, logged, committed, discarded or lost since the last call. */
   takeChanged(): Batch[] {
     return this.#batches.takeChanged(
       (range) => holders(this.#disks, range),
@@ -159,10 +145,9 @@ export class HistoryTracker {
     this.#note(sid, { lastZxid: 0n, acceptedEpoch: 0, currentEpoch: 0 });
   }
 
-  /** Cancels a server's pending synchronization when it crashes or starts a new election. */
   #cancelSync({ sid, to, zxid }: StateEvent): void {
     if (to !== "LOOKING" && to !== "DOWN") return;
-    // If the server crashed while synchronizing, keep the leader's data that it had already saved, up to `zxid`.
+    // A server that crashed while synchronizing keeps what it had already saved, up to `zxid`.
     if (zxid !== undefined) {
       this.#completeSync(sid);
       this.#disk(sid).removeAfter(zxid);
@@ -171,10 +156,7 @@ export class HistoryTracker {
     this.#pending.delete(sid);
   }
 
-  /**
-   * Updates a server's last zxid when it votes for itself. That vote contains the real value, so it overrides the zxid
-   * computed from earlier events.
-   */
+  /** A server's initial vote has its real last zxid, which overrides the computed one. */
   #voted({ sid, by, vote: { leader, zxid } }: VoteEvent): void {
     if (by !== "initial" || leader !== sid) return;
     this.#note(sid, { lastZxid: zxid });
@@ -183,9 +165,8 @@ export class HistoryTracker {
 
   #wroteEpoch({ sid, file, epoch }: EpochEvent): void {
     this.#note(sid, { [file]: epoch });
-    // Writing currentEpoch means that a follower is finishing its synchronization (Learner.syncWithLeader, NEWLEADER).
-    // From now on, assume that the leader's data is on the follower's disk. `#cancelSync` corrects this if the follower
-    // crashes with only part of the data saved.
+    // The leader's data counts as saved once the follower writes currentEpoch (Learner.syncWithLeader, NEWLEADER).
+    // `#cancelSync` corrects this if it crashes with only a part saved.
     if (file === "currentEpoch") this.#completeSync(sid);
   }
 
@@ -193,8 +174,7 @@ export class HistoryTracker {
     const { sid, phase, detail } = event;
     if (phase === "synchronization" && detail.leader !== sid) {
       this.#pending.set(sid, event);
-      // If the leader says to truncate the log (TRUNC), the follower does so at once. In contrast, data that the leader
-      // sends (DIFF or SNAP) is saved only at the end of synchronization.
+      // A TRUNC takes effect at once. The data of a DIFF or SNAP is saved only at the end.
       if (detail.mode === "TRUNC") this.#truncate(event, event.detail.zxid);
     } else if (phase === "broadcast") {
       const pendingSync = this.#pending.get(sid);
@@ -205,7 +185,6 @@ export class HistoryTracker {
     }
   }
 
-  /** Completes a pending synchronization: the data from the leader is now on the server's disk. */
   #completeSync(sid: number): void {
     const event = this.#pending.get(sid);
     if (!event) return;
@@ -225,10 +204,7 @@ export class HistoryTracker {
     if (zxid !== undefined) this.#note(sid, { lastZxid: zxid });
   }
 
-  /**
-   * Applies a TRUNC. Traces from real logs give only the zxid to truncate to, so the discarded ranges are computed
-   * here.
-   */
+  /** Traces from real logs give only the zxid to truncate to, so the discarded ranges are computed here. */
   #truncate(event: PhaseEvent, zxid: bigint | undefined): void {
     const { discarded, inTree } = event.detail;
     this.#drop(event);
@@ -260,7 +236,7 @@ export class HistoryTracker {
     }
   }
 
-  /** Records that a server starts serving. A leader that starts serving commits every transaction in its log. */
+  /** A leader that starts serving commits every transaction in its log. */
   #serves(event: PhaseEvent): void {
     const { sid, detail } = event;
     const { acceptedEpoch = 0, currentEpoch = 0 } = this.#standings.get(sid) ?? {};
@@ -277,12 +253,7 @@ export class HistoryTracker {
     if (epoch >= (this.#latest?.detail.epoch ?? 0)) this.#latest = event;
   }
 
-  /**
-   * Marks every transaction in a new leader's log as committed.
-   *
-   * That log may lack transactions that were committed earlier. They are recorded as lost if a disk was wiped, or if
-   * they were committed before the trace began.
-   */
+  /** The new leader may lack committed transactions. See `committedLosses` for which of them are recorded. */
   #moveCommitPoint(event: PhaseEvent, disk: ZxidSet): void {
     const last = this.#committedUpTo;
     const own = disk.ranges.at(-1)?.[1] ?? 0n;
@@ -290,8 +261,6 @@ export class HistoryTracker {
       const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
       const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
       if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
-      // No disk was wiped, but the new leader lacks transactions that were committed before the trace began. Record
-      // them as lost.
       else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
     }
     this.#committedUpTo = own;
@@ -304,8 +273,7 @@ export class HistoryTracker {
     this.#disk(event.sid).add(range);
     this.#note(event.sid, { lastZxid: event.zxid });
     const epoch = epochOf(event.zxid);
-    // An old leader can still propose transactions after a newer leader has started serving. Such transactions can
-    // never be committed. Record them as lost, with the newer leader's event as the cause.
+    // What an old leader proposes after a newer one has started serving can never be committed.
     const lost = epoch < (this.#latest?.detail.epoch ?? 0) ? this.#latest : undefined;
     this.#batches.propose(range, event, lost);
   }
@@ -324,7 +292,7 @@ export class HistoryTracker {
     if (range[0] > range[1]) return;
     const shown = this.#batches.commit(range, event);
     if (shown) return;
-    // The trace shows the commit of these transactions but not their proposal, so record the missing proposal first.
+    // The trace shows the commit but not the proposal.
     this.#batches.propose(range, undefined, undefined);
     this.#batches.commit(range, event);
     for (const sid of event.servers) {

@@ -2,47 +2,32 @@ import type { StateReason } from "../../trace/format/events.ts";
 import type { Link } from "./leader-follower-network.ts";
 import type { Node } from "./simulated-server.ts";
 
-/** One side of a connection between a leader and a learner. */
 export interface ConnectionSide {
   readonly link: Link;
-  /**
-   * The virtual time at which the other end of this connection went silent, in ms. Undefined while packets still
-   * arrive.
-   */
+  /** When the other end went silent, in virtual ms. Undefined while packets still arrive. */
   silentSince: number | undefined;
-  /**
-   * The deadline for the learner to acknowledge a proposal, in virtual ms. Set only on the leader's side of a
-   * connection.
-   */
+  /** Only on the leader's side: the deadline for the learner to acknowledge a proposal. */
   ackUntil?: number | undefined;
 }
 
-/** A learner's side of its connection to the leader. */
 export interface ConnectionToLeader extends ConnectionSide {
-  /** The virtual time in ms of the last packet from the leader. */
   heardAt: number;
 }
 
 /** The connection state of a server that has decided to lead or to follow. */
 export interface RoleConnections {
-  /**
-   * The virtual time in ms at which the server decided to lead or follow. A leader resets it at the start of each Zab
-   * stage.
-   */
+  /** When the server decided, in virtual ms. A leader resets it at the start of each Zab stage. */
   since: number;
-  /** If this server is a learner, its end of the connection to the leader. Null until it has connected. */
+  /** A learner's end of its connection. Null until it has connected. */
   leader: ConnectionToLeader | null;
-  /** If this server is a leader, its end of the connection to each learner. */
+  /** A leader's end of the connection to each learner. */
   readonly learners: Map<Node, ConnectionSide>;
   /**
-   * True for the initial leader. If Zab's phases are not simulated, also true for any leader that has had a quorum of
-   * followers. Use `isEstablished`, which covers all cases.
+   * Set for the initial leader and, if Zab is not simulated, any that has had a quorum. `isEstablished` covers all
+   * cases.
    */
   established: boolean;
-  /**
-   * A leader that loses its quorum steps down only at its next periodic check. This is the time of that check, in
-   * virtual ms. Infinity unless the leader has lost its quorum.
-   */
+  /** A leader that has lost its quorum steps down at its next periodic check. Otherwise Infinity. */
   givesUpAt: number;
   /** If set, the server must start a new election for this reason, regardless of its connections. */
   leaveReason: StateReason | undefined;
@@ -59,7 +44,7 @@ export function newRoleConnections(since: number): RoleConnections {
   };
 }
 
-/** Checks whether a quorum has ever followed this leader. */
+/** Whether a quorum has ever followed this leader. */
 export function isEstablished(node: Node, leadership: RoleConnections): boolean {
   return leadership.established || node.leader?.stage === "broadcast";
 }

@@ -9,8 +9,8 @@ const connectPauseMs = 100;
 const never = Number.POSITIVE_INFINITY;
 
 /**
- * Computes when a connection between a leader and a follower or observer times out. The limit is initLimit during
- * synchronization, and syncLimit afterwards. If the simulation skips synchronization, only syncLimit applies.
+ * The limit is initLimit during synchronization, and syncLimit afterwards. If the simulation skips synchronization,
+ * only syncLimit applies. All times are in virtual ms.
  */
 export class ConnectionTimeouts {
   readonly #tickMs: number;
@@ -19,7 +19,7 @@ export class ConnectionTimeouts {
   readonly #simulatesZab: boolean;
   readonly #isRefused: (node: Node) => boolean;
 
-  /** @param isRefused checks whether a server's chosen leader is reachable but does not accept the connection */
+  /** `isRefused` tells whether a server's chosen leader is reachable but does not accept the connection. */
   constructor({ timing, until }: Cluster, isRefused: (node: Node) => boolean) {
     this.#tickMs = timing.tickTime;
     this.#syncMs = timing.syncLimit * timing.tickTime;
@@ -28,64 +28,47 @@ export class ConnectionTimeouts {
     this.#isRefused = isRefused;
   }
 
-  /** Returns how long the leader tolerates silence from a learner, in ms. */
   maxLearnerSilenceMs(learner: Node, { leader }: Node): number {
     const ready = !this.#simulatesZab || leader?.learners.get(learner.sid)?.stage === "ready";
     return ready ? this.#syncMs : this.#initMs;
   }
 
-  /**
-   * Returns how long a follower or observer tolerates a silent leader, in ms. Returns Infinity during synchronization,
-   * because `syncUntil` sets the deadline then.
-   */
+  /** Infinity during synchronization, when `syncUntil` sets the deadline. */
   maxLeaderSilenceMs(learner: Node): number {
     return isUpToDate(learner) ? this.#syncMs : never;
   }
 
-  /**
-   * Returns the deadline for the leader's next packet during synchronization, in virtual ms. The follower or observer
-   * gives up at that time (the socket timeouts in ZooKeeper's Learner).
-   */
+  /** The deadline for the leader's next packet during synchronization (the socket timeouts in Learner). */
   syncUntil(node: Node, { heardAt }: ConnectionToLeader): number {
     if (isUpToDate(node)) return never;
     return heardAt + (node.learner?.stage === "newleader" ? this.#syncMs : this.#initMs);
   }
 
-  /** Returns the time at which a learner stops trying to connect to its chosen leader. */
   connectUntil(node: Node, { since }: RoleConnections): number {
     if (!this.#simulatesZab) return never;
     const triesMs = this.#isRefused(node) ? Math.min((connectTries - 1) * connectPauseMs, this.#initMs) : this.#initMs;
     return since + triesMs;
   }
 
-  /** Returns when a new leader gives up waiting for a quorum of followers to answer, in virtual ms. */
   quorumUntil({ since }: RoleConnections): number {
     return this.#simulatesZab ? since + this.#initMs : never;
   }
 
-  /**
-   * Returns when a serving leader next checks that it has a quorum, in virtual ms. It checks once per tick
-   * (Leader.lead).
-   *
-   * @param from the earliest time to return
-   */
+  /** A serving leader checks its quorum once per tick (Leader.lead). The result is not before `from`. */
   nextQuorumCheck({ since }: RoleConnections, from: number): number {
     return since + Math.max(1, Math.ceil((from - since) / this.#tickMs)) * this.#tickMs;
   }
 
   /**
-   * Returns the time at which a leader disconnects a follower that has not acknowledged a proposal sent `now`, in
-   * virtual ms.
-   *
-   * The follower has syncLimit ticks to answer. The leader checks this only when it sends a ping, twice per tick
-   * (LearnerHandler.ping, SyncLimitCheck). So the result is rounded up to the next ping.
+   * A follower has syncLimit ticks to acknowledge a proposal sent `now`. The leader checks this only when it pings,
+   * twice per tick (LearnerHandler.ping, SyncLimitCheck).
    */
   ackUntil({ since }: RoleConnections, now: number): number {
     const pingMs = this.#tickMs / 2;
     return since + Math.ceil((now + this.#syncMs - since) / pingMs) * pingMs;
   }
 
-  /** Returns the time of the server's earliest timeout, or Infinity if none is pending. */
+  /** The server's earliest timeout, or Infinity. */
   next(node: Node, leadership: RoleConnections): number {
     let next = leadership.givesUpAt;
     for (const [learner, { silentSince }] of leadership.learners) {
@@ -101,7 +84,7 @@ export class ConnectionTimeouts {
   }
 }
 
-/** Checks whether a learner is up to date. Always true if Zab is not simulated. */
+/** Always true if Zab is not simulated. */
 function isUpToDate({ learner }: Node): boolean {
   return !learner || learner.stage === "broadcast";
 }

@@ -15,7 +15,7 @@ export interface Delivery {
 /** Called for each notification sent. `lost` is true if the network drops it. */
 export type OnSend = (to: number, notification: Notification, lost: boolean) => void;
 
-/** The notifications that one server is about to send: at most one broadcast, and direct replies by recipient. */
+/** What a server is about to send: at most one broadcast, and direct replies by recipient. */
 interface Queued {
   broadcast: Notification | undefined;
   direct: Map<number, Notification> | undefined;
@@ -37,7 +37,6 @@ export class Network {
   #links: Links | null;
   readonly #unsent: (Notification | undefined)[][] = [];
   readonly #lastSent: (Notification | undefined)[][] = [];
-  /** The notifications that each server is about to send, by server index. */
   readonly #queued: Queued[] = [];
   readonly #voters: readonly number[];
   readonly #isVoter: boolean[];
@@ -124,7 +123,6 @@ export class Network {
     this.#drop((from, to) => !this.isLinkIntact(from, to));
   }
 
-  /** Cuts these links and drops the notifications in flight on them. */
   cut(links: readonly LinkEnds[]): void {
     this.#change(this.#groups, this.#links?.cut(links) ?? null);
     this.#drop((from, to) => !this.isLinkIntact(from, to));
@@ -135,7 +133,6 @@ export class Network {
     this.#change(null, this.#links?.healed() ?? null);
   }
 
-  /** Drops the notifications that are still travelling, if their sender and recipient satisfy `matches`. */
   #drop(matches: (from: number, to: number) => boolean): void {
     this.#inFlight.replace((delivery) => {
       const to = delivery.to.filter((server) => !matches(delivery.from, server));
@@ -143,7 +140,7 @@ export class Network {
     });
   }
 
-  /** Changes which servers can reach each other, and opens the connections that have become possible. */
+  /** Opens the connections that the change makes possible. */
   #change(groups: ReadonlySet<number>[] | null, links: Links | null): void {
     const [oldGroups, oldLinks] = [this.#groups, this.#links];
     this.#groups = groups;
@@ -155,7 +152,6 @@ export class Network {
     }
   }
 
-  /** Opens one direction of a connection, if the servers can reach each other. */
   #connect(from: number, to: number): void {
     if (this.#linked(from, to)) this.#resend(from, to);
   }
@@ -169,10 +165,7 @@ export class Network {
     return this.#unsent[from]?.[to] ?? this.#lastSent[from]?.[to];
   }
 
-  /**
-   * Sends a server's latest election notification again when a connection opens. ZooKeeper does the same at the start
-   * of SendWorker.run.
-   */
+  /** A new connection gets the latest notification again (SendWorker.run). */
   #resend(from: number, to: number): void {
     const notification = this.lastSent(from, to);
     if (notification && !this.#hasQueued(from, to)) this.queue(from, to, notification);
@@ -230,10 +223,7 @@ export class Network {
     }
   }
 
-  /**
-   * Sends an election notification to all other voters. On links with a constant latency, copies that arrive at the
-   * same time are queued as one entry.
-   */
+  /** On links with a constant latency, copies that arrive at the same time are queued as one entry. */
   #sendToVoters(
     now: number,
     from: number,
@@ -262,10 +252,7 @@ export class Network {
     this.#inFlight.add(this.#channels.between(from, to).arrival(now), { from, to: [to], notification });
   }
 
-  /**
-   * Records an attempt to send a notification. Returns false if the network drops it, or if there is no connection.
-   * Without a connection, the notification is kept for later.
-   */
+  /** Returns false if the network drops the notification, or if there is no connection. It is then kept for later. */
   #recordSend(from: number, to: number, notification: Notification, onSend: OnSend | undefined): boolean {
     const unsent = this.#unsent[from];
     const lastSent = this.#lastSent[from];
@@ -281,7 +268,6 @@ export class Network {
     return !lost;
   }
 
-  /** Returns the arrival time of the next notification, or Infinity if none is in flight. */
   nextArrival(): number {
     return this.#inFlight.next();
   }

@@ -34,7 +34,7 @@ export class ElectionRunner {
   readonly #onDecided: (node: Node) => void;
   /** The number of notifications handled, including those that servers sent to themselves. */
   notifications = 0;
-  /** Pending notifications that servers sent to themselves. They bypass the network. */
+  /** Notifications that servers sent to themselves. They bypass the network. */
   #loopback: Notification[] = [];
   /**
    * Maximum number of notifications and timeouts handled in one scenario step. It stops an election that never ends.
@@ -44,16 +44,13 @@ export class ElectionRunner {
   lastProgressMs = 0;
   #inputs = 0;
   /**
-   * Counts changes to any server's election state, except those made by a resend timeout. If the servers resend their
-   * votes and this number stays the same, the election is stuck.
+   * Counts changes to any election state, except by timeouts. If resending votes leaves it the same, the election is
+   * stuck.
    */
   #changes = 0;
-  /**
-   * The value of the `#changes` counter at each server's last timeout. If the counter still has that value, resending
-   * the server's vote had no effect.
-   */
+  /** By server index. If `#changes` still has this value, resending the server's vote had no effect. */
   readonly #changesAtLastTimeout: number[];
-  /** The last notification that each server received from each sender. Recorded only on a lossy network. */
+  /** By receiver, then by sender. Recorded only on a lossy network. */
   readonly #lastReceived = new Map<Node, Map<number, Notification>>();
   readonly #rounds = new Map<number, number>();
 
@@ -84,7 +81,6 @@ export class ElectionRunner {
     if (changes) this.#changes++;
   }
 
-  /** Number of notifications, timeouts and other election inputs handled in the current scenario step. */
   get inputs(): number {
     return this.#inputs;
   }
@@ -94,7 +90,6 @@ export class ElectionRunner {
     return this.#rounds.get(electionEpoch) ?? 0;
   }
 
-  /** True if a notification that a server sent to itself is still undelivered. */
   get hasLoopback(): boolean {
     return this.#loopback.length > 0;
   }
@@ -121,7 +116,6 @@ export class ElectionRunner {
     for (const notification of inbox) this.deliver(node, notification);
   }
 
-  /** Starts an election on the server, using its last zxid and currentEpoch. */
   startElection(node: Node, reason: StateReason): void {
     const from = reason === "start" || reason === "restart" ? "DOWN" : (node.fle?.peerState ?? "DOWN");
     this.lastProgressMs = this.#clock.now;
@@ -147,7 +141,6 @@ export class ElectionRunner {
     return node.fle;
   }
 
-  /** Applies an input to a server's election, stores the new state and returns the effects. */
   #step(node: Node, input: ElectionInput): readonly ElectionEffect[] {
     if (++this.#inputs > this.maxInputs) {
       throw new InputError([{ fault: ["unsettled", this.maxInputs, this.#clock.now] }]);
@@ -174,11 +167,8 @@ export class ElectionRunner {
   }
 
   /**
-   * Checks whether the interval at which a server resends its vote has grown to the maximum.
-   *
-   * The caller uses this to break a tie between the resend timer and a message that arrives in the same ms. Every
-   * message restarts the timer. So if messages won the tie, a sender with the same interval could keep the timer from
-   * ever firing.
+   * At the maximum interval, the timer wins a tie with a message in the same ms. Every message restarts the timer, so a
+   * sender with the same interval could otherwise keep it from ever firing.
    */
   #hasMaxTimeout({ fle }: Node): boolean {
     return fle !== null && !fle.finalizing && fle.notTimeout === fle.self.maxNotificationInterval;
@@ -238,7 +228,6 @@ export class ElectionRunner {
     else this.#network.queue(node.index, to.index, notification);
   }
 
-  /** Delivers the notifications that arrive at the current time. */
   deliverArrivals(): void {
     for (const { to, notification } of this.#network.arrivals()) {
       for (const index of to) {
@@ -248,7 +237,6 @@ export class ElectionRunner {
     }
   }
 
-  /** Fires the election timeouts that are due. */
   fireTimeouts(): void {
     for (const node of this.#nodes) {
       if (node.pollUntil <= this.#clock.now && !node.paused) this.timeOut(node);
@@ -268,7 +256,6 @@ export class ElectionRunner {
     if (node.fle?.notTimeout !== before.notTimeout) this.lastProgressMs = this.#clock.now;
   }
 
-  /** Delivers the notifications that servers sent to themselves. */
   deliverLoopback(): void {
     const due = this.#loopback;
     if (due.length === 0) return;
@@ -276,7 +263,6 @@ export class ElectionRunner {
     for (const notification of due) this.deliver(this.#nodeOf(notification.from), notification);
   }
 
-  /** Returns the time of the next election timeout, or Infinity if no server is waiting. */
   nextTimeout(): number {
     let next = Number.POSITIVE_INFINITY;
     for (const node of this.#nodes) if (!node.paused && node.pollUntil < next) next = node.pollUntil;

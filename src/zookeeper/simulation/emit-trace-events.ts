@@ -7,7 +7,6 @@ import type { VoteSet } from "../election/vote-set.ts";
 
 type Decided = Extract<ElectionEffect, { kind: "decided" }>;
 
-/** The fields of a simulated server that are needed to write its election events to the trace. */
 export interface ReportedServer {
   readonly sid: number;
   readonly self: ServerConfig;
@@ -15,7 +14,7 @@ export interface ReportedServer {
   readonly fle: Election | null;
 }
 
-/** The vote count last written to the trace for a server. It is kept so that only changes are written. */
+/** Kept so that only changes are written to the trace. */
 interface LastTally {
   readonly vote: Vote;
   readonly electionEpoch: number;
@@ -23,7 +22,6 @@ interface LastTally {
   readonly supporters: readonly number[];
 }
 
-/** Writes the simulated servers' election activity to the trace, such as votes, timeouts and state changes. */
 export class TraceReporter {
   readonly #emit: (event: TraceEvent) => void;
   readonly #lastTallies = new Map<ReportedServer, LastTally>();
@@ -126,7 +124,6 @@ export class TraceReporter {
     this.#emit({ type: "tally", t, sid: node.sid, electionEpoch, vote, supporters, quorum });
   }
 
-  /** Forgets the server's last reported vote count. Called when the server starts a new election. */
   forget(node: ReportedServer): void {
     this.#lastTallies.delete(node);
   }

@@ -3,13 +3,11 @@ import { counterOf, epochOf, makeZxid } from "../../zxid.ts";
 import { type History, loadDatabase } from "../zab/transaction-history.ts";
 import { appendToLog, emptyLog, logAfter, logUpTo, type TransactionLog, type ZxidRun } from "../zab/transaction-log.ts";
 
-/** Builds each server's initial transactions and epochs, keyed by sid. */
 export function buildInitialHistories({ servers, commitLogCount }: Cluster): Map<number, History> {
   const common = commonHistory(servers);
   return new Map(servers.map((server) => [server.sid, historyOf(server, common, commitLogCount)]));
 }
 
-/** Returns the history of a server with an empty disk. */
 export function emptyHistory(commitLogCount: number): History {
   return historyOf({ zxid: 0n, epoch: 0, acceptedEpoch: 0 }, emptyLog, commitLogCount);
 }
@@ -20,8 +18,7 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
   const { zxid, epoch, acceptedEpoch } = server;
   const snapshot = server.snapshot ?? impliedSnapshot(server);
   const log = server.log ? appendToLog(logUpTo(common, beforeLog(server)), runsOf(server.log)) : logUpTo(common, zxid);
-  // Work out the first zxid of each transaction log file. One file begins with the oldest transaction. Another begins
-  // after the snapshot, because ZooKeeper starts a new file there.
+  // One log file begins with the oldest transaction. ZooKeeper starts another after the snapshot.
   const [newest] = logAfter(log, snapshot);
   const [oldest] = log;
   const begins = [oldest, newest].flatMap((run) => run?.first ?? []);
@@ -40,7 +37,7 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
   return { ...loadDatabase(history, commitLogCount), zxid, processed: zxid };
 }
 
-/** Guesses the zxid of a server's last snapshot, for a scenario that does not specify it. */
+/** For a scenario that gives no snapshot. */
 function impliedSnapshot(server: Disk): bigint {
   if (server.log) return beforeLog(server);
   return counterOf(server.zxid) === 0 ? server.zxid : 0n;
@@ -52,10 +49,7 @@ function beforeLog({ log = [] }: Disk): bigint {
   return first - 1n;
 }
 
-/**
- * Builds a shared transaction history from the servers' last zxids. It has every zxid up to the highest one in each
- * epoch. Example: the last zxids 0x100000003 and 0x100000005 give 0x100000001 to 0x100000005.
- */
+/** Every zxid up to the highest in each epoch: 0x100000003 and 0x100000005 give 0x100000001 to 0x100000005. */
 function commonHistory(servers: readonly Server[]): TransactionLog {
   const counters = new Map<number, number>();
   for (const server of servers) {

@@ -4,10 +4,7 @@ import type { Notification } from "../election/vote-notification.ts";
 import type { Network } from "./election-network.ts";
 import type { Node } from "./simulated-server.ts";
 
-/**
- * Returns true if the simulated election is over or stuck. It is stuck if resending the votes would change nothing.
- * Call this only when no notification is in flight.
- */
+/** Whether the election is over, or so stuck that resending would change nothing. No notification may be in flight. */
 export function isSettled(
   nodes: readonly Node[],
   network: Network,

@@ -16,16 +16,11 @@ import { type Link, QuorumNetwork } from "./leader-follower-network.ts";
 import type { Node } from "./simulated-server.ts";
 import { ZabRunner } from "./zab-runner.ts";
 
-/**
- * Callbacks that `LeaderConnections` uses to tell the simulation that a server lost its leader, stopped, or started
- * serving.
- */
 export interface LeaderConnectionEvents {
-  /** Called when the server must start a new election, for example because it has lost its leader or its quorum. */
+  /** The server must start a new election. */
   look(node: Node, reason: StateReason): void;
-  /** Called when a server reaches the point in synchronization at which the next scenario step will crash it. */
+  /** The server has reached the point in synchronization at which the next step crashes it. */
   stops(node: Node): void;
-  /** Called when the server starts serving clients in `epoch`. */
   serves(node: Node, epoch: number): void;
 }
 
@@ -47,10 +42,7 @@ export class LeaderConnections {
   readonly #zab: ZabRunner;
   /** True if a leader has just disconnected a learner, and the learner has not reacted yet. */
   #hasDropped = false;
-  /**
-   * A scenario can make a write reach only some servers. This is the first zxid of such a write, or null if there is
-   * none. Its remaining packets wait until the next scenario step.
-   */
+  /** The first zxid of a write that reaches only some servers. Its other packets wait until the next step. */
   #heldFrom: bigint | null = null;
 
   constructor(
@@ -90,7 +82,6 @@ export class LeaderConnections {
     if (this.#simulatesZab) this.#zab.begin(node, node.fle?.current.vote.leader ?? -1);
   }
 
-  /** Closes all of a server's connections when it starts a new election or crashes. */
   closeConnections(node: Node): void {
     const leadership = this.#connectionsByNode.get(node);
     if (!leadership) return;
@@ -108,14 +99,10 @@ export class LeaderConnections {
     this.#zab.install(leader, learners, committed);
   }
 
-  /**
-   * Makes all connection changes that are due now, such as a follower connecting or timing out. One change can cause
-   * another, so this repeats until none is left.
-   */
+  /** Makes the connection changes that are due now. One can cause another, so this repeats until none is left. */
   update(): void {
     this.#links.unblock(this.#clock.now);
-    // Do nothing while packets are still due at this instant. Otherwise, a server could time out just before its packet
-    // is delivered.
+    // Wait for the packets that are due now, or a server could time out just before its packet is delivered.
     if (this.nextArrival() <= this.#clock.now) return;
     let changed = true;
     while (changed) {
@@ -127,7 +114,6 @@ export class LeaderConnections {
           changed = true;
         }
       }
-      // If a leader disconnected a learner, loop again so that the learner can react.
       if (this.#hasDropped) changed = true;
       this.#hasDropped = false;
       for (const node of this.#nodes) if (this.#tryAttach(node)) changed = true;
@@ -135,17 +121,14 @@ export class LeaderConnections {
     }
   }
 
-  /** Returns the arrival time of the next packet, or Infinity if none is in flight. */
   nextArrival(): number {
     return this.#links.nextArrival();
   }
 
-  /** Delivers the packets that arrive next. */
   deliver(): void {
     this.#zab.reportCommits();
     for (const { link, to, packet } of this.#links.arrivals()) {
-      // Handling a packet in this loop can close a connection or stop a server. Later packets for that connection or
-      // server are skipped.
+      // An earlier packet in this loop may have closed the connection or stopped the server.
       if (!link.open || to.paused) continue;
       const leadership = this.#connectionsOf(to);
       if (leadership.leader) leadership.leader.heardAt = this.#clock.now;
@@ -155,14 +138,12 @@ export class LeaderConnections {
     }
   }
 
-  /**
-   * Emits trace events for the commits not yet reported. Called after all events at the current time have been handled.
-   */
+  /** Called after all events at the current time have been handled. */
   reportCommits(): void {
     this.#zab.reportCommits();
   }
 
-  /** Returns the virtual time of the next timeout in ms, or Infinity if none is pending. */
+  /** Infinity if no timeout is pending. */
   nextDeadline(): number {
     let next = Number.POSITIVE_INFINITY;
     for (const [node, leadership] of this.#connectionsByNode) {
@@ -171,16 +152,12 @@ export class LeaderConnections {
     return next;
   }
 
-  /** Returns the time until this server's next timeout in ms, or Infinity if none is pending. */
   timeUntilTimeout(node: Node): number {
     const leadership = this.#connectionsByNode.get(node);
     return leadership ? this.#limits.next(node, leadership) - this.#clock.now : Number.POSITIVE_INFINITY;
   }
 
-  /**
-   * Returns the next time at which a leader gives up waiting for a follower to acknowledge a write, in virtual ms.
-   * Returns Infinity unless the scenario is delaying acknowledgements.
-   */
+  /** When a leader next gives up waiting for an ACK. Infinity unless the scenario is delaying them. */
   nextAckTimeout(): number {
     let next = Number.POSITIVE_INFINITY;
     if (this.#heldFrom === null) return next;
@@ -205,10 +182,8 @@ export class LeaderConnections {
   }
 
   /**
-   * Sends `count` client writes to the leader. If no leader has a quorum, sends them to a server that still believes
-   * that it leads.
-   *
-   * @param reach if set, only these servers get the writes for now. The others must wait until the next scenario step.
+   * If no leader has a quorum, the writes go to a server that still believes that it leads. With `reach`, the other
+   * servers get them only in the next step.
    */
   write(count: number, reach: readonly number[] | undefined): void {
     const leader = this.leader() ?? this.#nodes.find((node) => !node.paused && node.leader?.stage === "broadcast");
@@ -218,10 +193,7 @@ export class LeaderConnections {
     if (reach) this.#expectAcks(leader);
   }
 
-  /**
-   * Sets a deadline for each follower to acknowledge a write. This is needed only if the scenario delays the
-   * acknowledgements on purpose, to leave a write uncommitted.
-   */
+  /** Deadlines are needed only if the scenario delays the ACKs, to leave a write uncommitted. */
   #expectAcks(leader: Node): void {
     const leadership = this.#connectionsOf(leader);
     for (const [learner, side] of leadership.learners) {
@@ -231,10 +203,7 @@ export class LeaderConnections {
   }
 
   /**
-   * Simulates a write that reaches only the servers in `reach`, and stays uncommitted. It blocks the write on its way
-   * to every other synchronized server. It also blocks all acknowledgements to the leader.
-   *
-   * @param from the first zxid of the write
+   * Blocks a write on its way to the synchronized servers outside `reach`, and all ACKs, so that it stays uncommitted.
    */
   #hold(leader: Node, from: bigint, reach: readonly number[]): void {
     this.#heldFrom = from;
@@ -245,10 +214,7 @@ export class LeaderConnections {
     }
   }
 
-  /**
-   * A scenario can make a write reach only some servers, by blocking packets. This lifts the block, so the waiting
-   * proposals and acknowledgements can be delivered.
-   */
+  /** Undoes `#hold`. */
   release(): void {
     if (this.#heldFrom === null) return;
     this.#heldFrom = null;
@@ -277,7 +243,6 @@ export class LeaderConnections {
     return to.paused || !this.#isLinkUp(from.index, to.index);
   }
 
-  /** Checks whether `other` cannot reply: it is paused, or the link is cut in at least one direction. */
   #cannotReply(node: Node, other: Node): boolean {
     return this.#isBlocked(node, other) || !this.#isLinkUp(other.index, node.index);
   }
@@ -316,7 +281,7 @@ export class LeaderConnections {
         leadership.givesUpAt = Number.POSITIVE_INFINITY;
         return undefined;
       }
-      // The leader has lost its quorum, but notices this only at its next periodic check. It steps down at that time.
+      // The leader notices the loss of its quorum only at its next periodic check.
       if (leadership.givesUpAt === Number.POSITIVE_INFINITY) {
         leadership.givesUpAt = this.#limits.nextQuorumCheck(leadership, this.#clock.now);
       }
@@ -345,10 +310,6 @@ export class LeaderConnections {
     return side.silentSince === undefined ? "leader-lost" : "leader-silent";
   }
 
-  /**
-   * Checks whether `node` has lost its connection to `other`. A connection is lost if it is closed, or silent for
-   * `limitMs`.
-   */
   #hasLostConnection(node: Node, other: Node, side: ConnectionSide, limitMs: number): boolean {
     if (this.#isSilent(node, other)) {
       side.silentSince ??= this.#clock.now;
@@ -358,20 +319,13 @@ export class LeaderConnections {
     return !side.link.open;
   }
 
-  /**
-   * Checks whether `node` has stopped hearing from `other`. A follower only replies to its leader's pings, so a leader
-   * hears nothing if either direction of the link is cut.
-   */
+  /** A follower only replies to its leader's pings, so a leader hears nothing if either direction is cut. */
   #isSilent(node: Node, other: Node): boolean {
     if (node.fle?.peerState === "LEADING") return this.#cannotReply(node, other);
     return other.paused || !this.#isLinkUp(other.index, node.index);
   }
 
-  /**
-   * Checks whether a failed attempt to connect to the chosen leader fails at once. A reachable host refuses the
-   * connection immediately if the server on it is not leading. An unreachable host never answers, so the attempt has to
-   * time out.
-   */
+  /** A reachable host that is not leading refuses a connection at once. An unreachable one lets it time out. */
   #isRefused(node: Node): boolean {
     const leader = this.#chosenLeader(node);
     return leader !== undefined && !this.#cannotReply(node, leader);
@@ -402,7 +356,7 @@ export class LeaderConnections {
     return link;
   }
 
-  /** If the simulation skips Zab's phases, treats a leader as serving as soon as a quorum has connected to it. */
+  /** If Zab is not simulated, a leader serves as soon as a quorum has connected. */
   #tryToServe(node: Node): boolean {
     const leadership = this.#connectionsByNode.get(node);
     if (this.#simulatesZab || !leadership || leadership.established || node.paused || node.fle?.peerState !== "LEADING")

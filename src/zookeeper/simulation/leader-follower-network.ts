@@ -13,10 +13,7 @@ interface LinkDirection {
   readonly channel: Channel;
   /** Packets that cannot be delivered yet, for example because the receiver is paused or unreachable. */
   readonly waiting: Packet[];
-  /**
-   * Blocks packets about this zxid and later ones until the next scenario step. This simulates a write that reaches
-   * only some servers. Null if nothing is blocked.
-   */
+  /** Packets about this zxid and later ones wait until the next step, so that a write reaches only some servers. */
   heldFrom: bigint | null;
 }
 
@@ -26,7 +23,6 @@ export interface Link {
   readonly learner: Node;
   readonly toLeader: LinkDirection;
   readonly toLearner: LinkDirection;
-  /** False once the leader or the learner has closed the connection. */
   open: boolean;
 }
 
@@ -36,13 +32,9 @@ interface Transit {
   readonly packet: Packet;
 }
 
-/**
- * A constant that is XORed with the scenario's seed. It gives leader-follower packets their own random number sequence,
- * so that sending them does not change the random delays of votes.
- */
+/** XORed with the scenario's seed, so that these packets do not change the random delays of votes. */
 const seedOfQuorumNetwork = 0x5ab;
 
-/** Simulates the connections between leaders and learners, and the packets in flight on them. */
 export class QuorumNetwork {
   readonly #channels: Channels<Node>;
   readonly #cut: (from: Node, to: Node) => boolean;
@@ -70,7 +62,7 @@ export class QuorumNetwork {
     return { leader, learner, toLeader: stream(learner, leader), toLearner: stream(leader, learner), open: true };
   }
 
-  /** Closes a simulated connection between a leader and a learner. Packets in flight are lost. */
+  /** Packets in flight are lost. */
   close(link: Link): void {
     link.open = false;
     for (const stream of [link.toLeader, link.toLearner]) this.#waiting.delete(stream);
@@ -83,15 +75,11 @@ export class QuorumNetwork {
     if (due !== undefined) this.#inFlight.add(due, { link, stream, packet });
   }
 
-  /** Returns the arrival time of the next packet, or Infinity if none is in flight. */
   nextArrival(): number {
     return this.#inFlight.next();
   }
 
-  /**
-   * Removes and returns the packets that arrive next. A packet is buffered instead if its connection is blocked, for
-   * example by a partition or a paused receiver.
-   */
+  /** Removes and returns the packets that arrive next. Those on a blocked connection are buffered instead. */
   arrivals(): { readonly link: Link; readonly to: Node; readonly packet: Packet }[] {
     const readable: { link: Link; to: Node; packet: Packet }[] = [];
     for (const { link, stream, packet } of this.#inFlight.take()) {
@@ -119,18 +107,12 @@ export class QuorumNetwork {
     return this.#cut(from, to) || (heldFrom !== null && isSameEpochAndNotBefore(heldFrom, lastZxid(packet)));
   }
 
-  /**
-   * Stops one direction of a connection from delivering packets about certain transactions.
-   *
-   * @param to the server that must not receive the packets
-   * @param from the first blocked zxid; later zxids of the same epoch are blocked too. Null lifts the block.
-   */
+  /** Keeps packets about `from` and later zxids of its epoch from reaching `to`. Null lifts the block. */
   hold(link: Link, to: Node, from: bigint | null): void {
     (to === link.leader ? link.toLeader : link.toLearner).heldFrom = from;
   }
 }
 
-/** Checks whether `zxid` is at least `first` and has the same epoch. */
 function isSameEpochAndNotBefore(first: bigint, zxid: bigint): boolean {
   return zxid >= first && epochOf(zxid) === epochOf(first);
 }

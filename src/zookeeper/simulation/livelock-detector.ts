@@ -1,32 +1,19 @@
 import { counterOf, epochOf } from "../../zxid.ts";
 import type { Node } from "./simulated-server.ts";
 
-/**
- * How many times the cluster's state must repeat at equal intervals before it counts as a livelock. Applies only if
- * latency and loss are not random.
- */
+/** Without randomness, a state that repeats this often at equal intervals is a livelock. */
 const minRepeats = 3;
-/**
- * How often the cluster must return to the same state to count as a livelock, if latency or loss is random. The number
- * is high because a different random delay can still break the cycle.
- */
+/** With random latency or loss, a different delay can still break the cycle. */
 const minRandomRepeats = 50;
 
-/** The state of all servers at one moment. */
 interface ClusterSample {
-  /**
-   * The state of all servers as a string, so that two moments can be compared. It leaves out the epochs, because they
-   * keep rising even if the same election repeats forever.
-   */
+  /** Leaves out the epochs, which keep rising even if the same election repeats forever. */
   readonly text: string;
   readonly clocks: readonly EpochCounter[];
 }
 
 interface EpochCounter {
-  /**
-   * Epochs are compared only within one group. The group name is the kind of epoch plus the number of the network
-   * partition. For example, "election 0" holds the electionEpochs of the servers in partition 0.
-   */
+  /** Epochs are compared only within a group: "election 0" holds the electionEpochs in network partition 0. */
   readonly group: string;
   readonly value: number;
 }
@@ -34,10 +21,7 @@ interface EpochCounter {
 interface Sighting {
   readonly clocks: readonly EpochCounter[];
   readonly t: number;
-  /**
-   * When the cluster first reached the state that it now keeps returning to, in virtual ms. Reset if the pattern
-   * breaks.
-   */
+  /** When the cluster first reached this state, in virtual ms. Reset if the pattern breaks. */
   readonly first: number;
   readonly times: number;
   readonly interval: number;
@@ -49,16 +33,10 @@ interface Sighting {
  */
 export class LivelockDetector {
   readonly #nodes: readonly Node[];
-  /**
-   * Returns the ms until a server's next timeout as a leader, follower or observer. Returns Infinity if none is
-   * pending.
-   */
+  /** The ms until a server's next timeout as a leader or learner, or Infinity. */
   readonly #timeUntilTimeout: (node: Node) => number;
   readonly #componentOf: ReadonlyMap<Node, number>;
-  /**
-   * With random latency or loss, elections must keep repeating for at least this many ms to count as a livelock.
-   * Undefined if the network is not random.
-   */
+  /** How long elections must keep repeating on a random network. Undefined if the network is not random. */
   readonly #minLivelockMs: number | undefined;
   readonly #seen = new Map<string, Sighting>();
 
@@ -75,10 +53,7 @@ export class LivelockDetector {
     this.#minLivelockMs = minRandomMs;
   }
 
-  /**
-   * Checks whether the cluster keeps repeating the same elections. Call it after a server has given up on its leader.
-   * Returns the time between repetitions in ms, or undefined if no livelock is detected.
-   */
+  /** Call it after a server has given up on its leader. In a livelock, returns the ms between repetitions. */
   check(now: number): number | undefined {
     const { text, clocks } = this.#sample(now);
     const before = this.#seen.get(text);
@@ -118,14 +93,7 @@ export class LivelockDetector {
   }
 }
 
-/**
- * Compares the servers' epochs at two moments, to see whether the same election may be repeating. Returns true if both
- * of these hold:
- * - All epochs that changed rose by the same amount.
- * - No unchanged epoch was higher than one that rose.
- *
- * Example: from [1, 3, 4] to [1, 5, 6].
- */
+/** True if all epochs that changed rose by the same amount, and no unchanged one was higher: [1, 3, 4] to [1, 5, 6]. */
 function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochCounter[]): boolean {
   const scales = new Map<string, { growth: number; lowestGrown: number; highestUnchanged: number }>();
   for (const [index, { group, value }] of before.entries()) {
@@ -142,7 +110,7 @@ function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochC
   return [...scales.values()].every(({ lowestGrown, highestUnchanged }) => highestUnchanged <= lowestGrown);
 }
 
-/** Maps each running server to the number of its network partition. Connected servers get the same number. */
+/** Connected servers get the same number. */
 function findComponents(nodes: readonly Node[], connected: (a: Node, b: Node) => boolean): Map<Node, number> {
   const componentByNode = new Map<Node, number>();
   const running = nodes.filter(({ fle, paused }) => fle && !paused);

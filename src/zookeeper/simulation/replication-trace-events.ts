@@ -4,11 +4,8 @@ import type { TransactionLog } from "../zab/transaction-log.ts";
 import type { Node } from "./simulated-server.ts";
 
 /**
- * Creates the trace event for something that a server did in the Zab protocol, such as logging a write. Returns
- * undefined for actions that the trace does not record, such as sending a packet.
- *
- * @param leader the sid of the server's leader; a leader passes its own sid
- * @param reach the sids that receive a proposed write, if the scenario limits the write to some servers
+ * Undefined for effects that the trace does not record. A leader passes its own sid as `leader`. `reach` is set if the
+ * scenario limits a write to some servers.
  */
 export function toZabEvent(
   t: number,

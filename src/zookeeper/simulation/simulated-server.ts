@@ -83,13 +83,11 @@ export function newNode(
   };
 }
 
-/** Starts a simulated server's process with a fresh election state. The caller starts the election separately. */
 export function startProcess(node: Node): ServerState {
   node.fle = newServer(node.self, node.startClock);
   return node.fle;
 }
 
-/** Ends a simulated server's process and discards its in-memory election state. */
 export function killProcess(node: Node): void {
   node.fle = null;
   node.startClock = 0;

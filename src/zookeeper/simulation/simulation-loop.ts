@@ -18,10 +18,7 @@ import { LeaderConnections } from "./leader-connections.ts";
 import { LivelockDetector } from "./livelock-detector.ts";
 import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
 
-/**
- * Delays the check for a livelock (endlessly repeated elections), because it is normal for a server to leave its leader
- * once. The check starts when a scenario step has more than this many such departures per server.
- */
+/** It is normal for each server to leave its leader once in a step, so a livelock is suspected only above that. */
 const abandonedLeadersBeforeCheck = 1;
 
 /** An election is stalled if it makes no progress while each vote and its reply get through this many times. */
@@ -50,16 +47,12 @@ export class Simulation {
   readonly #processes: ElectionRunner;
   #ensembleNeedsUpdate = false;
   /**
-   * A scenario can crash a server in the middle of Zab synchronization. This flag becomes true when the server gets to
-   * that point. The current scenario step then ends, and the next step performs the crash.
+   * Set when a server gets to the point in synchronization at which the next step crashes it. The current step then
+   * ends.
    */
   #reachedCrashPoint = false;
-  /** How many times servers have abandoned their chosen leader in the current scenario step. */
   #abandonedLeaders = 0;
-  /**
-   * Servers that the simulation has paused to avoid an endless loop. Their acceptedEpoch is higher than the leader's
-   * epoch, so they would join and leave the leader forever.
-   */
+  /** See `#suspend`. */
   readonly #suspended = new Set<Node>();
   readonly #beforeEvents: (() => void) | undefined;
 
@@ -123,20 +116,14 @@ export class Simulation {
     this.#setCrashPoint(next, undefined);
   }
 
-  /**
-   * Returns a scenario step as the trace should record it. A step can ask for a crash in the middle of Zab
-   * synchronization. If the server never got that far, the trace records an ordinary crash.
-   */
+  /** If a server never reached the point at which it was to crash, the trace records an ordinary crash. */
   #effectiveStep(step: Step): Step {
     const { action } = step;
     if (action.kind !== "fail" || this.#reachedCrashPoint) return step;
     return { ...step, action: { kind: "fail", sids: action.sids } };
   }
 
-  /**
-   * Prepares the servers that the next scenario step will crash. Each will stop when it reaches the point `at` in Zab
-   * synchronization. Passing undefined for `at` cancels this.
-   */
+  /** The servers that the next step crashes will stop at the point `at`. Undefined cancels this. */
   #setCrashPoint(next: Action | undefined, at: CrashPoint | undefined): void {
     if (next?.kind !== "fail") return;
     for (const sid of next.sids) this.#node(sid).failsAt = at ?? null;
@@ -176,8 +163,7 @@ export class Simulation {
       const current = { vote, electionEpoch: node.startClock, round: 1 };
       node.fle = initialServer(node.self, current);
       node.decided = current;
-      // This server is already running, so its next write normally goes into its current transaction log file. If it
-      // has logged nothing since its last snapshot, the next write starts a new file.
+      // A running server writes into its current log file, unless it has logged nothing since its last snapshot.
       const { log, snapshot } = node.history;
       node.history = { ...node.history, beginsFile: lastZxidOf(log) <= snapshot };
       this.#network.open(node.index);
@@ -195,12 +181,7 @@ export class Simulation {
     return node;
   }
 
-  /**
-   * Performs the action of a scenario step, such as a crash or a write.
-   *
-   * The previous step may have been a write that reached only some servers. Its remaining packets are sent now. A crash
-   * or partition is applied first, so that it can drop those packets.
-   */
+  /** Releases the packets that a partial write has left. A crash or partition comes first, so that it can drop them. */
   #begin(action: Action): void {
     if (action.kind !== "write") {
       this.#act(action);
@@ -210,7 +191,7 @@ export class Simulation {
     this.#ensemble.release();
     this.#runDueEvents();
     this.#act(action);
-    // A leader must step down when a write uses the last zxid of its epoch. Request an update, which checks for that.
+    // A leader must step down when a write uses the last zxid of its epoch.
     this.#ensembleNeedsUpdate = true;
   }
 
@@ -252,14 +233,13 @@ export class Simulation {
     }
   }
 
-  /** Returns the servers among `sids` that are running. A server that the scenario started may have exited at once. */
+  /** A server that the scenario started may have exited at once. */
   #running(sids: readonly number[]): Node[] {
     return sids.map((sid) => this.#node(sid)).filter(({ fle }) => fle !== null);
   }
 
   #start(node: Node, reason: "start" | "restart"): void {
-    // If the server is still running, stop it before starting it again. This can happen after a `shut-down` step, which
-    // is meant for Kafka and does nothing in this ZooKeeper simulation.
+    // The server can still be running after Kafka's `shut-down` step, which does nothing here.
     if (node.fle) this.#crash(node);
     const { zxid, currentEpoch } = node.history;
     if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
@@ -280,8 +260,7 @@ export class Simulation {
   }
 
   #wipe(node: Node): void {
-    // If the server is still running, stop it before wiping its data. This can happen after a `shut-down` step, which
-    // is meant for Kafka and does nothing in this ZooKeeper simulation.
+    // The server can still be running after Kafka's `shut-down` step, which does nothing here.
     if (node.fle) this.#crash(node);
     node.history = emptyHistory(this.#cluster.commitLogCount);
     node.decided = null;
@@ -319,10 +298,7 @@ export class Simulation {
     this.#suspended.clear();
   }
 
-  /**
-   * Handles all events that are due now, including any new ones that they cause. Then writes changed vote counts to the
-   * trace.
-   */
+  /** Includes the events that they cause. Then writes changed vote counts to the trace. */
   #runDueEvents(): void {
     const onSend =
       this.#report &&
@@ -364,10 +340,7 @@ export class Simulation {
   }
 
   /**
-   * Runs the simulation until virtual time `begin + ms`.
-   *
-   * @param index the 0-based number of the current scenario step, for the error message
-   * @throws InputError as soon as it is clear that the wait would produce too many events
+   * Runs until `begin + ms`. Throws InputError as soon as it is clear that step `index` would produce too many events.
    */
   #advance(index: number, begin: number, ms: number): void {
     const until = begin + ms;
@@ -398,10 +371,7 @@ export class Simulation {
     return (stalledAfterResends * (this.#quietMs() / 2 + latencyMs)) / (1 - worstLoss) ** 2;
   }
 
-  /**
-   * Runs the simulation until the cluster is stable: the servers are idle, or only repeat votes that change nothing.
-   * Also stops if it detects a livelock.
-   */
+  /** Runs until the servers are idle, only repeat votes that change nothing, or are in a livelock. */
   #settle(stalledAfterMs: number): void {
     const begin = this.#clock.now;
     let livelockDetector: LivelockDetector | undefined;
@@ -414,8 +384,6 @@ export class Simulation {
         throw new InputError([{ fault: ["unsettled", this.#processes.inputs, this.#clock.now] }]);
       if (this.#abandonedLeaders === givenUp) continue;
       givenUp = this.#abandonedLeaders;
-      // It is normal for each server to leave its leader once in a scenario step. Suspect a livelock only above that
-      // count.
       if (givenUp <= abandonedLeadersBeforeCheck * this.#nodes.length) continue;
       livelockDetector ??= this.#createLivelockDetector();
       repeats = livelockDetector.check(this.#clock.now);

@@ -29,19 +29,15 @@ const syncOrderByRelease: Readonly<Record<Release, SyncOrder>> = {
   "3.9.3": { epochFirst: false, logsUncommittedEarly: false },
 };
 
-/** Callbacks through which leaders and learners use the ensemble's connections and report changes. */
 export interface ZabCallbacks {
-  /** Returns the leader's connection to this learner, or undefined if the leader has none. */
   linkTo(leader: Node, learner: number): Link | undefined;
-  /** Returns the learner's connection to its leader. */
   linkFrom(learner: Node): Link | undefined;
   /** Disconnects a learner that has newer data than the leader. */
   refuse(leader: Node, learner: number): void;
   /** Makes the server start a new election, once it has finished handling the current packet or write. */
   leave(node: Node, reason: StateReason): void;
-  /** Stops a server in the middle of a Zab phase, at the crash point that the scenario specifies. */
+  /** Stops a server at the crash point that the scenario specifies. */
   stops(node: Node): void;
-  /** Called when a server starts serving clients. The callback sets the peerEpoch of the server's vote to `epoch`. */
   serves(node: Node, epoch: number): void;
 }
 
@@ -54,10 +50,7 @@ export class ZabRunner {
   readonly #links: QuorumNetwork;
   readonly #report: TraceReporter | undefined;
   readonly #callbacks: ZabCallbacks;
-  /**
-   * For each leader, the commits that still have to be written to the trace. Writing is delayed so that the `commit`
-   * event also lists ACKs that arrive later in the same millisecond.
-   */
+  /** Delayed so that the `commit` event also lists ACKs that arrive later in the same ms. */
   readonly #pendingCommits = new Map<Node, { count: number; zxid: bigint; servers: readonly number[] }>();
 
   constructor(
@@ -77,7 +70,6 @@ export class ZabRunner {
     this.#callbacks = callbacks;
   }
 
-  /** Starts the discovery phase on a server that has decided on a leader. */
   begin(node: Node, leader: number): void {
     const { history } = node;
     const detail = { leader, zxid: history.zxid };
@@ -111,13 +103,11 @@ export class ZabRunner {
     node.learner = null;
   }
 
-  /** Sends FOLLOWERINFO from a learner that has just connected. */
   sendFollowerInfo(link: Link): void {
     const { learner } = link.learner;
     if (learner) this.#links.send(this.#clock.now, link, link.leader, registrationPacket(learner));
   }
 
-  /** Notifies the leader that a learner's connection has closed. */
   handleLearnerDisconnect(leader: Node, learner: number): void {
     if (leader.leader) this.#stepLeader(leader, leader.leader, { kind: "gone", from: learner });
   }
@@ -131,17 +121,11 @@ export class ZabRunner {
     } else if (to.leader) this.#stepLeader(to, to.leader, { kind: "packet", from: learner.sid, packet });
   }
 
-  /**
-   * Sends `count` client writes to a leader that is serving clients.
-   *
-   * @param reach the sids that receive the writes, if the scenario limits them to some servers. This method only copies
-   *   the list into the trace.
-   */
+  /** `reach` is only copied into the trace. */
   write(leader: Node, count: number, reach: readonly number[] | undefined): void {
     if (leader.leader) this.#stepLeader(leader, leader.leader, { kind: "write", count }, reach);
   }
 
-  /** Emits a `commit` event for each leader that has committed transactions since the last call. */
   reportCommits(): void {
     for (const [node, { count, zxid, servers: first }] of this.#pendingCommits) {
       const now = node.leader ? ackersOf(node.leader, zxid) : [];
@@ -199,11 +183,7 @@ export class ZabRunner {
     }
   }
 
-  /**
-   * Freezes a server in the middle of Zab synchronization, so that the next scenario step can crash it at this point.
-   *
-   * @param history the data that the server has written so far
-   */
+  /** Freezes a server with the data that it has written so far, so that the next step can crash it at this point. */
   #stop(node: Node, history: History): void {
     node.history = history;
     if (node.learner) node.learner = { ...node.learner, history, snapshot: null };

@@ -70,7 +70,6 @@ export interface SyncOrder {
 
 type Result = StepResult<LearnerState>;
 
-/** Creates the state of a learner that has just chosen `leader`. */
 export function startFollowing(
   leader: number,
   votes: boolean,
@@ -78,7 +77,7 @@ export function startFollowing(
   commitLogCount: number,
   order: SyncOrder,
 ): LearnerState {
-  // All fields are created here, because adding a field later, after an object spread, is very slow in V8.
+  // Adding a field later, after an object spread, is very slow in V8.
   return {
     leader,
     votes,
@@ -197,21 +196,13 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
   return { state, effects: [synchronized] };
 }
 
-/**
- * Describes the effect of loading the leader's snapshot on a learner:
- * - `discarded`: the transactions that the learner loses.
- * - `inTree`: the transactions that it then has in memory, but not in its log.
- */
+/** `discarded` is what the learner loses. `inTree` is what it then has in memory, but not in its log. */
 function snapshotChanges(before: History, { log, treeOnly }: Snapshot) {
   const had = mergeLogs(before.log, before.treeOnly);
   return { discarded: subtractLog(subtractLog(had, log), treeOnly), inTree: treeOnly };
 }
 
-/**
- * Compares a learner's data before and after it truncates its log (TRUNC):
- * - `discarded`: the transactions that are gone completely.
- * - `inTree`: the transactions that are gone from the log, but are still in memory.
- */
+/** `discarded` is gone completely. `inTree` is gone from the log, but still in memory. */
 function truncationChanges(before: History, after: History) {
   const inTree = after === before ? emptyLog : logAfter(after.treeOnly, after.zxid);
   return { discarded: subtractLog(subtractLog(before.log, after.log), inTree), inTree };
@@ -228,8 +219,7 @@ function handleNewLeader(state: LearnerState, epoch: number): Result {
   const { history: before, queued, queuedCommit, synced, order, votes } = state;
   const ready = logUpTo(queued, queuedCommit);
   const uncommitted = order.logsUncommittedEarly && votes ? logAfter(queued, lastZxidOf(ready)) : emptyLog;
-  // Compute what the learner has on disk at the moment when it writes the new epoch. Older ZooKeeper releases
-  // (`epochFirst`) write the epoch before they log the transactions of a DIFF, so leave those out.
+  // What is on disk when the learner writes the epoch. With `epochFirst`, that lacks the transactions of a DIFF.
   const base = historyAfterSync(state, state.mode === "DIFF" && order.epochFirst ? emptyLog : ready);
   const complete = logTransactions(historyAfterSync(state, ready), uncommitted);
   const history = { ...complete, currentEpoch: epoch };
@@ -254,10 +244,7 @@ function handleNewLeader(state: LearnerState, epoch: number): Result {
   return { state: { ...state, stage: "newleader", history, snapshot: null, queued: left, pendingAck }, effects };
 }
 
-/**
- * Returns a learner's transaction history after synchronization, once it has saved the leader's snapshot (if any) and
- * the transactions in `ready`.
- */
+/** The history once the learner has saved the leader's snapshot, if any, and the transactions in `ready`. */
 function historyAfterSync(
   { history: before, snapshot, mode, commitLogCount }: LearnerState,
   ready: TransactionLog,
@@ -267,11 +254,9 @@ function historyAfterSync(
   if (mode === "DIFF") return written;
   return {
     ...written,
-    // A TRUNC shortens the learner's log, but does not delete its old snapshot file. The old snapshot can therefore
-    // have a higher zxid than the one taken now. Record the higher of the two.
+    // A TRUNC does not delete the old snapshot file, which can have a higher zxid than the one taken now.
     snapshot: mode === "TRUNC" ? max(before.snapshot, written.zxid) : written.zxid,
-    // After a SNAP, committedLog (the in-memory list of recent commits) is empty, because transactions sent with a
-    // snapshot bypass it.
+    // Transactions sent with a snapshot bypass committedLog.
     ...(mode === "SNAP" && { committedLog: emptyLog }),
   };
 }
@@ -293,9 +278,7 @@ function handleUpToDate(before: LearnerState): Result {
   return { state: applyCommitted(caughtUp, queuedCommit), effects: [...acks, ...effects, { kind: "serves", epoch }] };
 }
 
-/**
- * Appends the leader's proposals to a learner's transaction log. A follower also sends an ACK; an observer does not.
- */
+/** A follower also sends an ACK. An observer does not. */
 function log(state: LearnerState, more: TransactionLog): Result {
   if (more.length === 0) return withoutEffects(state);
   const history = logTransactions(state.history, more);
@@ -309,7 +292,7 @@ function applyCommitted(state: LearnerState, zxid: bigint): LearnerState {
   return { ...state, history: commit(history, known, commitLogCount) };
 }
 
-/** Handles INFORM, which delivers committed transactions to an observer. */
+/** INFORM delivers committed transactions to an observer. */
 function inform(state: LearnerState, more: TransactionLog): Result {
   if (state.stage !== "broadcast") return withoutEffects({ ...queue(state, more), queuedCommit: lastZxidOf(more) });
   const { state: next, effects } = log(state, more);

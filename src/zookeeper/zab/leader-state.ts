@@ -9,11 +9,9 @@ export interface LearnerView {
    * The learner's progress in its handshake. It is "acked" after ACKEPOCH, and "ready" after it acknowledges NEWLEADER.
    */
   readonly stage: "connected" | "acked" | "syncing" | "ready";
-  /** The last zxid that the learner reported. */
   readonly zxid: bigint;
   /** The last zxid sent to the learner: a proposal for a follower, a committed transaction for an observer. */
   readonly sent: bigint;
-  /** The last proposal that the learner has acknowledged. */
   readonly acked: bigint;
 }
 
@@ -39,7 +37,6 @@ export interface LeaderState {
   /** The sids of the voters that have acknowledged the leader's new epoch (Leader.electingFollowers). */
   readonly electing: ReadonlySet<number>;
   readonly newLeaderAcks: ReadonlySet<number>;
-  /** The zxid of the last transaction that the leader has proposed. */
   readonly proposed: bigint;
   readonly committed: bigint;
 }
@@ -48,7 +45,6 @@ export type LeaderInput =
   | { readonly kind: "packet"; readonly from: number; readonly packet: Packet }
   /** A learner's connection was closed. */
   | { readonly kind: "gone"; readonly from: number }
-  /** Clients request `count` transactions. */
   | { readonly kind: "write"; readonly count: number };
 
 export type LeaderResult = StepResult<LeaderState>;

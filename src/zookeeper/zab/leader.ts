@@ -46,9 +46,7 @@ export function initialLeader(
   const learners = new Map<number, LearnerView>();
   for (const [follower, view] of followers) {
     const has = view.zxid < zxid ? view.zxid : zxid;
-    // A follower can start with a higher zxid than its leader. New proposals would overwrite that follower's extra
-    // transactions. The leader only sends proposals above `sent`, so setting it to `maxZxid` stops all proposals to
-    // that follower.
+    // New proposals would overwrite the extra transactions of a follower that starts ahead, so it gets none.
     const sent = view.zxid > zxid ? maxZxid : has;
     learners.set(follower, { votes: view.votes, stage: "ready", zxid: view.zxid, sent, acked: has });
   }
@@ -108,7 +106,7 @@ function receive(state: LeaderState, from: number, packet: Packet): Result {
   }
 }
 
-/** Chains two actions of the leader: applies `next` to the state in `first`, and combines the effects of both. */
+/** Applies `next` to the state in `first`, and combines the effects of both. */
 function then(first: Result, next: (state: LeaderState) => Result): Result {
   const { state, effects } = next(first.state);
   return { state, effects: [...first.effects, ...effects] };

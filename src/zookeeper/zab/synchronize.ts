@@ -11,7 +11,6 @@ import {
   type TransactionLog,
 } from "./transaction-log.ts";
 
-/** How a leader brings a learner up to date. */
 export interface SyncPlan {
   readonly mode: "DIFF" | "TRUNC" | "SNAP";
   readonly why: SyncReason;
@@ -19,7 +18,6 @@ export interface SyncPlan {
   readonly zxid: bigint;
   /** The committed transactions that the leader sends after its DIFF or TRUNC packet. */
   readonly proposals: TransactionLog;
-  /** The learner's last zxid after synchronization. */
   readonly last: bigint;
 }
 

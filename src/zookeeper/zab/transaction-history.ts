@@ -102,7 +102,6 @@ export interface Snapshot extends Pick<History, "log" | "treeOnly"> {
   readonly zxid: bigint;
 }
 
-/** Replaces all of a server's data with a snapshot from its leader. */
 export function restoreSnapshot(history: History, { log, treeOnly, zxid }: Snapshot): History {
   const memory = { zxid, processed: zxid, committedLog: emptyLog, beginsFile: true };
   return { ...history, log, treeOnly, files: [], ...memory };

@@ -21,7 +21,6 @@ export function appendToLog(log: TransactionLog, more: TransactionLog): Transact
   return [...kept.slice(0, -1), { first: last.first, last: first.last }, ...rest];
 }
 
-/** Returns the union of two transaction logs, in zxid order. */
 export function mergeLogs(log: TransactionLog, other: TransactionLog): TransactionLog {
   if (other.length === 0) return log;
   const runs = [...log, ...subtractLog(other, log)].sort((a, b) => (a.first < b.first ? -1 : 1));
@@ -75,7 +74,6 @@ export function containsZxid(log: TransactionLog, zxid: bigint): boolean {
   return log.some(({ first, last }) => first <= zxid && zxid <= last);
 }
 
-/** Returns the transactions that are in `log` but not in `other`. */
 export function subtractLog(log: TransactionLog, other: TransactionLog): TransactionLog {
   if (log === other) return emptyLog;
   const left: ZxidRun[] = [];

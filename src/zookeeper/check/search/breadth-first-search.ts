@@ -4,24 +4,17 @@ import { hashOf, StateStore, slotsPerState } from "./visited-states.ts";
 export interface SearchProgress {
   readonly states: number;
   readonly depth: number;
-  /** How many bytes the model checker uses to remember the states that it has visited. */
   readonly bytes: number;
 }
 
 export interface SearchOptions {
   readonly maxStates: number;
-  /**
-   * Makes the model checker stop as soon as it finds one of these conditions, such as "two leaders". This is a bit
-   * mask, with the same bits as the result of `Model.labelsOf`.
-   */
+  /** A mask of `Model.labelsOf`: the search stops as soon as it finds one of these conditions. */
   readonly stopAt?: number;
   readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
 }
 
-/**
- * Returns how many bytes the model checker needs to remember one visited state. Besides the state itself, this covers
- * the index of the previous state and the space in the hash table.
- */
+/** The state itself, the index of its parent, and its share of the hash table. */
 export function bytesPerState({ initial }: Model): number {
   return initial.byteLength + 4 + 4 * slotsPerState;
 }
@@ -43,7 +36,7 @@ export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProg
   const firstWithLabel = new Map<number, number>();
   let [labelsSeen, edges, depth] = [0, 0, 0];
 
-  // Adds a state to the breadth-first search, and returns whether the search should continue.
+  // Returns whether the search should continue.
   const visit = ({ ids, words, hash }: typeof state, parent: number): boolean => {
     const outcome = store.add(words, hash, parent);
     if (outcome !== "added") return outcome === "known";
@@ -71,8 +64,7 @@ export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProg
     return true;
   };
 
-  // Returns the actions that lead to a state. Actions are not stored, so each one is found again by trying all actions
-  // on the parent state.
+  // Actions are not stored, so each one is found again by trying all actions on the parent state.
   const pathTo = (index: number): number[] => {
     if (index === 0) return [];
     const path = pathTo(store.parentOf(index));

@@ -1,13 +1,7 @@
-/** The interface between the model checker and the system whose states it explores. It is not specific to elections. */
-
-/** A finite state machine whose states are short arrays of 16-bit ids. */
+/** A finite state machine whose states are short arrays of 16-bit ids. The search knows nothing else about it. */
 export interface Model {
-  /**
-   * The state from which the model checker starts exploring. Every other state has the same length. That length must be
-   * even, because the checker reads the array as 32-bit words.
-   */
+  /** Every state has this length. It must be even, because the search reads states as 32-bit words. */
   readonly initial: Uint16Array;
-  /** The number of actions that the model checker can try in a state. Actions are numbered from 0. */
   readonly actionCount: number;
   /**
    * Computes the state that follows `state` when `action` happens, and writes it to `next`. Returns false if the action
@@ -21,21 +15,12 @@ export interface Model {
 }
 
 export interface Exploration {
-  /**
-   * The number of distinct states that the model checker visited. Undefined for random walks, which do not remember
-   * states.
-   */
+  /** Undefined for random walks, which do not remember states. */
   readonly states?: number;
-  /** The number of state transitions that the model checker made. */
   readonly edges: number;
-  /** The depth of the search: the largest number of actions taken from the initial state. */
   readonly depth: number;
-  /** True if every reachable state was visited. */
   readonly complete: boolean;
-  /**
-   * For each condition that was found, such as "two leaders", the shortest known list of actions that causes it. The
-   * key is the condition's bit in the result of `Model.labelsOf`.
-   */
+  /** For each bit of `Model.labelsOf` that was found, the shortest known list of actions that causes it. */
   readonly paths: ReadonlyMap<number, readonly number[]>;
 }
 

@@ -1,12 +1,8 @@
 import { type Exploration, IdOverflowError, type Model, splitBits } from "./model-interface.ts";
 
 /**
- * Explores a state machine with `walks` random walks. Each walk starts at the initial state and takes random actions
- * until none is possible. The state machine must have no cycles, or a walk may never end.
- *
- * @param createModel creates the state machine. One instance can number only 65,536 distinct values, so a fresh one is
- *   created whenever it throws IdOverflowError.
- * @param random returns numbers in [0, 1)
+ * Each walk takes random actions until none is possible, so the model must have no cycles. A model can number only
+ * 65,536 values, so a fresh one is created whenever it throws IdOverflowError. `random` returns numbers in [0, 1).
  */
 export function walkRandomly(
   createModel: () => Model,
@@ -31,17 +27,13 @@ export function walkRandomly(
   return { edges, depth, complete: false, paths };
 }
 
-/**
- * Runs one random walk from the initial state of `model`, until no action is possible. Returns the number of actions
- * taken.
- */
+/** Returns the number of actions taken. */
 function walkOnce(model: Model, random: () => number, paths: Map<number, readonly number[]>): number {
   let [state, next] = [model.initial.slice(), model.initial.slice()];
   const actions = Array.from({ length: model.actionCount }, (_, action) => action);
   const path: number[] = [];
   let labelsSeen = 0;
-  // In each state, try the actions in random order and take the first one that is possible. The walk ends when all of
-  // them fail.
+  // Try the actions in random order, and take the first that is possible.
   for (let untried = actions.length; untried > 0; ) {
     const at = Math.floor(random() * untried--);
     const action = actions[at] as number;

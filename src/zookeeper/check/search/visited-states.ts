@@ -1,7 +1,4 @@
-/**
- * The model checker keeps its visited states in a hash table. At full capacity, that table has this many slots for each
- * state.
- */
+/** The size of the hash table at full capacity. */
 export const slotsPerState = 1.4;
 
 /** Returns a 30-bit hash of a state. */
@@ -14,26 +11,20 @@ export function hashOf(state: Uint32Array): number {
   return Math.imul(hash, 0x85ebca6b) >>> 2;
 }
 
-/**
- * Stores the states that the model checker has visited, each with its predecessor. The arrays are allocated at full
- * size, but use memory only where they have been written.
- */
+/** The visited states, each with its parent. The arrays have their full size, but use memory only where written. */
 export class StateStore {
   size = 0;
-  /** A dummy value that `prefetch` writes to, so that the JavaScript engine cannot optimize its memory reads away. */
+  /** `prefetch` writes here, so that the engine cannot optimize its reads away. */
   prefetched = 0;
   readonly #width: number;
   readonly #words: Uint32Array;
   readonly #parents: Uint32Array;
   /**
-   * A hash table of the states that the model checker has visited. It uses linear probing.
-   *
-   * A free slot is 0. A used slot holds the state's index plus one in its low bits. Its high bits hold part of the
-   * state's hash, so that most mismatches are rejected without comparing states.
+   * A hash table with linear probing. A free slot is 0. A used slot has the state's index plus one in its low bits, and
+   * part of the hash in its high bits, so that most mismatches are rejected without comparing states.
    */
   readonly #slots: Int32Array;
   readonly #indexMask: number;
-  /** The current size of the hash table, in slots. It grows as states are added. */
   #slotCount: number;
 
   /** @param width the number of 32-bit words in a state */
@@ -46,10 +37,7 @@ export class StateStore {
     this.#slotCount = Math.min(1 << 16, this.#slots.length);
   }
 
-  /**
-   * Speeds up a later hash table lookup of `hash`, by loading that part of the table into the CPU cache. Call it for
-   * several hashes in a row, so that the CPU can load them in parallel.
-   */
+  /** Loads a slot into the CPU cache. Call it for several hashes in a row, so that they load in parallel. */
   prefetch(hash: number): void {
     this.prefetched |= (this.#slots[hash % this.#slotCount] as number) & 1;
   }
@@ -85,9 +73,7 @@ export class StateStore {
     return (hash << 2) & ~this.#indexMask;
   }
 
-  /**
-   * Returns the index of the hash table slot that holds `state`, or else of the free slot where it should be inserted.
-   */
+  /** Returns the slot that holds `state`, or else the free slot where it belongs. */
   #findSlot(state: Uint32Array, hash: number): number {
     const tag = this.#tagOf(hash);
     for (let slot = hash % this.#slotCount; ; slot = slot + 1 === this.#slotCount ? 0 : slot + 1) {

@@ -8,11 +8,9 @@ import type { Ballot } from "./settings.ts";
 export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
 
 /**
- * Guesses which leader a server chose. Used if its log shows it leaving LOOKING, but the election algorithm cannot
- * explain that.
- *
- * @param reportedLeader the last reply that told the server about an existing leader, or null if there was none
- * @param leading the sid of another server that seems to be the leader, if any
+ * Guesses which leader a server chose, if it leaves LOOKING and the algorithm cannot explain that.
+ * @param reportedLeader the last reply that named an existing leader
+ * @param leading another server that seems to be the leader
  * @param hasVotes false if the log has no votes for this election
  */
 export function inferLoggedDecision(
@@ -42,7 +40,7 @@ export function inferLoggedDecision(
   };
 }
 
-/** Returns the received votes (recvset) plus the server's own vote, which counts even if the log omits it. */
+/** The server's own vote counts even if the log omits it. */
 function withOwnVote(sid: number, { self, recvset, logicalClock, round }: ServerState, vote: Vote): VoteSet {
   const [own, leader] = [self.verifier.indexOf(sid), self.verifier.indexOf(vote.leader ?? -1)];
   if (own === undefined || leader === undefined) return recvset;

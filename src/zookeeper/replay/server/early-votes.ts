@@ -11,8 +11,7 @@ const maxKept = 8;
 const maxLogLineGapMs = 1000;
 
 /**
- * Remembers the last few votes that a server logged while it was not LOOKING. If the server starts an election just
- * then, it can still count one of these votes.
+ * The last few votes that arrived while the server was not LOOKING. An election that starts just then can count one.
  */
 export class VotesBeforeElection {
   #kept: readonly { readonly heard: NotificationEntry; readonly ms: number }[] = [];
@@ -21,10 +20,7 @@ export class VotesBeforeElection {
     if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
   }
 
-  /**
-   * Finds the received vote that explains why the server now votes for `own`: an equal vote from the last second.
-   * Returns it and removes it from the remembered votes, or returns undefined.
-   */
+  /** Removes and returns the vote from the last second that explains why the server now votes for `own`. */
   take(own: Ballot, ms: number): NotificationEntry | undefined {
     const late = this.#kept.find(({ heard, ms: heardMs }) => {
       const { vote, electionEpoch } = ballotOf(heard);

@@ -7,16 +7,11 @@ import { type ReportedServer, TraceReporter } from "../../simulation/emit-trace-
 import type { Divergence } from "./mismatch.ts";
 import type { ReplayContext } from "./settings.ts";
 
-/**
- * Emits the trace events that are derived from one server's log. Each event refers to the log line that it comes from.
- */
+/** Emits the trace events of one server's log, each with the line that it comes from. */
 export class ServerReporter {
-  /** The log record that is being replayed. Each emitted event refers to it. Null before the first record. */
+  /** Null before the first record. */
   currentRecord: LogRecord | null = null;
-  /**
-   * True if another process already uses this sid by mistake. Only `receive` events are then emitted, because a trace
-   * can hold only one state and one vote per sid.
-   */
+  /** If another process already uses this sid, only `receive` events are emitted: a trace has one state per sid. */
   readonly isDuplicateSid: boolean;
   readonly #sid: number;
   readonly #context: ReplayContext;
@@ -29,7 +24,6 @@ export class ServerReporter {
     this.#reporter = new TraceReporter((event) => this.event(event));
   }
 
-  /** The server's state according to the trace so far. */
   get state(): ServerState {
     return this.#context.states.get(this.#sid) ?? "DOWN";
   }
@@ -40,7 +34,6 @@ export class ServerReporter {
     else if (event.type === "receive") this.#context.emit({ ...event, claimed: true }, this.currentRecord);
   }
 
-  /** Converts the output of one step of the election algorithm, such as a vote change, into trace events. */
   effects(
     t: number,
     node: ReportedServer,
@@ -55,15 +48,11 @@ export class ServerReporter {
     if (!this.isDuplicateSid) this.#reporter.tally(t, node);
   }
 
-  /** Forgets the server's last reported vote count. Called when the server starts a new election. */
   forget(node: ReportedServer): void {
     this.#reporter.forget(node);
   }
 
-  /**
-   * Records in the trace that the server received a notification outside an election. The caller says whether the
-   * server replied or ignored it (`outcome`).
-   */
+  /** For a notification that arrives outside an election. */
   receive(
     t: number,
     { from, electionEpoch, round, vote, state }: Notification,
@@ -92,7 +81,6 @@ export class ServerReporter {
     this.event({ type: "state", t, sid: this.#sid, electionEpoch, from, to, reason, ...(detail && { detail }) });
   }
 
-  /** Reports that the current log record disagrees with the election algorithm. */
   diverge(expected: Divergence["expected"], found: Divergence["found"], unknown: boolean): void {
     if (this.currentRecord)
       this.#context.diverge({ sid: this.#sid, record: this.currentRecord, expected, found, unknown });

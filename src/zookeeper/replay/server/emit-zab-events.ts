@@ -17,32 +17,24 @@ export class PhaseReporter {
     this.#emit = emit;
   }
 
-  /** True once the server serves clients. ZooKeeper calls this the broadcast phase. */
   get isServing(): boolean {
     return this.#reported.has("broadcast");
   }
 
-  /** Starts over when the server gets a new leader. Each phase, such as synchronization, can then be emitted again. */
+  /** With a new leader, each phase can be emitted again. */
   begin(): void {
     this.#reported.clear();
     this.#zxid = undefined;
     this.#inTree = undefined;
   }
 
-  /**
-   * Remembers the zxid in a follower's log line about synchronizing with its leader. Later trace events of this
-   * follower include that zxid.
-   */
   sync(zxid: bigint | null): void {
     this.#zxid = zxid ?? undefined;
   }
 
   /**
-   * Detects transactions that a follower removed from its transaction log (TRUNC) but still has in memory. After
-   * truncating, the follower reloads its last snapshot. That snapshot may still contain the removed transactions
-   * (ZKDatabase.truncateLog, ZOOKEEPER-1549).
-   *
-   * @param zxid the last zxid in the reloaded data
+   * After a TRUNC, the follower reloads its last snapshot, which may still contain the removed transactions
+   * (ZKDatabase.truncateLog, ZOOKEEPER-1549). `zxid` is the last one in the reloaded data.
    */
   loaded(zxid: bigint): void {
     if (this.#zxid === undefined || zxid <= this.#zxid) return;
@@ -52,8 +44,7 @@ export class PhaseReporter {
 
   enter(phase: Phase, mode: Mode, leader: number, epoch: number | undefined, t: number): void {
     if (this.#reported.has(phase)) return;
-    // A follower or observer logs the synchronization phase twice. Skip the first line, which lacks the sync mode
-    // (DIFF, TRUNC or SNAP).
+    // A learner logs the synchronization phase twice. The first line lacks the mode.
     if (phase === "synchronization" && mode === undefined && leader !== this.#sid) return;
     this.#reported.add(phase);
     const detail = {

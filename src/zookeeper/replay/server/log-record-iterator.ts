@@ -21,7 +21,7 @@ export class Lookahead {
     this.#at++;
   }
 
-  /** Looks ahead in the server's log and returns its initial vote in the election that is starting. */
+  /** The server's initial vote in the election that is starting. */
   initialVote(sid: number): Ballot | undefined {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -31,7 +31,6 @@ export class Lookahead {
     return undefined;
   }
 
-  /** Looks ahead in the server's log. Returns true if the server leaves LOOKING without first voting for `leader`. */
   decidesWithoutVotingFor(sid: number, leader: number | null): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -42,7 +41,6 @@ export class Lookahead {
     return false;
   }
 
-  /** Looks ahead in the server's log. Returns true if the server is still LOOKING in the same election. */
   isStillLooking(): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -53,7 +51,6 @@ export class Lookahead {
     return false;
   }
 
-  /** Looks ahead in the server's log. Returns true if the server's next state change is the start of an election. */
   startsElectionNext(): boolean {
     for (const { record } of this.#rest()) {
       const { entry } = record;
@@ -63,10 +60,7 @@ export class Lookahead {
     return false;
   }
 
-  /**
-   * Returns the notifications that follow the current line of the server's log. Stops at the end of the election, or
-   * after 100 notifications.
-   */
+  /** Stops at the end of the election, or after 100 notifications. */
   notificationsWhileLooking(): Notification[] {
     const found: Notification[] = [];
     for (const { record } of this.#rest()) {

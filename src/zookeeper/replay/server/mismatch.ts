@@ -14,8 +14,7 @@ export interface Divergence {
   readonly expected: Act;
   readonly found: Act;
   /**
-   * True if the mismatch does not prove an error. Either the log lacks the election's votes, or a reconfiguration has
-   * made the member list uncertain.
+   * True if this proves no error: the log lacks the election's votes, or a reconfiguration made the members uncertain.
    */
   readonly unknown: boolean;
 }

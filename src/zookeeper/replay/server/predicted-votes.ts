@@ -6,20 +6,12 @@ export class ExpectedVotes {
   #expected: { readonly ballot: Ballot; optional: boolean }[] = [];
   #last: Ballot | undefined;
 
-  /**
-   * Remembers that the election algorithm cast this vote, so the server's log should show it soon.
-   *
-   * @param optional true if the vote may be absent from the log. After a timeout, for example, a server may reconnect
-   *   instead of resending its vote.
-   */
+  /** An `optional` vote may be absent from the log. After a timeout, a server may reconnect instead of resending. */
   add(ballot: Ballot, optional: boolean): void {
     this.#expected.push({ ballot, optional });
   }
 
-  /**
-   * Stops requiring the server's log to show the votes that the election algorithm has cast so far. Called when a new
-   * election begins, because the server may never send its remaining votes from the old one.
-   */
+  /** When a new election begins, the server may never send its remaining votes from the old one. */
   makeAllOptional(): void {
     for (const each of this.#expected) each.optional = true;
   }
@@ -29,14 +21,7 @@ export class ExpectedVotes {
     this.#last = undefined;
   }
 
-  /**
-   * Checks whether a vote in the server's log is the one that the election algorithm would cast next.
-   *
-   * @returns one of:
-   * - undefined if the logged vote is correct
-   * - the vote that the server should have cast instead
-   * - null if the server should not have cast a vote at all
-   */
+  /** Returns undefined if the logged vote is correct. Otherwise returns the vote that was due, or null if none was. */
   matchLoggedVote(ballot: Ballot): Ballot | null | undefined {
     const at = this.#expected.findIndex((each) => same(each.ballot, ballot));
     const skipped = this.#expected.slice(0, Math.max(at, 0)).find(({ optional }) => !optional);
@@ -48,7 +33,6 @@ export class ExpectedVotes {
     if (this.#last && same(this.#last, ballot)) return undefined;
     this.#last = ballot;
     const due = this.#expected.findIndex(({ optional }) => !optional);
-    // The election algorithm would not have cast the logged vote. Return the vote that it would have cast, or null.
     return due < 0 ? null : (this.#expected.splice(0, due + 1).at(-1)?.ballot ?? null);
   }
 }

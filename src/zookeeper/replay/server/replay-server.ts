@@ -44,10 +44,7 @@ export class Replica {
   #clockKnown = false;
   /** True while the server is in an election (FastLeaderElection.lookForLeader). */
   #looking = false;
-  /**
-   * Set when the election algorithm says that the server should now join an existing leader. Cleared when the log shows
-   * the server leaving LOOKING.
-   */
+  /** Set when the algorithm joins an existing leader, until the log shows the server leaving LOOKING. */
   #pendingJoin: DecidedEffect | null = null;
   /** The reason for the next election, if the server has just stopped leading or following. */
   #leaveReason: { readonly reason: StateReason; readonly detail: string } | null = null;
@@ -55,29 +52,18 @@ export class Replica {
   #reportedLeader: Ballot | null = null;
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
   #queuedBeforeElection: TimedRecord[] = [];
-  /**
-   * ZooKeeper sometimes moves a received vote to the back of its receive queue. This holds such a vote, and the number
-   * of notifications to handle before it.
-   */
+  /** A vote that ZooKeeper moved to the back of its receive queue, and how many notifications come before it. */
   #requeued: { readonly record: LogRecord; notificationsAhead: number } | null = null;
   readonly #votesBeforeElection = new VotesBeforeElection();
-  /** The last notification that the server handled. */
   #lastNotification: TimedRecord | null = null;
-  /** When the server last began to wait for a notification, in ms since 1970. */
   #waitingSinceMs = 0;
-  /**
-   * True if the server's wait for a notification must have timed out, judging by the timestamps. The log line about
-   * that timeout is still to come.
-   */
+  /** True if the wait must have timed out, judging by the timestamps, but the line about it is still to come. */
   #isTimeoutOverdue = false;
   /** True if the server's log contains any vote of its current election, including its own. */
   #hasVotes = false;
   /** True if the log has only state changes, so the server's votes are unknown. */
   #hasOnlyStates = false;
-  /**
-   * True once the server has logged a reconfiguration. Its member list is then uncertain, so an unexpected vote does
-   * not prove an error.
-   */
+  /** After a reconfiguration, the member list is uncertain, so an unexpected vote does not prove an error. */
   #reconfigured = false;
   /** The ZooKeeper release that introduced the format of this server's notification log lines. */
   #release: LoggedNotification["release"] = "3.6.0";
@@ -88,12 +74,7 @@ export class Replica {
   /** True once the leader has synchronized this server. Needed only for releases that do not log Zab phases. */
   #isSynchronized = false;
 
-  /**
-   * Prepares to replay the log of one server process.
-   *
-   * @param silent true if another process already uses this sid. The trace then shows only the votes that this process
-   *   receives.
-   */
+  /** `silent` is true if another process already uses this sid. The trace then shows only the received votes. */
   constructor(sid: number, context: ReplayContext, silent: boolean) {
     this.sid = sid;
     this.#context = context;
@@ -143,8 +124,7 @@ export class Replica {
         if (this.#lacksPhaseLines) this.#enterPhase("broadcast", null, ms);
         break;
       case "left":
-        // Several log lines may report that the server stopped leading or following. Keep the first one that gives a
-        // reason.
+        // Several lines may report this. Keep the first that gives a reason.
         if (!this.#leaveReason || (this.#leaveReason.reason === "left" && this.#leaveReason.detail === "")) {
           const { cause = "" } = record;
           this.#leaveReason = {
@@ -163,19 +143,18 @@ export class Replica {
     if (this.#looking && !this.#hasOnlyStates) this.#reporter.tally(ms, this);
   }
 
-  /** Applies a membership change. A LOOKING server keeps the old membership until its next election. */
+  /** A LOOKING server keeps the old membership until its next election. */
   applyMembership(): void {
     if (this.#looking) return;
     this.self = { ...this.self, ...this.#context.electorateOf(this.sid) };
     if (this.fle) this.fle = { ...this.fle, self: this.self };
   }
 
-  /** True if the log has no lines for the Zab phases, as in releases before 3.6. */
+  /** Releases before 3.6 do not log the Zab phases. */
   get #lacksPhaseLines(): boolean {
     return this.#release !== "3.6.0" && !this.#logsPhases;
   }
 
-  /** Marks the server as DOWN. `record` is the log record that proves it. */
   markDown(ms: number, record: LogRecord, reason: StateReason): void {
     this.#ignoreQueued();
     this.#reporter.currentRecord = record;
@@ -221,7 +200,6 @@ export class Replica {
     this.#requeued = null;
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
-    // True if the server seems to be LOOKING because it has just started up.
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
     const { reason, detail } = this.#leaveReason ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
     this.#leaveReason = null;
@@ -248,8 +226,7 @@ export class Replica {
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
     if (entry.myState !== "LOOKING") {
       if (this.#looking && ahead.isStillLooking()) {
-        // This vote arrived just before the server's election began, but was logged afterwards. Treat it as not counted
-        // in that election.
+        // This vote arrived just before the election began, but was logged afterwards. It does not count.
         this.#votesBeforeElection.add(entry, timed);
         this.#answer(timed.ms, entry);
         return;
@@ -276,10 +253,7 @@ export class Replica {
     else this.#feed({ ...timed, record }, record.entry as LoggedNotification);
   }
 
-  /**
-   * Postpones a received vote if the log shows that the server handled later votes first. ZooKeeper does this by moving
-   * the vote to the back of its receive queue (recvqueue). Returns true if the vote was postponed.
-   */
+  /** Postpones a vote, and returns true, if the log shows that ZooKeeper moved it to the back of recvqueue. */
   #requeue({ record }: TimedRecord, entry: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle || !endsFinalizeWait(this.fle, entry.vote)) return false;
     const later = ahead.notificationsWhileLooking().map((each) => this.#notificationOf(each));
@@ -290,16 +264,13 @@ export class Replica {
     return true;
   }
 
-  /** Returns whether a better vote arrived too late, because the server had already chosen its leader. */
+  /** Whether a better vote arrived after the server had chosen its leader. */
   #arrivedAfterDecision({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.fle || state !== "LOOKING") return false;
     return endsFinalizeWait(this.fle, vote) && ahead.decidesWithoutVotingFor(this.sid, vote.leader);
   }
 
-  /**
-   * Makes the replay count votes as this server's ZooKeeper release does, because releases compare votes differently
-   * (Vote.equals). The format of the notification's log line reveals the release.
-   */
+  /** Releases compare votes differently (Vote.equals). The format of the notification's line reveals the release. */
   #selectReleaseRules({ release, state, unversioned }: LoggedNotification): void {
     if (state === "FOLLOWING" || state === "LEADING") this.#versioned.add(unversioned === undefined);
     const isMixed = this.#versioned.size > 1;
@@ -330,7 +301,6 @@ export class Replica {
     this.#perform(ms, before, others, notification);
   }
 
-  /** Emits a trace event for a vote that a server received while it was not LOOKING. */
   #answer(ms: number, entry: LoggedNotification): void {
     const replied = entry.state === "LOOKING";
     const [outcome, by] = replied ? (["replied", "looking"] as const) : (["ignored", "decided"] as const);
@@ -375,8 +345,7 @@ export class Replica {
     const notification = this.#notificationOf(late);
     const { state, effects } = stepElection(before, { kind: "receive", notification });
     this.fle = state;
-    // The trace already has a `receive` event for this vote. Leave out the `handled` effect, which would add a second
-    // one.
+    // The trace already has a `receive` event for this vote, and `handled` would add a second one.
     this.#perform(
       ms,
       before,
@@ -384,14 +353,10 @@ export class Replica {
     );
   }
 
-  /**
-   * Records in the trace that the server received a vote and ignored it. Used after the server has chosen its leader.
-   */
   #ignore({ ms }: TimedRecord, entry: LoggedNotification): void {
     this.#reporter.receive(ms, this.#notificationOf(entry), "ignored", "decided");
   }
 
-  /** Checks the server's logged vote against the vote that the state machine expects. */
   #checkVote({ record, ms }: TimedRecord, entry: LoggedNotification): void {
     const ballot = ballotOf(entry);
     if (!this.fle || this.fle.round === 0) return;
@@ -404,10 +369,7 @@ export class Replica {
     if (this.#looking && !this.#pendingJoin) this.#correctVote(ms, ballot);
   }
 
-  /**
-   * Overwrites the vote that the election algorithm computed with the vote in the server's log. This lets the replay
-   * continue after the two have disagreed.
-   */
+  /** Takes the vote from the log, so that the replay can continue after a mismatch. */
   #correctVote(t: number, { vote, electionEpoch }: Ballot): void {
     const before = this.fle;
     if (!before) return;
@@ -422,9 +384,7 @@ export class Replica {
     if (!this.fle || !this.#looking || this.#pendingJoin) return;
     const { ms } = timed;
     const quietMs = this.#lastNotification ? minElapsedMs(this.#lastNotification, timed) : Number.POSITIVE_INFINITY;
-    // A timeout can appear in the log late, after the votes that gave the server a quorum. Detect this from the
-    // timestamps. Otherwise it would be reported as a mismatch, because a server with a quorum should choose its leader
-    // when its wait ends.
+    // A timeout can be logged late, after the votes that gave the server a quorum. That is not a mismatch.
     const isLate = this.fle.finalizing && (this.#isTimeoutOverdue || quietMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
@@ -477,9 +437,7 @@ export class Replica {
       this.#context.handedOver(this.sid, ms, this.#reporter.currentRecord);
   }
 
-  /**
-   * Updates a follower's vote to name the new leader, after a reconfiguration changed the leader without an election.
-   */
+  /** After a reconfiguration has changed the leader without an election. */
   follow(leader: number): void {
     if (!this.decided || this.#looking || this.#reporter.state === "LEADING" || !this.fle) return;
     const vote = { ...this.decided.vote, leader };
@@ -487,15 +445,11 @@ export class Replica {
     this.fle = { ...this.fle, current: { ...this.fle.current, vote } };
   }
 
-  /** Emits the remaining events at the end of the log. */
   finish(): void {
     this.#ignoreQueued();
   }
 
-  /**
-   * Emits an "ignored" event for each notification that was queued for the server's next election. Called if that
-   * election never starts.
-   */
+  /** For the queued notifications of an election that never starts. */
   #ignoreQueued(): void {
     const [now, early] = [this.#reporter.currentRecord, this.#queuedBeforeElection];
     this.#queuedBeforeElection = [];
@@ -506,7 +460,7 @@ export class Replica {
     this.#reporter.currentRecord = now;
   }
 
-  /** Takes the server's state from its log, if the log begins when the server is already following or leading. */
+  /** For a log that begins when the server is already following or leading. */
   #adoptState(ms: number, state: PeerState): void {
     const from = this.#reporter.state;
     if (from !== state) this.#reporter.changeState(ms, 0, from, state, "heard");
@@ -559,10 +513,7 @@ export class Replica {
     this.#reporter.changeState(ms, fle.logicalClock, "LOOKING", state, reason);
   }
 
-  /**
-   * Records in the trace that a follower synchronizes with its leader. Used for releases before ZooKeeper 3.6, which do
-   * not log phase changes.
-   */
+  /** For releases before 3.6, which do not log the phases. */
   #synchronize(mode: PhaseEvent["detail"]["mode"], ms: number): void {
     this.#isSynchronized = true;
     this.#enterPhase("synchronization", mode ?? null, ms);
@@ -570,10 +521,7 @@ export class Replica {
     if (leader != null && this.#context.established.has(leader)) this.#enterPhase("broadcast", null, ms);
   }
 
-  /**
-   * Called when `leader` gains a quorum. If this server has synchronized with that leader, it is marked as serving
-   * clients. Needed only for releases before ZooKeeper 3.6, which do not log this change.
-   */
+  /** `leader` has gained a quorum, so its synchronized followers serve clients. Releases before 3.6 do not log this. */
   established(leader: number, ms: number, record: LogRecord): void {
     const follows = this.#isSynchronized && !this.#looking && this.fle?.current.vote.leader === leader;
     if (!follows || !this.#lacksPhaseLines) return;
@@ -581,10 +529,7 @@ export class Replica {
     this.#enterPhase("broadcast", null, ms);
   }
 
-  /**
-   * Records that the server entered a phase such as synchronization or broadcast. In the broadcast phase the server
-   * serves clients, so this also gives it the new leader's epoch.
-   */
+  /** In the broadcast phase, the server also takes on the new leader's epoch. */
   #enterPhase(phase: PhaseEvent["phase"], mode: PhaseEvent["detail"]["mode"] | null, ms: number): void {
     const leader = this.fle?.current.vote.leader;
     if (!this.fle || leader == null || this.#looking) return;
@@ -592,8 +537,7 @@ export class Replica {
     if (!this.#reporter.isDuplicateSid) this.#phases.enter(phase, mode ?? undefined, leader, epoch, ms);
     if (phase !== "broadcast" || epoch === undefined) return;
     this.currentEpoch = epoch;
-    // Raise the vote's peerEpoch to the new epoch, except in releases before 3.4.6, which lack
-    // QuorumPeer.updateElectionVote.
+    // Releases before 3.4.6 lack QuorumPeer.updateElectionVote.
     if (this.#release !== "3.4.0") this.fle = stepElection(this.fle, { kind: "established", epoch }).state;
   }
 }

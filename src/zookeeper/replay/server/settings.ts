@@ -5,13 +5,10 @@ import type { ServerConfig } from "../../election/server-state.ts";
 import { sameVote } from "../../election/vote.ts";
 import type { Divergence } from "./mismatch.ts";
 
-/** The state and callbacks shared by all servers while their logs are replayed through the election algorithm. */
+/** Shared by the replicas of all servers. */
 export interface ReplayContext {
   verifier: QuorumVerifier;
-  /**
-   * Returns how server `sid` counts a quorum, and whether it can vote. If the server is missing from the member list,
-   * its own configuration is assumed to list it as a voter.
-   */
+  /** A server that is missing from the member list is assumed to be a voter in its own configuration. */
   electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote">;
   readonly timing: ElectionTimeouts;
   /** The state of every server according to the trace so far. */
@@ -20,10 +17,7 @@ export interface ReplayContext {
   /** The epoch that each leader has established, by the leader's sid. */
   readonly established: Map<number, number>;
   decided(ballot: Ballot, t: number, record: LogRecord): void;
-  /**
-   * Returns the sid of the leader at time `ms` or shortly afterwards, ignoring server `sid`. Undefined if there is
-   * none.
-   */
+  /** The leader at time `ms` or shortly afterwards, ignoring server `sid`. */
   leaderBesides(sid: number, ms: number): number | undefined;
   /** Called when a server becomes the leader through a reconfiguration, without an election. */
   handedOver(sid: number, t: number, record: LogRecord): void;
@@ -38,7 +32,6 @@ export interface ElectionTimeouts {
   readonly finalizeWait: number;
 }
 
-/** A vote and the election that it belongs to. */
 export interface Ballot {
   readonly vote: Vote;
   readonly electionEpoch: number;
@@ -46,20 +39,16 @@ export interface Ballot {
 
 const maxKept = 64;
 
-/** A vote that a server cast. `t` is when it was first cast, in ms since 1970. */
+/** `t` is when the vote was first cast, in ms since 1970. */
 interface Cast extends Ballot {
   readonly round: number;
   readonly t: number;
 }
 
-/** Stores the most recent votes of each server, with the time and round in which each was cast. */
+/** The most recent votes of each server. */
 class Ballots {
-  /** Each server's recent votes, oldest first, by sid. */
   readonly bySid = new Map<number, Cast[]>();
-  /**
-   * If true, two votes of one election count as equal if they name the same leader. This helps to recognize a vote
-   * after the election, when its peerEpoch may have changed.
-   */
+  /** If true, votes for the same leader in one election are equal. The peerEpoch may change after the election. */
   readonly #isByLeader: boolean;
 
   constructor(isByLeader: boolean) {
@@ -72,8 +61,7 @@ class Ballots {
     if (casts.length >= maxKept) casts.splice(0, maxKept / 2);
     const at = this.#indexIn(casts, ballot);
     const known = at < 0 ? undefined : casts.splice(at, 1)[0];
-    // If the server resends a vote, keep the time of the first send. Other servers may have received the vote from then
-    // on.
+    // A resent vote keeps the time of the first send, from which on others may have received it.
     casts.push(known?.round === round ? known : { vote: ballot.vote, electionEpoch: ballot.electionEpoch, round, t });
   }
 
@@ -118,28 +106,19 @@ export class CastVoteRegistry {
     return this.#cast.get(sid, ballot) !== undefined;
   }
 
-  /** Checks whether the server has chosen the leader that `ballot` names, in the same electionEpoch. */
   hasDecided(sid: number, ballot: Ballot): boolean {
     return this.#decided.get(sid, ballot) !== undefined;
   }
 
-  /** Checks whether the server chose this leader in one of its recent elections. */
   hasDecidedOn(sid: number, leader: number | null): boolean {
     return this.#decided.bySid.get(sid)?.some(({ vote }) => vote.leader === leader) === true;
   }
 
-  /**
-   * Returns the voting round in which server `from` cast `ballot`, or the earliest possible round if the logs do not
-   * show it.
-   */
+  /** If the logs do not show the vote, returns the earliest possible round. */
   roundOf(from: number, ballot: Ballot): number {
     return this.#cast.get(from, ballot)?.round ?? this.#earliestPossibleRound(from, ballot);
   }
 
-  /**
-   * Returns the voting round in which server `from` chose its leader. If the logs do not show that choice, returns the
-   * first round in which the server could have cast this vote.
-   */
   roundOfDecision(from: number, ballot: Ballot): number {
     return this.#decided.get(from, ballot)?.round ?? this.#earliestPossibleRound(from, ballot);
   }

@@ -1,17 +1,13 @@
 /**
- * Works out the order in which a server really handled the votes that it received. This can differ from the order in
- * its log.
- *
  * After reaching a quorum, a server waits briefly for a better vote (finalizeWait). If one arrives, ZooKeeper moves it
- * to the back of the receive queue (`recvqueue.put` in lookForLeader). The log does not show how many votes were in
- * that queue. So this module tries each possible number, until the result matches the log.
+ * to the back of the receive queue (`recvqueue.put` in lookForLeader). So the order of handling can differ from the
+ * log's.
  */
 import { stepElection } from "../../election/fast-leader-election.ts";
 import type { ServerState } from "../../election/server-state.ts";
 import { compareVotes, sameVote, type Vote } from "../../election/vote.ts";
 import type { Notification } from "../../election/vote-notification.ts";
 
-/** Checks whether a received vote interrupts finalizeWait, because it beats the server's own vote. */
 export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vote: Vote): boolean {
   if (!finalizing || vote.leader === null) return false;
   const index = self.verifier.indexOf(vote.leader);
@@ -19,11 +15,9 @@ export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vo
 }
 
 /**
- * Estimates how many notifications a server handled before `requeued`, a vote that ZooKeeper moved to the back of the
- * receive queue. Simulates the election with the vote at each queue position, and returns the first position that
- * reproduces the server's logged votes. Returns 0 if none does.
- *
- * @param later the notifications logged after `requeued` in the same election, including the server's own votes
+ * The log does not show how many notifications were in the queue before `requeued`. This tries each position, and
+ * returns the first that reproduces the server's logged votes, or 0. `later` has the election's following
+ * notifications, including the server's own.
  */
 export function countNotificationsAhead(
   server: ServerState,
@@ -46,7 +40,6 @@ export function countNotificationsAhead(
   return 0;
 }
 
-/** Checks whether a server that handles the notifications `inputs` in this order casts exactly the `logged` votes. */
 function castsVotes(server: ServerState, inputs: readonly Notification[], logged: readonly Notification[]): boolean {
   let state = server;
   let cast = 0;

@@ -4,11 +4,8 @@ import type { StateReason } from "../../../trace/format/events.ts";
 type Left = Extract<Entry, { kind: "left" }>;
 
 /**
- * Reads from a log entry why a server stopped following or leading. The entries come from Follower.followLeader,
- * Observer.observeLeader, Leader.lead and Leader.shutdown.
- *
- * @param cause the exception logged with the entry
- * @param served true if the leader ever had a quorum, which the log entry does not say
+ * The entries come from Follower.followLeader, Observer.observeLeader, Leader.lead and Leader.shutdown. `served` is
+ * true if the leader ever had a quorum, which the entry does not say.
  */
 export function findLeaveReason({ role, reason }: Left, cause: string, served: boolean): StateReason {
   if (role === "LEADING") {
