@@ -33,7 +33,7 @@ import { maxInputs, maxKeptWaitLines } from "../src/simulation/protocol-runner/s
 import { maxDepth } from "../src/text/limit-json-nesting.ts";
 import { maxSearchBytes, maxVoters } from "../src/zookeeper/check/check-election.ts";
 import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/election-runner.ts";
-import { stalledAfterResends } from "../src/zookeeper/simulation/simulation-loop.ts";
+import { stalledAfterResends } from "../src/zookeeper/simulation/simulate.ts";
 import { maxRuns as maxTrials } from "../src/zookeeper/what-if/rerun.ts";
 import { maxEpoch, maxZxid } from "../src/zxid.ts";
 

@@ -1,8 +1,8 @@
 import type { Action, Cluster, Server } from "../scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../scenario/model/defaults.ts";
 import type { ResultEvent } from "../trace/format/events.ts";
-import { buildInitialHistories } from "../zookeeper/simulation/initial-transaction-logs.ts";
-import { Simulation } from "../zookeeper/simulation/simulation-loop.ts";
+import { buildInitialHistories } from "../zookeeper/simulation/initial-history.ts";
+import { Simulation } from "../zookeeper/simulation/simulate.ts";
 import type { History } from "../zookeeper/zab/transaction-history.ts";
 import { epochOf } from "../zxid.ts";
 import type { Disk } from "./data-files.ts";

@@ -8,7 +8,7 @@ import { traceHeader } from "../simulation/trace-header.ts";
 import { initialServerStates } from "../trace/cluster/servers.ts";
 import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
 import { OutageTracker } from "../trace/trackers/outages.ts";
-import { type Batch, batchOutcomeOf } from "./rounds/transactions-proposed-together.ts";
+import { type Batch, batchOutcomeOf } from "./rounds/batches.ts";
 import { HistoryTracker } from "./rounds/zxid-tracker.ts";
 import { simulate } from "./simulation/simulate.ts";
 

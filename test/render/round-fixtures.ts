@@ -7,7 +7,7 @@ import { blocksToText } from "../../src/render/terminal-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
 import { RoundLogBuilder } from "../../src/zookeeper/rounds/history.ts";
-import type { RoundLog } from "../../src/zookeeper/rounds/voting-round-types.ts";
+import type { RoundLog } from "../../src/zookeeper/rounds/round-log.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { type RoundSelection, renderMessageTables } from "../../src/zookeeper/views/message-tables/render.ts";
 import { zookeeperScenarios } from "../scenario/zookeeper-scenarios.ts";

@@ -21,7 +21,7 @@ import type { LogRecord, LogWarning } from "../../logs/records.ts";
 import { isBefore, type TimeArgument } from "../../logs/time/since-and-until.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { maskSecretsIn } from "../../text/mask-secrets.ts";
-import { ReplayCounters } from "../../zookeeper/replay/count-replayed-votes.ts";
+import { ReplayCounters } from "../../zookeeper/replay/counters.ts";
 import { readElections } from "../logs/elections.ts";
 import { openEnsembles } from "../logs/identify-logs.ts";
 

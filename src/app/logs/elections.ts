@@ -2,8 +2,7 @@
 
 import { InputError } from "../../errors/input-error.ts";
 import type { ElectionSummary } from "../../logs/election-summary.ts";
-import type { TimeArgument } from "../../logs/time/since-and-until.ts";
-import { isBefore } from "../../logs/time/since-and-until.ts";
+import { isBefore, type TimeArgument } from "../../logs/time/since-and-until.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 import type { Language } from "../../messages/languages.ts";
@@ -16,11 +15,15 @@ import {
   electionToTextRow,
 } from "../../render/election-list.ts";
 import type { TraceLine } from "../../trace/format/events.ts";
-import { ReplayCounters } from "../../zookeeper/replay/count-replayed-votes.ts";
+import type { Divergence } from "../../zookeeper/replay/context.ts";
+import { ReplayCounters } from "../../zookeeper/replay/counters.ts";
 import { ElectionFinder, type ElectionListener } from "../../zookeeper/replay/find-elections.ts";
-import { LiveElections } from "../../zookeeper/replay/latest-elections.ts";
-import { AllElections, type ElectionFilter, SelectedElections } from "../../zookeeper/replay/select-elections.ts";
-import type { Divergence } from "../../zookeeper/replay/server/mismatch.ts";
+import {
+  AllElections,
+  type ElectionFilter,
+  LiveElections,
+  SelectedElections,
+} from "../../zookeeper/replay/select-elections.ts";
 import { renderReplayJson, renderReplayText } from "../../zookeeper/views/replay-result.ts";
 import type { OpenLogs } from "./identify-logs.ts";
 

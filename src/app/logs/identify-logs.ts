@@ -20,8 +20,8 @@ import { addInferredStates } from "../../logs/timeline/missing-states.ts";
 import { dropDuplicateStarts } from "../../logs/timeline/second-process.ts";
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import type { ElectionTimeouts } from "../../zookeeper/replay/server/settings.ts";
-import type { EnsembleInfo } from "../../zookeeper/replay/states-at.ts";
+import type { ElectionTimeouts } from "../../zookeeper/replay/context.ts";
+import type { EnsembleInfo } from "../../zookeeper/replay/log-trace.ts";
 
 /** Facts about an ensemble that come from its configuration or from options, not from its logs. */
 export interface KnownEnsemble {

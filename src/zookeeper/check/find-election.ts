@@ -6,11 +6,11 @@ import { traceHeader } from "../../simulation/trace-header.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
 import type { ServerState } from "../election/server-state.ts";
-import type { Notification } from "../election/vote-notification.ts";
+import type { Notification } from "../election/vote.ts";
 import { simulate } from "../simulation/simulate.ts";
 import { loadDatabase } from "../zab/transaction-history.ts";
-import type { ServerData } from "./deduplicate-server-states.ts";
-import { type ElectionPosition, runWithManualElection } from "./simulate-order.ts";
+import { type ElectionPosition, runWithManualElection } from "./manual-election.ts";
+import type { ServerData } from "./server-table.ts";
 
 export interface ElectionStart {
   readonly position: ElectionPosition;

@@ -1,3 +1,4 @@
+import { createMessageLookup } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../../render/document.ts";
 import type { ElectionTableRow } from "../../render/election-table/table.ts";
@@ -7,10 +8,12 @@ import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
 import { TraceView } from "../../trace/trace-view.ts";
 import { renderElectionTable } from "../views/election-table/render.ts";
-import type { CheckResult } from "./check-election.ts";
-import type { Counterexample } from "./counterexample.ts";
+import type { CheckResult, Counterexample } from "./check-election.ts";
+import * as en from "./messages.en.ts";
+import * as zhCN from "./messages.zh-CN.ts";
 import type { PropertyName } from "./result-types.ts";
-import { checkMessagesOf } from "./translations.ts";
+
+export const checkMessagesOf = createMessageLookup({ en, "zh-CN": zhCN });
 
 export interface ScenarioTraits {
   readonly hasSeveralSteps: boolean;

@@ -1,5 +1,4 @@
-import type { Rule } from "./vote.ts";
-import type { Notification } from "./vote-notification.ts";
+import type { Notification, Rule } from "./vote.ts";
 import type { VoteEquality, VoteSet } from "./vote-set.ts";
 
 /** An input to one server's election state machine. */

@@ -7,8 +7,8 @@ import {
   type ServerState,
 } from "./server-state.ts";
 import { reportRules } from "./version-differences.ts";
+import type { Notification } from "./vote.ts";
 import { type Comparison, compareVotes, noVote, type Rule, unknownZxid, type Vote } from "./vote.ts";
-import type { Notification } from "./vote-notification.ts";
 import { type VoteEquality, VoteSet } from "./vote-set.ts";
 
 type Result = StepResult<ServerState>;

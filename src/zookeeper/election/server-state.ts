@@ -1,7 +1,7 @@
 import type { QuorumVerifier } from "./quorum.ts";
 import type { ReportRules } from "./version-differences.ts";
+import type { Notification, PeerState } from "./vote.ts";
 import { noVote, type Vote } from "./vote.ts";
-import type { Notification, PeerState } from "./vote-notification.ts";
 import { VoteSet } from "./vote-set.ts";
 
 /** The settings of one server. The election algorithm reads them but never changes them. */

@@ -1,6 +1,6 @@
 import { type QuorumVerifier, type Support, sumSupport } from "./quorum.ts";
+import type { Notification } from "./vote.ts";
 import { sameVote, type Vote } from "./vote.ts";
-import type { Notification } from "./vote-notification.ts";
 
 /**
  * Which fields must be equal for two votes to match (Vote.equals):

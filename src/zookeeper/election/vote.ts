@@ -57,3 +57,20 @@ export function compareVotes(candidate: Vote, current: Vote, candidateWeight: nu
 export function sameVote(a: Vote, b: Vote): boolean {
   return a === b || (a.leader === b.leader && a.peerEpoch === b.peerEpoch && a.zxid === b.zxid);
 }
+
+/** States of a running server (QuorumPeer.ServerState). */
+export type PeerState = "LOOKING" | "FOLLOWING" | "LEADING" | "OBSERVING";
+
+/** An election message: a vote together with the sender's state. */
+export interface Notification {
+  readonly from: number;
+  readonly vote: Vote;
+  /** The election that the vote belongs to. ZooKeeper's logs print it as n.round. */
+  readonly electionEpoch: number;
+  readonly state: PeerState;
+  /**
+   * The voting round, for display only; ZooKeeper does not send it. It is 1 for an initial vote, and n + 1 for a vote
+   * caused by a vote of round n.
+   */
+  readonly round: number;
+}

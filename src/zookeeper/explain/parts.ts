@@ -9,7 +9,7 @@ import type {
   VoteEvent,
 } from "../../trace/format/events.ts";
 import { groupBy, minOf, sidsOf, sortUnique } from "../../trace/lists.ts";
-import type { Proposal, ReceivedVote, Row, Section } from "../rounds/voting-round-types.ts";
+import type { Proposal, ReceivedVote, Row, Section } from "../rounds/round-log.ts";
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { countBeforeLine, type EventIndex, lastBeforeLine } from "./event-index.ts";
 import type { Fact, JoinedFact, Part, ShortFact } from "./explanation.ts";

@@ -9,8 +9,8 @@ import type {
 } from "../../trace/format/events.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import { counterOf } from "../../zxid.ts";
+import type { Batch } from "../rounds/batches.ts";
 import { buildInitialDisks, findPossibleConfirmation, findServersWithRange } from "../rounds/initial-zxids.ts";
-import type { Batch } from "../rounds/transactions-proposed-together.ts";
 import type { ZxidSet } from "../rounds/zxid-set.ts";
 import { HistoryTracker } from "../rounds/zxid-tracker.ts";
 import type { EventAtLine } from "../timeline/election-tracker.ts";

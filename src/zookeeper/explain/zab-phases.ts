@@ -1,7 +1,7 @@
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { EpochEvent, Header, PhaseEvent } from "../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
-import type { Section } from "../rounds/voting-round-types.ts";
+import type { Section } from "../rounds/round-log.ts";
 import { rangeOf } from "../rounds/zxid-set.ts";
 import type { EventIndex } from "./event-index.ts";
 import type { AcknowledgedFact, DiscoveredFact, LoggedFact, SynchronizedFact } from "./facts.ts";

@@ -1,16 +1,15 @@
-import type { ElectionSummary } from "../../logs/election-summary.ts";
+import type { ElectionSummary, LogPoint } from "../../logs/election-summary.ts";
 import type { Ensemble } from "../../logs/membership/ensemble.ts";
 import type { Member } from "../../logs/membership/members.ts";
 import type { LogRecord } from "../../logs/records.ts";
 import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
-import type { TraceEvent, TraceServer } from "../../trace/format/events.ts";
-import { OutageTracker } from "../../trace/trackers/outages.ts";
-import { ElectionSummarizer } from "./election-summary.ts";
+import type { DecideEvent, StateEvent, TraceEvent, TraceServer } from "../../trace/format/events.ts";
+import { sortUnique } from "../../trace/lists.ts";
+import { type Outage, OutageTracker } from "../../trace/trackers/outages.ts";
+import type { Divergence, ElectionTimeouts } from "./context.ts";
+import type { Snapshot } from "./log-trace.ts";
 import { Replay } from "./replay.ts";
-import type { Divergence } from "./server/mismatch.ts";
-import type { ElectionTimeouts } from "./server/settings.ts";
 import { type AnnotatedRecord, Segmenter, type SegmentSink } from "./split-log.ts";
-import type { Snapshot } from "./states-at.ts";
 
 /** Receives the events found in real logs, one election at a time. */
 export interface ElectionListener {
@@ -96,4 +95,113 @@ export class ElectionFinder implements SegmentSink {
 /** Good only for counting quorums. */
 function emptyServer({ inferred: _, ...member }: Member): TraceServer {
   return { ...member, zxid: 0n, epoch: 0, electionEpoch: 0 };
+}
+
+class ElectionSummarizer {
+  readonly #looking = new Map<number, StateEvent>();
+  readonly #stillLooking = new Set<number>();
+  /** The servers whose own logs show that they won this election and are still leading. */
+  readonly #leading = new Set<number>();
+  readonly #newFollowers = new Set<number>();
+  #start: LogPoint | undefined;
+  #end: LogPoint | undefined;
+  #established: LogPoint | null = null;
+  #electionEpoch = 0;
+  readonly #previousLeader: number | undefined;
+  #elected: DecideEvent | undefined;
+  #decided: LogPoint | null = null;
+  readonly #joined: DecideEvent[] = [];
+  #handedOver: { readonly leader: number; readonly point: LogPoint } | undefined;
+
+  /** `before` is the sid of the previous leader. */
+  constructor(before?: number) {
+    this.#previousLeader = before;
+  }
+
+  /** `event.t` is in ms since 1970. */
+  add(event: TraceEvent, { at, file, line }: LogRecord): void {
+    const { type } = event;
+    if (type === "vote") this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
+    if (type !== "state" && type !== "decide" && type !== "phase") return;
+    const point = { ms: event.t, at, file, line };
+    if (type === "state") this.#handleStateChange(event, point);
+    else if (type === "decide") this.#decide(event, point);
+    else if (event.phase === "broadcast" && event.detail.leader === event.sid) this.#established ??= point;
+  }
+
+  #handleStateChange(event: StateEvent, point: LogPoint): void {
+    const { sid, to, reason } = event;
+    if (to === "LOOKING") {
+      this.#start ??= point;
+      if (!this.#looking.has(sid)) this.#looking.set(sid, event);
+      this.#stillLooking.add(sid);
+    } else if (this.#stillLooking.delete(sid)) this.#end = point;
+    if (reason === "reconfigured" && to === "LEADING") this.#handedOver = { leader: sid, point };
+    if (to !== "LEADING") this.#leading.delete(sid);
+    else if (reason === "elected" && !event.inferred) this.#leading.add(sid);
+    if (reason === "elected" && to !== "LEADING") this.#newFollowers.add(sid);
+  }
+
+  /**
+   * Undefined if there was neither an election nor a change of leader. `outage` is the one that this election ended.
+   */
+  finish(number: number, outage: Outage | undefined): ElectionSummary | undefined {
+    if (!this.#start) return this.#handOver(number);
+    return {
+      number,
+      start: this.#start,
+      decided: this.#decided,
+      end: this.#stillLooking.size === 0 ? (this.#end ?? null) : null,
+      looking: [...this.#looking.values()].map(({ sid, reason, detail }) => {
+        return detail === undefined ? { sid, reason } : { sid, reason, detail };
+      }),
+      electionEpoch: this.#electionEpoch,
+      outcome: this.#outcome(),
+      established: this.#established,
+      ...(outage && { withoutServiceMs: outage.ms }),
+    };
+  }
+
+  #handOver(number: number): ElectionSummary | undefined {
+    if (!this.#handedOver) return undefined;
+    const { leader, point } = this.#handedOver;
+    return {
+      ...{ number, start: point, decided: point, end: point, looking: [], electionEpoch: this.#electionEpoch },
+      ...{ outcome: { kind: "handed-over", leader }, established: this.#established },
+    };
+  }
+
+  /** The result and its time come from the winner's own log, if that is available. */
+  #decide(event: DecideEvent, point: LogPoint): void {
+    this.#electionEpoch = Math.max(this.#electionEpoch, event.electionEpoch);
+    if (event.via === "joined") this.#joined.push(event);
+    else if (event.sid === event.leader || this.#elected?.sid !== this.#elected?.leader || !this.#elected) {
+      this.#elected = event;
+      this.#decided = point;
+    }
+  }
+
+  #outcome(): ElectionSummary["outcome"] {
+    const elected = this.#elected;
+    if (elected && elected.sid !== elected.leader && elected.leader === this.#previousLeader) {
+      // A slow server can count a quorum for a leader that was elected earlier. That is a join, not a new election.
+      const sids = [elected, ...this.#joined].map(({ sid }) => sid);
+      return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
+    }
+    if (elected) {
+      const rivals = sortUnique([...this.#leading].filter((sid) => sid !== elected.leader));
+      const hasNoRivals = rivals.length === 0 || !this.#leading.has(elected.leader);
+      return {
+        kind: "elected",
+        leader: elected.leader,
+        supporters: elected.supporters,
+        ...(!hasNoRivals && { rivals }),
+      };
+    }
+    const last = this.#joined.at(-1);
+    if (!last && this.#newFollowers.size > 0) return { kind: "unknown", sids: sortUnique([...this.#newFollowers]) };
+    if (!last) return { kind: "none" };
+    const sids = this.#joined.filter(({ leader }) => leader === last.leader).map(({ sid }) => sid);
+    return { kind: "joined", leader: last.leader, sids: sortUnique(sids) };
+  }
 }

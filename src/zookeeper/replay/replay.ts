@@ -7,12 +7,12 @@ import { applyMembership } from "../../trace/cluster/servers.ts";
 import type { ServerResult, ServerState, TraceEvent } from "../../trace/format/events.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
 import type { ServerConfig } from "../election/server-state.ts";
-import { ballotOf, Lookahead } from "./server/log-record-iterator.ts";
-import type { Divergence } from "./server/mismatch.ts";
-import { Replica } from "./server/replay-server.ts";
-import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./server/settings.ts";
+import type { Divergence } from "./context.ts";
+import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./context.ts";
+import type { Snapshot } from "./log-trace.ts";
+import { ballotOf, Lookahead } from "./lookahead.ts";
+import { Replica } from "./replica.ts";
 import type { AnnotatedRecord } from "./split-log.ts";
-import type { Snapshot } from "./states-at.ts";
 import { InferredServers } from "./unlogged-servers.ts";
 
 /** If clocks differ, a vote can seem to arrive before it was sent. Lines are reordered by at most this much. */

@@ -9,10 +9,9 @@ import type {
   TraceCluster,
   TraceEvent,
 } from "../../trace/format/events.ts";
-import { type OnDiscard, ServerProgress } from "./election-progress.ts";
-import { groupIntoRounds } from "./group-votes.ts";
-import type { Batch } from "./transactions-proposed-together.ts";
-import { type RoundLog, type Section, simultaneousCrashMs } from "./voting-round-types.ts";
+import type { Batch } from "./batches.ts";
+import { type RoundLog, type Section, simultaneousCrashMs } from "./round-log.ts";
+import { groupIntoRounds, type OnDiscard, ServerProgress } from "./rows.ts";
 import { HistoryTracker } from "./zxid-tracker.ts";
 
 interface NumberedSection {

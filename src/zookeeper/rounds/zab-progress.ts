@@ -1,5 +1,5 @@
 import type { EpochEvent, PhaseEvent, RefuseEvent } from "../../trace/format/events.ts";
-import type { Section } from "./voting-round-types.ts";
+import type { Section } from "./round-log.ts";
 
 /** One server's progress through the Zab phases under one leader. The phases that it did not reach are undefined. */
 export interface AttemptMember {

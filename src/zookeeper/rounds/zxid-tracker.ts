@@ -13,9 +13,9 @@ import type {
 import { sortUnique } from "../../trace/lists.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import { epochOf, firstOfEpoch } from "../../zxid.ts";
+import type { Batch } from "./batches.ts";
+import { Batches, type BatchFilter } from "./batches.ts";
 import { buildInitialDisks, findInitialCommitPoint, findInitialUncommitted } from "./initial-zxids.ts";
-import { Batches, type BatchFilter } from "./track-transaction-outcomes.ts";
-import type { Batch } from "./transactions-proposed-together.ts";
 import { rangeOf, toValidRanges, ZxidSet } from "./zxid-set.ts";
 
 export interface LogPosition {

@@ -3,7 +3,7 @@ import { Timeline } from "../../simulation/event-queue.ts";
 import type { Links } from "../../simulation/network-links.ts";
 import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { Channels } from "../../simulation/tcp-channel.ts";
-import type { Notification } from "../election/vote-notification.ts";
+import type { Notification } from "../election/vote.ts";
 
 /** A notification that is on its way to one or more servers. `from` and `to` are server indexes, not sids. */
 export interface Delivery {

@@ -4,16 +4,16 @@ import type { StateReason } from "../../trace/format/events.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
 import {
   type ConnectionSide,
+  ConnectionTimeouts,
   type ConnectionToLeader,
   isEstablished,
   newRoleConnections,
   type RoleConnections,
 } from "./connection-state.ts";
-import { ConnectionTimeouts } from "./connection-timeouts.ts";
 import type { Clock } from "./election-runner.ts";
-import type { TraceReporter } from "./emit-trace-events.ts";
-import { type Link, QuorumNetwork } from "./leader-follower-network.ts";
+import { type Link, QuorumNetwork } from "./quorum-network.ts";
 import type { Node } from "./simulated-server.ts";
+import type { TraceReporter } from "./trace-reporter.ts";
 import { ZabRunner } from "./zab-runner.ts";
 
 export interface LeaderConnectionEvents {

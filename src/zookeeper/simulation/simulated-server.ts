@@ -1,10 +1,10 @@
 import type { Server, Timing } from "../../scenario/model/cluster.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
 import { newServer, type ServerConfig, type ServerState } from "../election/server-state.ts";
+import type { Notification } from "../election/vote.ts";
 import { noVote, type Vote } from "../election/vote.ts";
-import type { Notification } from "../election/vote-notification.ts";
-import type { LearnerState } from "../zab/follower-and-observer.ts";
-import type { LeaderState } from "../zab/leader-state.ts";
+import type { LeaderState } from "../zab/leader.ts";
+import type { LearnerState } from "../zab/learner.ts";
 import type { SyncMilestone } from "../zab/packets.ts";
 import type { History } from "../zab/transaction-history.ts";
 

@@ -1,9 +1,16 @@
 import type { Cluster, Release } from "../../scenario/model/cluster.ts";
 import { defaultRelease } from "../../scenario/model/defaults.ts";
-import type { StateReason } from "../../trace/format/events.ts";
+import type { StateReason, TraceEvent, ZxidRange } from "../../trace/format/events.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
-import { ackersOf } from "../zab/broadcast.ts";
+import {
+  ackersOf,
+  initialLeader,
+  type LeaderInput,
+  type LeaderState,
+  startLeading,
+  stepLeader,
+} from "../zab/leader.ts";
 import {
   historyAfterShutdown,
   initialLearner,
@@ -11,16 +18,14 @@ import {
   type SyncOrder,
   startFollowing,
   stepLearner,
-} from "../zab/follower-and-observer.ts";
-import { initialLeader, startLeading, stepLeader } from "../zab/leader.ts";
-import type { LeaderInput, LeaderState } from "../zab/leader-state.ts";
+} from "../zab/learner.ts";
 import type { Packet, ZabEffect } from "../zab/packets.ts";
 import { fastForward, type History, loadDatabase } from "../zab/transaction-history.ts";
+import type { TransactionLog } from "../zab/transaction-log.ts";
 import type { Clock } from "./election-runner.ts";
-import type { TraceReporter } from "./emit-trace-events.ts";
-import type { Link, QuorumNetwork } from "./leader-follower-network.ts";
-import { toZabEvent } from "./replication-trace-events.ts";
+import type { Link, QuorumNetwork } from "./quorum-network.ts";
 import type { Node } from "./simulated-server.ts";
+import type { TraceReporter } from "./trace-reporter.ts";
 
 /** How a learner handles NEWLEADER in each release. */
 const syncOrderByRelease: Readonly<Record<Release, SyncOrder>> = {
@@ -192,4 +197,56 @@ export class ZabRunner {
     node.zxidAfterCrash = loadDatabase(history, this.#commitLogCount).zxid;
     this.#callbacks.stops(node);
   }
+}
+
+/**
+ * Undefined for effects that the trace does not record. A leader passes its own sid as `leader`. `reach` is set if the
+ * scenario limits a write to some servers.
+ */
+function toZabEvent(
+  t: number,
+  { sid, history }: Node,
+  leader: number,
+  effect: ZabEffect,
+  reach: readonly number[] | undefined,
+): TraceEvent | undefined {
+  switch (effect.kind) {
+    case "refuse": {
+      const { from, currentEpoch, zxid } = effect;
+      return { type: "refuse", t, sid, from, currentEpoch, zxid };
+    }
+    case "epoch": {
+      const { file, epoch, was, heard } = effect;
+      return { type: "epoch", t, sid, leader, file, epoch, was, ...(heard && { heard }) };
+    }
+    case "synchronizes":
+      return { type: "phase", t, sid, phase: "synchronization", detail: { leader, epoch: effect.epoch } };
+    case "synchronized": {
+      const { kind, discarded, inTree, received, ...syncFields } = effect;
+      const changes = {
+        ...ranges("discarded", discarded),
+        ...ranges("inTree", inTree),
+        ...ranges("received", received),
+      };
+      const detail = { leader, ...syncFields, ...changes };
+      return { type: "phase", t, sid, phase: "synchronization", detail };
+    }
+    case "serves": {
+      const detail = { leader, epoch: effect.epoch, zxid: history.zxid };
+      return { type: "phase", t, sid, phase: "broadcast", detail };
+    }
+    case "proposed": {
+      const { count, zxid } = effect;
+      return { type: "propose", t, sid, count, zxid, ...(reach && { reach }) };
+    }
+    case "logged":
+      return { type: "logged", t, sid, leader, count: effect.count, zxid: effect.zxid };
+    default:
+      return undefined;
+  }
+}
+
+function ranges<Key extends string>(key: Key, log: TransactionLog): { [key in Key]?: ZxidRange[] } {
+  if (log.length === 0) return {};
+  return { [key]: log.map(({ first, last }): ZxidRange => [first, last]) } as { [key in Key]: ZxidRange[] };
 }

@@ -3,7 +3,7 @@ import type { StateTransitions } from "../../messages/vote-tables.en.ts";
 import { groupByState } from "../../render/servers-by-state.ts";
 import type { Header, ServerState, TraceCluster } from "../../trace/format/events.ts";
 import { groupBy, maxOf, minOf, sidsOf, sortUnique } from "../../trace/lists.ts";
-import type { Section } from "../rounds/voting-round-types.ts";
+import type { Section } from "../rounds/round-log.ts";
 
 /** Leaders come first. If there are several, followers are also grouped by leader. */
 export function describeDecidedRoles(

@@ -2,7 +2,7 @@ import type { TableMessages } from "../../messages/translations.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { counterOf, epochOf, pairZxid } from "../../zxid.ts";
-import type { Section } from "../rounds/voting-round-types.ts";
+import type { Section } from "../rounds/round-log.ts";
 import { rangeOf, toValidRanges } from "../rounds/zxid-set.ts";
 import type { VoteText } from "./votes.en.ts";
 

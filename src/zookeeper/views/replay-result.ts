@@ -4,7 +4,7 @@ import type { TableMessages } from "../../messages/translations.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { encodeDocument } from "../../trace/format/encode-as-ndjson.ts";
 import { hexZxid } from "../../zxid.ts";
-import type { Act, Divergence } from "../replay/server/mismatch.ts";
+import type { Act, Divergence } from "../replay/context.ts";
 
 /**
  * The result of checking logs against the election algorithm: how much was checked, and where the logs differ from it.

@@ -1,12 +1,66 @@
 import { counterOf, makeZxid, maxZxid } from "../../zxid.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
-import { handleProposalAck, lastQuorumAckedZxid, propose } from "./broadcast.ts";
-import type { LeaderInput, LeaderState, LearnerView, LeaderResult as Result } from "./leader-state.ts";
-import { learnerViewOf, withLearnerView } from "./leader-state.ts";
-import type { Packet, ZabEffect } from "./packets.ts";
+import type { Packet, StepResult, ZabEffect } from "./packets.ts";
 import { planSync } from "./synchronize.ts";
-import type { History } from "./transaction-history.ts";
-import { emptyLog, logAfter, logUpTo } from "./transaction-log.ts";
+import { commit, type History, logTransactions } from "./transaction-history.ts";
+import { emptyLog, logAfter, logUpTo, transactionCountOf } from "./transaction-log.ts";
+
+/** What the leader knows about one connected learner (LearnerHandler). */
+interface LearnerView {
+  readonly votes: boolean;
+  /**
+   * The learner's progress in its handshake. It is "acked" after ACKEPOCH, and "ready" after it acknowledges NEWLEADER.
+   */
+  readonly stage: "connected" | "acked" | "syncing" | "ready";
+  readonly zxid: bigint;
+  /** The last zxid sent to the learner: a proposal for a follower, a committed transaction for an observer. */
+  readonly sent: bigint;
+  readonly acked: bigint;
+}
+
+/** The state of a leader after its election. Immutable. */
+export interface LeaderState {
+  readonly sid: number;
+  readonly verifier: QuorumVerifier;
+  readonly commitLogCount: number;
+  readonly history: History;
+  /**
+   * What the leader is waiting for:
+   * - "epoch": a quorum of FOLLOWERINFO packets.
+   * - "ackepoch": a quorum of ACKEPOCH packets.
+   * - "newleader": a quorum of NEWLEADER acknowledgements.
+   * - "broadcast": nothing; it is serving clients.
+   */
+  readonly stage: "epoch" | "ackepoch" | "newleader" | "broadcast";
+  /** The new epoch, which the leader chooses once a quorum has connected. */
+  readonly epoch: number;
+  readonly learners: ReadonlyMap<number, LearnerView>;
+  /** The acceptedEpoch of the leader and of each server that has connected, by sid (connectingFollowers). */
+  readonly acceptedEpochs: ReadonlyMap<number, number>;
+  /** The sids of the voters that have acknowledged the leader's new epoch (Leader.electingFollowers). */
+  readonly electing: ReadonlySet<number>;
+  readonly newLeaderAcks: ReadonlySet<number>;
+  readonly proposed: bigint;
+  readonly committed: bigint;
+}
+
+export type LeaderInput =
+  | { readonly kind: "packet"; readonly from: number; readonly packet: Packet }
+  /** A learner's connection was closed. */
+  | { readonly kind: "gone"; readonly from: number }
+  | { readonly kind: "write"; readonly count: number };
+
+type Result = StepResult<LeaderState>;
+
+function withLearnerView(state: LeaderState, sid: number, view: LearnerView): LeaderState {
+  return { ...state, learners: new Map(state.learners).set(sid, view) };
+}
+
+function learnerViewOf(state: LeaderState, sid: number): LearnerView {
+  const view = state.learners.get(sid);
+  if (!view) throw new Error(`server ${sid} has not connected to leader ${state.sid}`);
+  return view;
+}
 
 /** Starts leading: takes a snapshot and waits for a quorum to connect (Leader.lead). */
 export function startLeading(sid: number, verifier: QuorumVerifier, history: History, commitLogCount: number): Result {
@@ -244,4 +298,82 @@ function serve(state: LeaderState): Result {
 
 function max(a: bigint, b: bigint): bigint {
   return a > b ? a : b;
+}
+
+/** The highest zxid counter that a transaction can have within an epoch (Leader.propose). */
+const maxCounter = 0xffff_fffe;
+
+/** Logs `count` new transactions and proposes them to the followers (Leader.propose). */
+export function propose(state: LeaderState, count: number): Result {
+  if (state.stage !== "broadcast") throw new Error(`leader ${state.sid} does not serve yet`);
+  const room = Math.max(0, maxCounter - counterOf(state.proposed));
+  const fits = Math.min(count, room);
+  const full: ZabEffect[] = fits < count ? [{ kind: "leave", reason: "zxid-rollover" }] : [];
+  if (fits === 0) return { state, effects: full };
+  const first = state.proposed + 1n;
+  const zxid = state.proposed + BigInt(fits);
+  const history = logTransactions(state.history, [{ first, last: zxid }]);
+  const effects: ZabEffect[] = [{ kind: "proposed", count: fits, zxid }];
+  const learners = new Map(state.learners);
+  for (const [to, view] of state.learners) {
+    if (!view.votes || view.stage === "connected" || view.stage === "acked") continue;
+    const log = logAfter(history.log, view.sent);
+    if (log.length === 0) continue;
+    effects.push({ kind: "send", to, packet: { kind: "PROPOSAL", log } });
+    learners.set(to, { ...view, sent: zxid });
+  }
+  const committed = tryToCommit({ ...state, history, learners, proposed: zxid });
+  return { state: committed.state, effects: [...effects, ...committed.effects, ...full] };
+}
+
+function handleProposalAck(state: LeaderState, from: number, zxid: bigint): Result {
+  const view = learnerViewOf(state, from);
+  if (zxid <= view.acked) return { state, effects: [] };
+  return tryToCommit(withLearnerView(state, from, { ...view, acked: zxid }));
+}
+
+/** Returns the highest zxid that a quorum has acknowledged, counting the leader itself. */
+function lastQuorumAckedZxid({ sid, verifier, learners, proposed }: LeaderState): bigint {
+  const acks = [...learners].map(([learner, { acked }]) => ({ learner, acked }));
+  acks.push({ learner: sid, acked: proposed });
+  acks.sort((a, b) => (a.acked < b.acked ? 1 : a.acked > b.acked ? -1 : 0));
+  let support = verifier.none;
+  for (const { learner, acked } of acks) {
+    const index = verifier.indexOf(learner);
+    if (index === undefined) continue;
+    support = verifier.add(support, index);
+    if (verifier.isQuorum(support)) return acked;
+  }
+  return 0n;
+}
+
+/** Returns the voters that have acknowledged every proposal up to `zxid`, starting with the leader. */
+export function ackersOf({ sid, learners }: LeaderState, zxid: bigint): number[] {
+  const servers = [sid];
+  for (const [learner, { votes, acked }] of learners) if (votes && acked >= zxid) servers.push(learner);
+  return servers;
+}
+
+/** Commits the transactions that a quorum has logged, in order (Leader.tryToCommit). */
+function tryToCommit(state: LeaderState): Result {
+  const zxid = lastQuorumAckedZxid(state);
+  if (zxid <= state.committed) return { state, effects: [] };
+  const newlyCommitted = logAfter(logUpTo(state.history.log, zxid), state.committed);
+  const history = commit(state.history, zxid, state.commitLogCount);
+  const effects: ZabEffect[] = [
+    { kind: "committed", count: transactionCountOf(newlyCommitted), zxid, servers: ackersOf(state, zxid) },
+  ];
+  const learners = new Map(state.learners);
+  for (const [to, view] of state.learners) {
+    if (view.stage === "connected" || view.stage === "acked") continue;
+    if (view.votes) {
+      effects.push({ kind: "send", to, packet: { kind: "COMMIT", zxid } });
+    } else {
+      const log = logAfter(logUpTo(history.log, zxid), view.sent);
+      if (log.length === 0) continue;
+      effects.push({ kind: "send", to, packet: { kind: "INFORM", log } });
+      learners.set(to, { ...view, sent: zxid });
+    }
+  }
+  return { state: { ...state, history, learners, committed: zxid }, effects };
 }

@@ -9,7 +9,7 @@ import type { Scenario } from "../../../src/library/scenario.ts";
 import { readTrace, traceText } from "../../../src/library/traces.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { GapFinder } from "../../../src/trace/read/detect-missing-lines.ts";
-import type { Counterexample } from "../../../src/zookeeper/check/counterexample.ts";
+import type { Counterexample } from "../../../src/zookeeper/check/check-election.ts";
 import { property, runs } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { explain, findFalseClaims } from "../explain/checker/check-explanation.ts";

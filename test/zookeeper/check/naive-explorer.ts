@@ -7,7 +7,7 @@ import type { ElectionInput } from "../../../src/zookeeper/election/effects.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import { QuorumVerifier } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
-import type { Notification } from "../../../src/zookeeper/election/vote-notification.ts";
+import type { Notification } from "../../../src/zookeeper/election/vote.ts";
 
 export interface NaiveBounds {
   readonly wait?: "any" | "own" | "all";

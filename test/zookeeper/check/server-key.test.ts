@@ -1,7 +1,7 @@
 /** The search merges server states with equal keys. If such states behaved differently, it would miss runs. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { serverKey } from "../../../src/zookeeper/check/deduplicate-server-states.ts";
+import { serverKey } from "../../../src/zookeeper/check/server-table.ts";
 import type { ElectionInput } from "../../../src/zookeeper/election/effects.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import { QuorumVerifier } from "../../../src/zookeeper/election/quorum.ts";

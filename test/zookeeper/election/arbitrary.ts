@@ -4,8 +4,7 @@
 import fc from "fast-check";
 import { QuorumVerifier, type Voter } from "../../../src/zookeeper/election/quorum.ts";
 import type { ServerConfig } from "../../../src/zookeeper/election/server-state.ts";
-import type { Vote } from "../../../src/zookeeper/election/vote.ts";
-import type { Notification, PeerState } from "../../../src/zookeeper/election/vote-notification.ts";
+import type { Notification, PeerState, Vote } from "../../../src/zookeeper/election/vote.ts";
 
 /**
  * Generates the voters of an ensemble: either a simple majority quorum, or a hierarchical one in which servers and

@@ -4,8 +4,7 @@ import type { ElectionEffect, ElectionInput } from "../../../src/zookeeper/elect
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
-import type { Vote } from "../../../src/zookeeper/election/vote.ts";
-import type { Notification } from "../../../src/zookeeper/election/vote-notification.ts";
+import type { Notification, Vote } from "../../../src/zookeeper/election/vote.ts";
 import { buildServerConfig } from "./arbitrary.ts";
 import type { InputEffects } from "./java-reference.ts";
 import { collectEffects } from "./step-results.ts";

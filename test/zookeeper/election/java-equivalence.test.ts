@@ -5,7 +5,7 @@ import type { ElectionInput } from "../../../src/zookeeper/election/effects.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
-import type { Notification, PeerState } from "../../../src/zookeeper/election/vote-notification.ts";
+import type { Notification, PeerState } from "../../../src/zookeeper/election/vote.ts";
 import { property, runs } from "../../property-runs.ts";
 import { buildServerConfig, notificationOf, votersOf, zxid } from "./arbitrary.ts";
 import { type InputEffects, JavaServer } from "./java-reference.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
-import type { Notification, PeerState } from "../../../src/zookeeper/election/vote-notification.ts";
+import type { Notification, PeerState } from "../../../src/zookeeper/election/vote.ts";
 
 export interface JavaVote {
   /** The version of the notification format. It is 0 where Java uses a Vote constructor that takes no version. */

@@ -1,7 +1,7 @@
 /** Tests how a LOOKING server handles notifications from servers that have already decided on a leader. */
 import { describe, expect, test } from "vitest";
 import { type ReportRelease, reportRules } from "../../../src/zookeeper/election/version-differences.ts";
-import type { Notification } from "../../../src/zookeeper/election/vote-notification.ts";
+import type { Notification } from "../../../src/zookeeper/election/vote.ts";
 import {
   deliverNotifications,
   describeHandling,

@@ -9,7 +9,7 @@ import type { ElectionInput } from "../../../src/zookeeper/election/effects.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
-import type { Notification, PeerState } from "../../../src/zookeeper/election/vote-notification.ts";
+import type { Notification, PeerState } from "../../../src/zookeeper/election/vote.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 import { buildServerConfig } from "./arbitrary.ts";
 import { type InputEffects, JavaServer } from "./java-reference.ts";

@@ -1,6 +1,6 @@
 /** Tests the replies that a server's receiving thread (WorkerReceiver) sends, in every state of the server. */
 import { describe, expect, test } from "vitest";
-import type { PeerState } from "../../../src/zookeeper/election/vote-notification.ts";
+import type { PeerState } from "../../../src/zookeeper/election/vote.ts";
 import {
   applyInput,
   deliverNotifications,

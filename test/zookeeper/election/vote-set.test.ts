@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { QuorumVerifier, type Support, type Voter } from "../../../src/zookeeper/election/quorum.ts";
-import type { Notification } from "../../../src/zookeeper/election/vote-notification.ts";
+import type { Notification } from "../../../src/zookeeper/election/vote.ts";
 import { type VoteEquality, VoteSet } from "../../../src/zookeeper/election/vote-set.ts";
 import { property, runs } from "../../property-runs.ts";
 import { notificationOf, votersOf } from "./arbitrary.ts";

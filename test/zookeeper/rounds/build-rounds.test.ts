@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { TraceEvent, TraceLine, Vote } from "../../../src/trace/format/events.ts";
 import { RoundLogBuilder } from "../../../src/zookeeper/rounds/history.ts";
-import type { RoundLog, Row, Section } from "../../../src/zookeeper/rounds/voting-round-types.ts";
+import type { RoundLog, Row, Section } from "../../../src/zookeeper/rounds/round-log.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../../trace/helpers.ts";

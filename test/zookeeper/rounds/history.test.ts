@@ -1,7 +1,7 @@
 /** Tests which servers have which transactions, and whether those are committed or lost. */
 import { describe, expect, test } from "vitest";
 import type { Header, TraceEvent } from "../../../src/trace/format/events.ts";
-import { type Batch, batchOutcomeOf } from "../../../src/zookeeper/rounds/transactions-proposed-together.ts";
+import { type Batch, batchOutcomeOf } from "../../../src/zookeeper/rounds/batches.ts";
 import { HistoryTracker } from "../../../src/zookeeper/rounds/zxid-tracker.ts";
 import {
   accepts,

@@ -3,7 +3,7 @@
  * re-established, and never reorders.
  */
 import { describe, expect, test } from "vitest";
-import type { Notification } from "../../../src/zookeeper/election/vote-notification.ts";
+import type { Notification } from "../../../src/zookeeper/election/vote.ts";
 import { Network } from "../../../src/zookeeper/simulation/election-network.ts";
 import { runScenario } from "./run-scenario.ts";
 

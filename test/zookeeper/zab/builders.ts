@@ -1,8 +1,8 @@
 /** Short helpers for building transaction logs and histories, and for describing what Zab leaders and learners do. */
 import { QuorumVerifier } from "../../../src/zookeeper/election/quorum.ts";
-import { type LearnerState, stepLearner } from "../../../src/zookeeper/zab/follower-and-observer.ts";
+import type { LeaderInput, LeaderState } from "../../../src/zookeeper/zab/leader.ts";
 import { stepLeader } from "../../../src/zookeeper/zab/leader.ts";
-import type { LeaderInput, LeaderState } from "../../../src/zookeeper/zab/leader-state.ts";
+import { type LearnerState, stepLearner } from "../../../src/zookeeper/zab/learner.ts";
 import type { Packet, ZabEffect } from "../../../src/zookeeper/zab/packets.ts";
 import { type History, loadDatabase } from "../../../src/zookeeper/zab/transaction-history.ts";
 import { appendToLog, emptyLog, type TransactionLog } from "../../../src/zookeeper/zab/transaction-log.ts";

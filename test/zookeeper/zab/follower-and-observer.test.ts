@@ -5,7 +5,7 @@ import {
   registrationPacket,
   type SyncOrder,
   startFollowing,
-} from "../../../src/zookeeper/zab/follower-and-observer.ts";
+} from "../../../src/zookeeper/zab/learner.ts";
 import { z, zxidText } from "../../trace/zab-events.ts";
 import { disk, LearnerHarness, logOf, logText } from "./builders.ts";
 

@@ -1,4 +1,4 @@
-import { type Exploration, IdOverflowError, type Model, splitBits } from "./model-interface.ts";
+import { type Exploration, IdOverflowError, type Model, splitBits } from "./model.ts";
 
 /**
  * Each walk takes random actions until none is possible, so the model must have no cycles. A model can number only

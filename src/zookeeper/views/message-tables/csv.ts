@@ -12,7 +12,7 @@ import type {
   ZxidRange,
 } from "../../../trace/format/events.ts";
 import { hexZxid } from "../../../zxid.ts";
-import type { RoundLog, Row, Section } from "../../rounds/voting-round-types.ts";
+import type { RoundLog, Row, Section } from "../../rounds/round-log.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
 import type { RoundSelection } from "./render.ts";
 

@@ -9,8 +9,8 @@ import { condenseThreshold, expectedLeader, initialServerStates } from "../../..
 import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import { mergeRows } from "../../rounds/group-votes.ts";
-import type { Round, RoundLog, Row, Section } from "../../rounds/voting-round-types.ts";
+import type { Round, RoundLog, Row, Section } from "../../rounds/round-log.ts";
+import { mergeRows } from "../../rounds/rows.ts";
 import { findLeaderAttempts } from "../../rounds/zab-progress.ts";
 import { electionEpochsOf, spanOf } from "../decisions.ts";
 import { chooseSectionNotation, describeNotation } from "../notation.ts";

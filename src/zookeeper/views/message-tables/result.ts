@@ -3,7 +3,7 @@ import type { Block } from "../../../render/document.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { DecideEvent, Header } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
-import type { Proposal, Section } from "../../rounds/voting-round-types.ts";
+import type { Proposal, Section } from "../../rounds/round-log.ts";
 import { describeDecidedRoles, electionEpochsOf, observersOf, votersAmong } from "../decisions.ts";
 import { formatRoundVote, formatRoundZxid } from "../notation.ts";
 import { batchNotation, countTransactions } from "../zab-phases/context.ts";

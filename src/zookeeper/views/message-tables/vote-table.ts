@@ -5,7 +5,7 @@ import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { ReceiveEvent, Rule, TallyEvent, TraceCluster, Vote } from "../../../trace/format/events.ts";
-import type { ReceivedVote, Round, Row } from "../../rounds/voting-round-types.ts";
+import type { ReceivedVote, Round, Row } from "../../rounds/round-log.ts";
 import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../notation.ts";
 import type { PhaseMessages } from "../zab-phases/messages.en.ts";
 
@@ -108,7 +108,7 @@ function tallyCell(tally: TallyEvent | undefined, context: SectionContext): Cell
   return amountCell(tally, tally ? serverCell(tally.supporters) : "", context);
 }
 
-/** Such as `3 of 5 ✔ quorum: S1,S2,S4`. */
+/** Such as `3 of 5 √ quorum: S1,S2,S4`. */
 function amountCell(tally: TallyEvent | undefined, who: string, { cluster, messages, signs }: SectionContext): Cell {
   if (!tally) return line("");
   const amount = messages.amount(supportOf(cluster, tally.supporters));

@@ -1,8 +1,8 @@
 import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Block, Cell, Table } from "../../../render/document.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
-import { type Batch, batchOutcomeOf } from "../../rounds/transactions-proposed-together.ts";
-import type { Section } from "../../rounds/voting-round-types.ts";
+import { type Batch, batchOutcomeOf } from "../../rounds/batches.ts";
+import type { Section } from "../../rounds/round-log.ts";
 import type { LeaderAttempt } from "../../rounds/zab-progress.ts";
 import { rangeOf } from "../../rounds/zxid-set.ts";
 import { votersAmong } from "../decisions.ts";

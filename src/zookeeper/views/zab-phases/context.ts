@@ -1,8 +1,8 @@
 import { createMessageLookup } from "../../../messages/languages.ts";
 import type { Header, ZxidRange } from "../../../trace/format/events.ts";
 import { compareZxids, epochOf } from "../../../zxid.ts";
-import type { Batch } from "../../rounds/transactions-proposed-together.ts";
-import type { Section } from "../../rounds/voting-round-types.ts";
+import type { Batch } from "../../rounds/batches.ts";
+import type { Section } from "../../rounds/round-log.ts";
 import type { SectionContext } from "../message-tables/vote-table.ts";
 import { formatRoundZxid, type RoundNotation } from "../notation.ts";
 import * as en from "./messages.en.ts";

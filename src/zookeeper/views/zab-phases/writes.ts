@@ -1,7 +1,7 @@
 import type { PhaseEvent } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
-import { type Batch, batchOutcomeOf } from "../../rounds/transactions-proposed-together.ts";
-import type { RoundLog, Section } from "../../rounds/voting-round-types.ts";
+import { type Batch, batchOutcomeOf } from "../../rounds/batches.ts";
+import type { RoundLog, Section } from "../../rounds/round-log.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
 import type { SectionContext } from "../message-tables/vote-table.ts";
 import type { ZabContext } from "./context.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createSeededRandom } from "../../../../src/simulation/seeded-random.ts";
-import { searchBreadthFirst } from "../../../../src/zookeeper/check/search/breadth-first-search.ts";
-import { IdOverflowError, IdTable, type Model } from "../../../../src/zookeeper/check/search/model-interface.ts";
+import { searchBreadthFirst } from "../../../../src/zookeeper/check/search/breadth-first.ts";
+import { IdOverflowError, IdTable, type Model } from "../../../../src/zookeeper/check/search/model.ts";
 import { walkRandomly } from "../../../../src/zookeeper/check/search/random-walks.ts";
 
 /** A square grid. Action 0 moves right and action 1 moves up. Label 1 is at (2, 1), and label 2 is in the far corner. */

@@ -9,8 +9,8 @@ import type { ElectionSummary } from "../../../../src/logs/election-summary.ts";
 import type { Member } from "../../../../src/logs/membership/members.ts";
 import type { LogWarning } from "../../../../src/logs/records.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../../src/trace/format/events.ts";
+import type { Divergence } from "../../../../src/zookeeper/replay/context.ts";
 import { AllElections } from "../../../../src/zookeeper/replay/select-elections.ts";
-import type { Divergence } from "../../../../src/zookeeper/replay/server/mismatch.ts";
 import { logsFolder } from "../../../logs/support/recordings.ts";
 
 /** The text of each log by file name. */

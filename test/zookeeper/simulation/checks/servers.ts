@@ -16,7 +16,7 @@ import type {
   VoteEvent,
 } from "../../../../src/trace/format/events.ts";
 import type { Voter } from "../../../../src/zookeeper/election/quorum.ts";
-import type { Notification } from "../../../../src/zookeeper/election/vote-notification.ts";
+import type { Notification } from "../../../../src/zookeeper/election/vote.ts";
 import { type InputEffects, JavaServer, javaContainsQuorum } from "../../election/java-reference.ts";
 import { stringifySorted } from "../../election/step-results.ts";
 import { Disks } from "./disks.ts";

@@ -1,9 +1,8 @@
 import type { ElectionInput } from "../election/effects.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
 import { newServer, proposalNotification, type ServerState } from "../election/server-state.ts";
-import type { Vote } from "../election/vote.ts";
-import type { Notification } from "../election/vote-notification.ts";
-import { IdTable } from "./search/model-interface.ts";
+import type { Notification, Vote } from "../election/vote.ts";
+import { IdTable } from "./search/model.ts";
 
 /** The epoch and last zxid that a server puts in its initial vote. */
 export interface ServerData {

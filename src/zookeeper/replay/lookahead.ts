@@ -1,6 +1,6 @@
-import type { Entry } from "../../../logs/records.ts";
-import type { AnnotatedRecord } from "../split-log.ts";
-import type { Ballot } from "./settings.ts";
+import type { Entry } from "../../logs/records.ts";
+import type { Ballot } from "./context.ts";
+import type { AnnotatedRecord } from "./split-log.ts";
 
 type Notification = Extract<Entry, { kind: "notification" }>;
 

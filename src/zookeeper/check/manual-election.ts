@@ -1,9 +1,9 @@
 import type { Cluster, Step } from "../../scenario/model/cluster.ts";
 import { serializeStep } from "../../scenario/normalize/to-json.ts";
 import type { ResultEvent, TraceEvent } from "../../trace/format/events.ts";
-import type { Notification } from "../election/vote-notification.ts";
+import type { Notification } from "../election/vote.ts";
+import { Simulation, type SimulationParts } from "../simulation/simulate.ts";
 import type { Node } from "../simulation/simulated-server.ts";
-import { Simulation, type SimulationParts } from "../simulation/simulation-loop.ts";
 import type { CheckAction } from "./result-types.ts";
 
 /**

@@ -1,11 +1,18 @@
-import type { Entry, LogRecord } from "../../../logs/records.ts";
-import type { ReceiveEvent, ServerState, StateReason, TraceEvent } from "../../../trace/format/events.ts";
-import type { ElectionEffect } from "../../election/effects.ts";
-import type { ServerState as Election } from "../../election/server-state.ts";
-import type { Notification } from "../../election/vote-notification.ts";
-import { type ReportedServer, TraceReporter } from "../../simulation/emit-trace-events.ts";
-import type { Divergence } from "./mismatch.ts";
-import type { ReplayContext } from "./settings.ts";
+import type { Entry, LogRecord } from "../../logs/records.ts";
+import type {
+  PhaseEvent,
+  ReceiveEvent,
+  ServerState,
+  StateReason,
+  TraceEvent,
+  ZxidRange,
+} from "../../trace/format/events.ts";
+import { firstOfEpoch } from "../../zxid.ts";
+import type { ElectionEffect } from "../election/effects.ts";
+import type { ServerState as Election } from "../election/server-state.ts";
+import type { Notification } from "../election/vote.ts";
+import { type ReportedServer, TraceReporter } from "../simulation/trace-reporter.ts";
+import type { Divergence, ReplayContext } from "./context.ts";
 
 /** Emits the trace events of one server's log, each with the line that it comes from. */
 export class ServerReporter {
@@ -84,5 +91,62 @@ export class ServerReporter {
   diverge(expected: Divergence["expected"], found: Divergence["found"], unknown: boolean): void {
     if (this.currentRecord)
       this.#context.diverge({ sid: this.#sid, record: this.currentRecord, expected, found, unknown });
+  }
+}
+
+type Phase = PhaseEvent["phase"];
+type Mode = PhaseEvent["detail"]["mode"];
+
+/** Emits one event per Zab phase of a server, with details collected from the surrounding log lines. */
+export class PhaseReporter {
+  readonly #sid: number;
+  readonly #emit: (event: TraceEvent) => void;
+  readonly #reported = new Set<Phase>();
+  #zxid: bigint | undefined;
+  #inTree: ZxidRange | undefined;
+
+  constructor(sid: number, emit: (event: TraceEvent) => void) {
+    this.#sid = sid;
+    this.#emit = emit;
+  }
+
+  get isServing(): boolean {
+    return this.#reported.has("broadcast");
+  }
+
+  /** With a new leader, each phase can be emitted again. */
+  begin(): void {
+    this.#reported.clear();
+    this.#zxid = undefined;
+    this.#inTree = undefined;
+  }
+
+  sync(zxid: bigint | null): void {
+    this.#zxid = zxid ?? undefined;
+  }
+
+  /**
+   * After a TRUNC, the follower reloads its last snapshot, which may still contain the removed transactions
+   * (ZKDatabase.truncateLog, ZOOKEEPER-1549). `zxid` is the last one in the reloaded data.
+   */
+  loaded(zxid: bigint): void {
+    if (this.#zxid === undefined || zxid <= this.#zxid) return;
+    const begin = firstOfEpoch(zxid);
+    this.#inTree = [this.#zxid < begin ? begin : this.#zxid + 1n, zxid];
+  }
+
+  enter(phase: Phase, mode: Mode, leader: number, epoch: number | undefined, t: number): void {
+    if (this.#reported.has(phase)) return;
+    // A learner logs the synchronization phase twice. The first line lacks the mode.
+    if (phase === "synchronization" && mode === undefined && leader !== this.#sid) return;
+    this.#reported.add(phase);
+    const detail = {
+      leader,
+      ...(epoch !== undefined && phase === "broadcast" && { epoch }),
+      ...(this.#zxid !== undefined && { zxid: this.#zxid }),
+      ...(mode && { mode }),
+      ...(this.#inTree && phase === "broadcast" && { inTree: [this.#inTree] }),
+    };
+    this.#emit({ type: "phase", t, sid: this.#sid, phase, detail });
   }
 }

@@ -1,9 +1,8 @@
-import type { LogRecord } from "../../../logs/records.ts";
-import type { PeerState, ServerState, TraceEvent, Vote } from "../../../trace/format/events.ts";
-import type { QuorumVerifier } from "../../election/quorum.ts";
-import type { ServerConfig } from "../../election/server-state.ts";
-import { sameVote } from "../../election/vote.ts";
-import type { Divergence } from "./mismatch.ts";
+import type { LogRecord } from "../../logs/records.ts";
+import type { PeerState, ServerState, TraceEvent, Vote } from "../../trace/format/events.ts";
+import type { QuorumVerifier } from "../election/quorum.ts";
+import type { ServerConfig } from "../election/server-state.ts";
+import { sameVote } from "../election/vote.ts";
 
 /** Shared by the replicas of all servers. */
 export interface ReplayContext {
@@ -128,4 +127,22 @@ export class CastVoteRegistry {
     const known = [...this.#cast.bySid.keys()].flatMap((sid) => this.#cast.get(sid, ballot)?.round ?? []);
     return known.length === 0 ? 2 : Math.min(...known) + 1;
   }
+}
+
+/** A server's vote or decision, either as its log shows it or as the election algorithm predicts it. */
+export type Act =
+  | { readonly kind: "vote"; readonly vote: Vote; readonly electionEpoch: number }
+  | { readonly kind: "decide"; readonly state: PeerState; readonly leader: number | null }
+  | { readonly kind: "none" };
+
+/** A point where a server's log disagrees with the election algorithm. */
+export interface Divergence {
+  readonly sid: number;
+  readonly record: LogRecord;
+  readonly expected: Act;
+  readonly found: Act;
+  /**
+   * True if this proves no error: the log lacks the election's votes, or a reconfiguration made the members uncertain.
+   */
+  readonly unknown: boolean;
 }

@@ -1,8 +1,8 @@
 import type { ServerState, StateReason, TraceEvent } from "../../trace/format/events.ts";
 import type { ElectionEffect } from "../election/effects.ts";
 import type { ServerState as Election, ServerConfig } from "../election/server-state.ts";
+import type { Notification } from "../election/vote.ts";
 import { sameVote, type Vote } from "../election/vote.ts";
-import type { Notification } from "../election/vote-notification.ts";
 import type { VoteSet } from "../election/vote-set.ts";
 
 type Decided = Extract<ElectionEffect, { kind: "decided" }>;

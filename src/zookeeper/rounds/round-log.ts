@@ -17,7 +17,7 @@ import type {
   Vote,
   VoteEvent,
 } from "../../trace/format/events.ts";
-import type { Batch } from "./transactions-proposed-together.ts";
+import type { Batch } from "./batches.ts";
 import type { LogPosition } from "./zxid-tracker.ts";
 
 export interface ReceivedVote {

@@ -1,7 +1,7 @@
 import type { ElectionSummary } from "../../logs/election-summary.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
+import type { Divergence } from "./context.ts";
 import type { ElectionListener } from "./find-elections.ts";
-import type { Divergence } from "./server/mismatch.ts";
 
 /**
  * Counts the notifications, votes and decisions in real logs, and collects those that contradict the election

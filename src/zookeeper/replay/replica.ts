@@ -1,24 +1,24 @@
-import type { Entry, LogRecord } from "../../../logs/records.ts";
-import { minElapsedMs, type TimedRecord } from "../../../logs/timeline/timed-record.ts";
-import { maskSecrets } from "../../../text/mask-secrets.ts";
-import type { PeerState, PhaseEvent, StateReason } from "../../../trace/format/events.ts";
-import { epochOf } from "../../../zxid.ts";
-import type { ElectionEffect } from "../../election/effects.ts";
-import { stepElection } from "../../election/fast-leader-election.ts";
-import { newServer, proposalNotification, type ServerConfig, type ServerState } from "../../election/server-state.ts";
-import { reportRules } from "../../election/version-differences.ts";
-import { compareVotes, sameVote } from "../../election/vote.ts";
-import type { Notification } from "../../election/vote-notification.ts";
-import { type DecidedEffect, inferLoggedDecision } from "./decision.ts";
-import { VotesBeforeElection } from "./early-votes.ts";
-import { ServerReporter } from "./emit-server-events.ts";
-import { PhaseReporter } from "./emit-zab-events.ts";
-import { ballotOf, type Lookahead } from "./log-record-iterator.ts";
-import type { Act } from "./mismatch.ts";
-import { ExpectedVotes } from "./predicted-votes.ts";
-import type { Ballot, ReplayContext } from "./settings.ts";
-import { countNotificationsAhead, endsFinalizeWait } from "./vote-order.ts";
-import { findLeaveReason } from "./why-stopped.ts";
+import type { Entry, LogRecord } from "../../logs/records.ts";
+import { minElapsedMs, type TimedRecord } from "../../logs/timeline/timed-record.ts";
+import { maskSecrets } from "../../text/mask-secrets.ts";
+import type { PeerState, PhaseEvent, StateReason } from "../../trace/format/events.ts";
+import { epochOf } from "../../zxid.ts";
+import type { ElectionEffect } from "../election/effects.ts";
+import { stepElection } from "../election/fast-leader-election.ts";
+import { newServer, proposalNotification, type ServerConfig, type ServerState } from "../election/server-state.ts";
+import { reportRules } from "../election/version-differences.ts";
+import { compareVotes, type Notification, sameVote } from "../election/vote.ts";
+import type { Act, Ballot, ReplayContext } from "./context.ts";
+import {
+  countNotificationsAhead,
+  type DecidedEffect,
+  ExpectedVotes,
+  endsFinalizeWait,
+  inferLoggedDecision,
+  VotesBeforeElection,
+} from "./logged-votes.ts";
+import { ballotOf, type Lookahead } from "./lookahead.ts";
+import { PhaseReporter, ServerReporter } from "./reporters.ts";
 
 type LoggedNotification = Extract<Entry, { kind: "notification" }>;
 
@@ -544,4 +544,22 @@ export class Replica {
 
 function voteAct({ vote, electionEpoch }: Ballot): Extract<Act, { kind: "vote" }> {
   return { kind: "vote", vote, electionEpoch };
+}
+
+type Left = Extract<Entry, { kind: "left" }>;
+
+/**
+ * The entries come from Follower.followLeader, Observer.observeLeader, Leader.lead and Leader.shutdown. `served` is
+ * true if the leader ever had a quorum, which the entry does not say.
+ */
+function findLeaveReason({ role, reason }: Left, cause: string, served: boolean): StateReason {
+  if (role === "LEADING") {
+    if (/^Forcing shutdown/i.test(reason)) return served ? "quorum-lost" : "quorum-never";
+    if (/^(?:Waiting for a quorum|Timeout while waiting)/.test(reason)) return "quorum-never";
+    return /Not sufficient|not enough|Only \d+/i.test(reason) ? "quorum-lost" : "left";
+  }
+  if (/Read timed out/.test(cause)) return "leader-silent";
+  if (/ConnectException|NoRouteToHost|connect timed out|Connect timed out|Failed connect/.test(cause))
+    return "leader-unreachable";
+  return /EOFException|SocketException|Connection reset|ClosedChannel/.test(cause) ? "leader-lost" : "left";
 }

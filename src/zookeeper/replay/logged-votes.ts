@@ -1,0 +1,173 @@
+import type { Entry } from "../../logs/records.ts";
+import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
+import type { PeerState } from "../../trace/format/events.ts";
+import type { ElectionEffect } from "../election/effects.ts";
+import { stepElection } from "../election/fast-leader-election.ts";
+import type { ServerState } from "../election/server-state.ts";
+import { compareVotes, type Notification, sameVote, type Vote } from "../election/vote.ts";
+import type { VoteSet } from "../election/vote-set.ts";
+import type { Ballot } from "./context.ts";
+import { ballotOf } from "./lookahead.ts";
+
+/** The votes that a server should log next, according to the election algorithm. */
+export class ExpectedVotes {
+  #expected: { readonly ballot: Ballot; optional: boolean }[] = [];
+  #last: Ballot | undefined;
+
+  /** An `optional` vote may be absent from the log. After a timeout, a server may reconnect instead of resending. */
+  add(ballot: Ballot, optional: boolean): void {
+    this.#expected.push({ ballot, optional });
+  }
+
+  /** When a new election begins, the server may never send its remaining votes from the old one. */
+  makeAllOptional(): void {
+    for (const each of this.#expected) each.optional = true;
+  }
+
+  forget(): void {
+    this.#expected = [];
+    this.#last = undefined;
+  }
+
+  /** Returns undefined if the logged vote is correct. Otherwise returns the vote that was due, or null if none was. */
+  matchLoggedVote(ballot: Ballot): Ballot | null | undefined {
+    const at = this.#expected.findIndex((each) => same(each.ballot, ballot));
+    const skipped = this.#expected.slice(0, Math.max(at, 0)).find(({ optional }) => !optional);
+    if (at >= 0) {
+      this.#expected.splice(0, at + 1);
+      this.#last = ballot;
+      return skipped?.ballot;
+    }
+    if (this.#last && same(this.#last, ballot)) return undefined;
+    this.#last = ballot;
+    const due = this.#expected.findIndex(({ optional }) => !optional);
+    return due < 0 ? null : (this.#expected.splice(0, due + 1).at(-1)?.ballot ?? null);
+  }
+}
+
+function same(a: Ballot, b: Ballot): boolean {
+  return a.electionEpoch === b.electionEpoch && sameVote(a.vote, b.vote);
+}
+
+type NotificationEntry = Extract<Entry, { kind: "notification" }>;
+
+const maxKept = 8;
+/** A server that adopts a received vote is expected to log the change within this many ms. */
+const maxLogLineGapMs = 1000;
+
+/**
+ * The last few votes that arrived while the server was not LOOKING. An election that starts just then can count one.
+ */
+export class VotesBeforeElection {
+  #kept: readonly { readonly heard: NotificationEntry; readonly ms: number }[] = [];
+
+  add(heard: NotificationEntry, { ms }: TimedRecord): void {
+    if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
+  }
+
+  /** Removes and returns the vote from the last second that explains why the server now votes for `own`. */
+  take(own: Ballot, ms: number): NotificationEntry | undefined {
+    const late = this.#kept.find(({ heard, ms: heardMs }) => {
+      const { vote, electionEpoch } = ballotOf(heard);
+      return heardMs > ms - maxLogLineGapMs && electionEpoch === own.electionEpoch && sameVote(vote, own.vote);
+    });
+    this.#kept = this.#kept.filter((each) => each !== late);
+    return late?.heard;
+  }
+}
+
+/**
+ * After reaching a quorum, a server waits briefly for a better vote (finalizeWait). If one arrives, ZooKeeper moves it
+ * to the back of the receive queue (`recvqueue.put` in lookForLeader). So the order of handling can differ from the
+ * log's.
+ */
+
+export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vote: Vote): boolean {
+  if (!finalizing || vote.leader === null) return false;
+  const index = self.verifier.indexOf(vote.leader);
+  return compareVotes(vote, proposal, index === undefined ? 0 : self.verifier.weightOf(index)).wins;
+}
+
+/**
+ * The log does not show how many notifications were in the queue before `requeued`. This tries each position, and
+ * returns the first that reproduces the server's logged votes, or 0. `later` has the election's following
+ * notifications, including the server's own.
+ */
+export function countNotificationsAhead(
+  server: ServerState,
+  requeued: Notification,
+  later: readonly Notification[],
+): number {
+  const isNewOwnVote = ({ from, state, electionEpoch, vote }: Notification) =>
+    from === server.self.sid &&
+    state === "LOOKING" &&
+    electionEpoch === server.logicalClock &&
+    compareVotes(vote, server.proposal, 1).wins;
+  const own = later.filter(isNewOwnVote);
+  const logged = own.filter(({ vote }, index) => own.findIndex((other) => sameVote(other.vote, vote)) === index);
+  const last = logged.at(-1);
+  if (!last) return 0;
+  const inputs = later.slice(0, later.indexOf(last) + 1);
+  for (let count = 0; count < inputs.length; count++) {
+    if (castsVotes({ ...server, finalizing: false }, inputs.toSpliced(count, 0, requeued), logged)) return count;
+  }
+  return 0;
+}
+
+function castsVotes(server: ServerState, inputs: readonly Notification[], logged: readonly Notification[]): boolean {
+  let state = server;
+  let cast = 0;
+  for (const notification of inputs) {
+    const expected = logged[cast];
+    if (!expected) return true;
+    if (notification === expected || state.peerState !== "LOOKING") return false;
+    const before = state.proposal;
+    state = stepElection(state, { kind: "receive", notification }).state;
+    if (sameVote(before, state.proposal)) continue;
+    if (!sameVote(state.proposal, expected.vote)) return false;
+    cast++;
+  }
+  return false;
+}
+
+export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
+
+/**
+ * Guesses which leader a server chose, if it leaves LOOKING and the algorithm cannot explain that.
+ * @param reportedLeader the last reply that named an existing leader
+ * @param leading another server that seems to be the leader
+ * @param hasVotes false if the log has no votes for this election
+ */
+export function inferLoggedDecision(
+  sid: number,
+  before: ServerState,
+  peerState: PeerState,
+  reportedLeader: Ballot | null,
+  leading: number | undefined,
+  hasVotes: boolean,
+): { readonly state: ServerState; readonly decided: DecidedEffect } {
+  const { proposal, logicalClock, round, outofelection } = before;
+  const voteNamesNoLeader = peerState !== "LEADING" && (proposal.leader === sid || proposal.leader === null);
+  const joins = voteNamesNoLeader && reportedLeader !== null;
+  const leader = peerState === "LEADING" ? sid : voteNamesNoLeader ? (leading ?? null) : proposal.leader;
+  const vote = joins ? reportedLeader.vote : { ...proposal, leader };
+  const electionEpoch = joins ? reportedLeader.electionEpoch : logicalClock;
+  return {
+    state: { ...before, peerState, current: { vote, electionEpoch, round }, finalizing: false },
+    decided: joins
+      ? { kind: "decided", via: "joined", votes: outofelection, equality: "peerEpoch" }
+      : {
+          kind: "decided",
+          via: "quorum",
+          votes: hasVotes ? withOwnVote(sid, before, vote) : before.recvset,
+          equality: "all",
+        },
+  };
+}
+
+/** The server's own vote counts even if the log omits it. */
+function withOwnVote(sid: number, { self, recvset, logicalClock, round }: ServerState, vote: Vote): VoteSet {
+  const [own, leader] = [self.verifier.indexOf(sid), self.verifier.indexOf(vote.leader ?? -1)];
+  if (own === undefined || leader === undefined) return recvset;
+  return recvset.put(own, leader, { from: sid, state: "LOOKING", round, vote, electionEpoch: logicalClock });
+}
