@@ -1,7 +1,4 @@
-/**
- * Separates root causes from their symptoms. The report shows only the causes, because a symptom needs no fix of its
- * own.
- */
+/** The report shows only root causes, because a symptom needs no fix of its own. */
 
 import type { Finding } from "../model/finding.ts";
 import { includesAll, includesAny } from "../model/read-finding-fields.ts";
@@ -12,15 +9,10 @@ import { reportOrder } from "./sort-findings.ts";
 
 export interface LinkedFindings {
   readonly causes: readonly Finding[];
-  /** The findings that are only symptoms of the reported ones. */
   readonly explained: readonly Finding[];
 }
 
-/**
- * Splits findings into those to report, and those to omit because another finding explains them.
- *
- * @param leader the server that leads at the end of the logs, if any
- */
+/** @param leader the server that leads at the end of the logs, if any */
 export function separateCausesFromEffects(
   findings: readonly Finding[],
   leader: number | null,
@@ -60,13 +52,8 @@ function hasCause(effect: Finding, candidates: readonly Finding[], leader: numbe
   return others.some(explainsEffect) || causedBy.some((cause) => causeApplies(cause, effect, context, rules));
 }
 
-/**
- * Checks one entry of a rule's `causedBy` list. Returns true if the diagnosis contains such a cause for the finding
- * `effect`.
- */
 function causeApplies(cause: Cause<Finding>, effect: Finding, context: CauseContext, rules: RuleSet): boolean {
-  // Each callback expects one particular kind of finding, and this cast hides that. It is safe because `isCandidateFor`
-  // below filters out all other kinds first.
+  // The cast is safe, because `isCandidateFor` passes each callback only the kind that it expects.
   const { errorsOnly, when, forAll, covers } = cause as CauseCondition<Finding, Finding>;
   const matches = context.others.filter(
     (other) =>

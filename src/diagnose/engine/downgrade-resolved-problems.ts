@@ -1,5 +1,3 @@
-/** Turns errors and warnings into notes if the input shows that the fault is over, for example after a restart. */
-
 import { sidsOf } from "../../trace/lists.ts";
 import { closingResponses } from "../facts/current-responses.ts";
 import type { Facts } from "../facts/facts.ts";
@@ -24,8 +22,6 @@ export function markRestarted(findings: readonly Finding[], facts: Facts, rules:
 const servingMode = /^(?:leader|follower|observer|standalone)$/;
 
 export function markByLaterStatus(findings: readonly Finding[], { answers }: Facts, rules: RuleSet): Finding[] {
-  // Keep the status responses (from `srvr`, for example) in which the server works: its mode is leader, follower,
-  // observer or standalone.
   const serving = answers.filter(({ mode, host }) => servingMode.test(mode) && (host !== "" || mode === "standalone"));
   return findings.map((finding) => {
     if (finding.severity === "note" || !rules.recoversBy(finding, "later-status")) return finding;
@@ -50,10 +46,7 @@ export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rul
   });
 }
 
-/**
- * Some findings do not say which servers are affected. Such a problem counts as resolved once this many status
- * responses are healthy, one for each server of the smallest usual ensemble.
- */
+/** A problem that names no server is over once this many status responses are healthy. */
 const smallestEnsemble = 3;
 
 export function markByClosingStatus(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
@@ -64,7 +57,6 @@ export function markByClosingStatus(findings: readonly Finding[], facts: Facts, 
     if (finding.severity === "note" || !rules.recoversBy(finding, "closing-status")) return finding;
     const affected = new Set([...rules.involved(finding), ...rules.absent(finding)]);
     const unanswered = [...affected].filter((sid) => !responses.some((response) => response.sid === sid)).length;
-    // The fault is not over until every affected server has reported a healthy status.
     if (unanswered > unidentified || (affected.size === 0 && responses.length < smallestEnsemble)) return finding;
     return { ...finding, severity: "note", past: true };
   });

@@ -1,14 +1,11 @@
-/** Looks up the rule that produced a finding, and reads the rule's properties with defaults applied. */
-
 import type { Basis, Finding } from "../model/finding.ts";
 import type { Kind } from "../model/read-finding-fields.ts";
 import type { Rank, Recovery, Rule, Tag } from "./rule.ts";
 
-/** A `diagnose` rule whose type accepts any kind of finding. */
 export type AnyRule = Rule<Kind, Finding>;
 
 export class RuleSet {
-  /** All rules, in the order of `rules/index.ts`. Findings that otherwise sort equally are reported in this order. */
+  /** In the order of `rules/index.ts`, which breaks ties in the report. */
   readonly all: readonly AnyRule[];
   readonly #byKind: Readonly<Record<Kind, AnyRule>>;
 
@@ -43,25 +40,18 @@ export class RuleSet {
     return typeof rank === "function" ? rank(finding) : rank;
   }
 
-  /** Returns the servers that a finding is about, including the peers that it names. */
   involved(finding: Finding): readonly number[] {
     return this.of(finding).servers?.involved?.(finding) ?? finding.sids;
   }
 
-  /** Returns the servers that a finding says are gone or unreachable. */
   readonly absent = (finding: Finding): readonly number[] => {
-    // The only note that reports a server as gone is `server-down`. Ignore all other notes.
+    // `server-down` is the only note that reports a server as gone.
     if (finding.severity === "note" && finding.kind !== "server-down") return [];
-    // A finding about a stopped process can be downgraded to a warning, for example when the server runs again. So
-    // treat the server as down only if the finding is an error.
+    // A warning can be about a server that runs again.
     if (this.hasTag(finding, "process-down")) return finding.severity === "error" ? finding.sids : [];
     return this.of(finding).servers?.absent?.(finding) ?? [];
   };
 
-  /**
-   * Returns the servers that a finding reports as cut off: they are down, they are unreachable, or their votes do not
-   * arrive.
-   */
   cutOff(finding: Finding): readonly number[] {
     return this.of(finding).servers?.cutOff?.(finding) ?? this.absent(finding);
   }

@@ -1,16 +1,10 @@
-/** Combines findings that describe one fault. */
-
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import type { Facts } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { ofKind } from "../model/read-finding-fields.ts";
 import type { RuleSet } from "./look-up-rules.ts";
 
-/**
- * Merges two findings into one if they report the same problem, one from a log and one from a file such as zoo.cfg.
- *
- * A problem that the log shows to be over is not merged, because the file may have changed since then.
- */
+/** Merges a fault in a log with the same fault in a file. Not if it is over: the file may have changed since. */
 export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const inFiles = findings.filter(({ first, severity }) => first === null && severity === "error");
   const absorbed = new Set<Finding>();
@@ -24,18 +18,14 @@ export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet)
     for (const one of same) absorbed.add(one);
     const sids = sortUnique(new Set([logged, ...same].flatMap((one) => one.sids)));
     const evidence = [...same.flatMap((one) => one.evidence).slice(0, 3), ...logged.evidence].slice(0, 4);
-    // Combine the fields of all these findings, because a file can show details that the log lacks, such as the names
-    // of empty transaction logs. If a field occurs twice, the value from the log wins.
+    // A file can show details that the log lacks, such as the names of empty transaction logs. The log's fields win.
     const parts: readonly object[] = [...same, logged, { sids, evidence }];
     return Object.assign({}, ...parts) as Finding;
   });
   return all.filter((one) => !absorbed.has(one));
 }
 
-/**
- * Merges findings that report the same fact about a server from different inputs. Example: both its log and its status
- * output show that it runs standalone. Only rules with the tag "server-trait" are merged this way.
- */
+/** Merges one fact about a server that several inputs show, such as its log and its status output. */
 export function mergeServerTraits(findings: readonly Finding[], rules: RuleSet): Finding[] {
   const keyed = findings.map((finding, index) => {
     const { kind, severity, sids } = finding;
@@ -52,10 +42,6 @@ export function mergeServerTraits(findings: readonly Finding[], rules: RuleSet):
   });
 }
 
-/**
- * Lets each diagnosis rule combine its own findings, by calling the rule's `merge` function. If a rule has no such
- * function, its findings are returned unchanged.
- */
 export function mergeByRule(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   return findings.flatMap((finding) => {
     const { merge } = rules.of(finding);
@@ -79,7 +65,6 @@ export function mergeRepeats(findings: readonly Finding[], rules: RuleSet): Find
   });
 }
 
-/** Returns a key that is equal for findings that should be merged. */
 function repeatKey(finding: Finding, rules: RuleSet): string {
   const { sids, evidence, count, first, last, ...detail } = finding;
   if (first !== null && !rules.hasTag(finding, "ensemble-wide"))
@@ -88,10 +73,7 @@ function repeatKey(finding: Finding, rules: RuleSet): string {
   return JSON.stringify({ ...detail, ...Object.fromEntries(perFileFields.map((field) => [field, ""])) });
 }
 
-/**
- * A wrong line in zoo.cfg can make a server log an error at startup. This quotes that error in the finding about the
- * wrong line. It does nothing if there are several such findings, because the error could belong to any of them.
- */
+/** Quotes a startup error in the finding about a wrong zoo.cfg line, unless it could belong to several. */
 export function quoteStartupComplaint(
   findings: readonly Finding[],
   explained: readonly Finding[],
@@ -109,7 +91,7 @@ function mayBeSameServer(one: Finding, other: Finding): boolean {
   return one.sids.length === 0 || other.sids.length === 0 || one.sids.some((sid) => other.sids.includes(sid));
 }
 
-/** Picks one evidence line from each finding, skipping lines that were already picked. */
+/** Picks one line from each finding that was not picked before. */
 function firstNewLines(group: readonly Finding[]): Evidence[] {
   const lines: Evidence[] = [];
   const isNew = ({ file, line }: Evidence) => !lines.some((one) => one.file === file && one.line === line);

@@ -1,17 +1,7 @@
-/**
- * Chooses which findings to report: the root causes. Every omitted finding is a direct or indirect result of a reported
- * one.
- */
-
-/** Returns whether one of the `candidates` causes `finding`. A finding never counts as its own cause. */
+/** A finding never counts as its own cause. */
 type FollowsFrom<T> = (finding: T, candidates: readonly T[]) => boolean;
 
-/**
- * Returns the root causes: the findings that no other finding causes. If findings cause each other in a cycle, one of
- * them is chosen.
- *
- * @param compare the sort order that decides which finding of a cycle is chosen
- */
+/** Returns the findings that no other causes. Of findings that cause each other in a cycle, `compare` chooses one. */
 export function findRootCauses<T>(
   findings: readonly T[],
   followsFrom: FollowsFrom<T>,
@@ -35,8 +25,7 @@ export function findRootCauses<T>(
     roots.add(one);
     covered = withConsequences([...covered, one]);
   }
-  // If findings cause each other (A causes B, and B causes A), none of them is a natural root cause. `added` holds the
-  // findings that were chosen as root causes anyway. Remove each one that the remaining root causes explain.
+  // Drop each finding that was added for a cycle, but that the other roots explain.
   for (const one of added.slice(0, -1)) {
     roots.delete(one);
     if (withConsequences(roots).size < covered.size) roots.add(one);

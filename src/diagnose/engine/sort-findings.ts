@@ -1,5 +1,3 @@
-/** The order of findings in the report. */
-
 import type { Facts } from "../facts/facts.ts";
 import type { Finding, Severity } from "../model/finding.ts";
 import { includesAny } from "../model/read-finding-fields.ts";
@@ -8,23 +6,15 @@ import type { Rank } from "./rule.ts";
 
 const severityOrder: readonly Severity[] = ["error", "warning", "note"];
 
-/**
- * Orders findings of the same severity in the report, lowest number first. Causes come before their symptoms: a full
- * disk ("host") is listed before a failed connection ("link").
- */
+/** Causes before symptoms: a full disk ("host") is listed before a failed connection ("link"). */
 const depths: Readonly<Record<Rank, number>> = { host: 0, first: 1, urgent: 1, server: 1, link: 2, symptom: 3 };
 
-/**
- * Returns the comparator for the report. It sorts by urgency, then by severity, then causes before symptoms, then by
- * time.
- */
 export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: Finding, b: Finding) => number {
   const urgency = (finding: Finding) => {
     const rank = finding.severity === "error" ? rules.rank(finding) : undefined;
     return rank === "first" ? 0 : rank === "urgent" ? 1 : 2;
   };
-  // True if a server is missing from the ensemble's member list. A refused `reconfig` command may be the reason. The
-  // "reconfig-refused" finding then moves up in the report, to be listed among the errors.
+  // A refused `reconfig` may be why a server is not in the member list. It is then listed among the errors.
   const hasOutsider = findings.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree");
   const weight = ({ kind, severity }: Finding) =>
     severityOrder.indexOf(hasOutsider && kind === "reconfig-refused" ? "error" : severity);
@@ -33,11 +23,10 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
   return (a, b) => urgency(a) - urgency(b) || weight(a) - weight(b) || depth(a) - depth(b) || time(a) - time(b);
 }
 
-/** Reorders the findings so that, for each server, proven causes come before findings that are only inferred. */
+/** For each server, moves proven causes before findings that are only inferred. */
 export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSet): Finding[] {
   const isObservedCause = (finding: Finding) =>
-    // Errors can cause other problems, and so can warnings from a log. A warning about a configuration file describes
-    // only a risk, not something that happened.
+    // A warning about a configuration file describes only a risk, not something that happened.
     (finding.severity === "error" || (finding.severity === "warning" && finding.first !== null)) &&
     rules.basis(finding) === "observed" &&
     rules.rank(finding) !== "symptom" &&
@@ -51,10 +40,7 @@ export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSe
   return placed.sort((a, b) => a.position - b.position).map(({ finding }) => finding);
 }
 
-/**
- * Returns a comparator that sorts `diagnose` findings in the order of their rules in `rules/index.ts`. Rules with the
- * same `fileGroup` sort by file first.
- */
+/** The order of `rules/index.ts`. Rules with the same `fileGroup` sort by file first. */
 export function registryOrder({ configs }: Facts, rules: RuleSet): (a: Finding, b: Finding) => number {
   const position = (finding: Finding) => rules.all.indexOf(rules.of(finding));
   const groupPosition = (finding: Finding) => {

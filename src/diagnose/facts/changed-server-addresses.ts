@@ -1,22 +1,16 @@
-/** Compares the address on which a server listens with the address that its peers use for it. */
-
 import { isWildcard } from "../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
 import { isIpv4Loopback } from "../parse/localhost-addresses.ts";
 import { resolvedAddress } from "../parse/socket-address.ts";
 import type { Facts } from "./facts.ts";
 
-/** Returns the last line in which a server logs its election address. */
+/** The last line in which a server logs its election address. */
 export function lastListenLine(sid: number, { tallies }: Pick<Facts, "tallies">): FailureCount | undefined {
   const own = tallies.of("listens").filter((one) => one.sid === sid);
   return own.sort((a, b) => (a.last.ms ?? 0) - (b.last.ms ?? 0)).at(-1);
 }
 
-/**
- * Returns the new address of `peer` if its host name now has a different IP address, or else null.
- *
- * @param triedAddress the address that another server tried
- */
+/** Returns the new address of `peer` if its host name now has another IP address than the one that was tried. */
 export function findChangedAddress(peer: number, triedAddress: string, facts: Pick<Facts, "tallies">): string | null {
   const latest = lastListenLine(peer, facts)?.args["address"] ?? "";
   const [, name, address = ""] = resolvedAddress.exec(latest) ?? [];

@@ -1,5 +1,3 @@
-/** Decides which status responses, such as `srvr` output, still describe the ensemble when the logs end. */
-
 import { lookingDurationMs } from "../evidence/server-log/looking-time.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { StatusResponse } from "../evidence/status/status-response-type.ts";
@@ -7,32 +5,24 @@ import { mayBeRefused } from "../parse/java-errors.ts";
 import { type Facts, graceMs } from "./facts.ts";
 import { lastLogs } from "./last-logs.ts";
 
-/**
- * Finds status output that the user pasted at the end of a log file, and that shows a healthy ensemble. Returns those
- * responses, or [] if there are none.
- */
+/** Returns the status output that is pasted below the logs, if it shows a healthy ensemble. */
 export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answers">): readonly StatusResponse[] {
   const [first] = logs;
   if (!first || logs.some(({ last }) => last.file !== first.last.file)) return [];
   const line = Math.max(...logs.map(({ last }) => last.line));
   const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
-  // Whether the pasted status responses come from the same server that wrote the logs.
   const areFromSameServer = logs.every((log) =>
     below.some(({ since }) => since !== undefined && log.first.line >= since),
   );
   return showOneLeader(below) && (areFromSameServer || below.some(({ mode }) => mode === "follower")) ? below : [];
 }
 
-/** Returns whether exactly one status response says "leader", and all others show a healthy server. */
 function showOneLeader(answers: readonly StatusResponse[]): boolean {
   const leading = answers.filter(({ mode }) => mode === "leader");
   return leading.length === 1 && answers.every(({ mode }) => /^(?:leader|follower|observer|alive|running)$/.test(mode));
 }
 
-/**
- * Returns the status responses (from `srvr`, for example) that can still be trusted. The user may have collected them
- * before a failure. So they are doubted if any log shows an exit, a lost peer or a stuck election.
- */
+/** Responses may predate a failure, so they are doubted if any log shows an exit, a lost peer or a stuck election. */
 export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers } = facts;
   if (logs.length === 0) return answers;
@@ -44,17 +34,14 @@ export function currentResponses(facts: Pick<Facts, "logs" | "answers" | "member
   return closing.length > 0 ? closing : responsesOfServingPeers(facts);
 }
 
-/**
- * Handles the case where the user gave only the logs of servers stuck in LOOKING, and the rest of the ensemble works.
- * Returns the status responses of the working servers, or [] in any other case.
- */
+/** Returns the responses of the working servers, if all logs are from servers that are stuck in LOOKING. */
 export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
   const { logs, answers, members } = facts;
   const serving = answers.filter(({ mode }) => mode === "leader" || mode === "follower" || mode === "observer");
   const isLooking = logs.length > 0 && lastLogs(logs).every(({ looking, exit }) => looking && !exit);
   const leaders = new Set(serving.flatMap(({ mode, sid, host }) => (mode === "leader" ? [sid ?? host] : [])));
   if (!isLooking || serving.length === 0 || leaders.size > 1 || closingResponses(facts).length > 0) return [];
-  // A status response may be outdated if the logs show its server as LOOKING, or as refusing connections.
+  // A response may be outdated if the logs show its server as LOOKING, or as refusing connections.
   const isOld = ({ sid, host, evidence }: StatusResponse) =>
     logs.some((log) => {
       if (log.sid === sid || (host === "" && log.last.file === evidence.file)) return true;
@@ -68,15 +55,12 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
   return serving.some(isOld) || (have < need && !guessed) ? [] : serving;
 }
 
-/**
- * Returns true if a server is stuck in an election at the end of its log. A LOOKING server counts as stuck after
- * `graceMs`. It counts as stuck at once if the input has no status response from it.
- */
+/** A LOOKING server counts as stuck after `graceMs`, or at once if there is no status response from it. */
 function isStuckLooking({ sid, looking }: ServerLog, answers: readonly StatusResponse[]): boolean {
   return looking !== undefined && (lookingDurationMs(looking) >= graceMs || !areAnswering([sid], answers));
 }
 
-/** Returns whether a server cannot connect to a peer that seems to be down, rather than just slow to start. */
+/** A peer is lost if it seems to be down, rather than slow to start. */
 function hasLostPeers({ unreachable, heard }: ServerLog, answers: readonly StatusResponse[]): boolean {
   const gone = [...unreachable.keys()];
   return gone.some((peer) => heard.has(peer)) || !areAnswering(gone, answers);

@@ -1,17 +1,14 @@
-/** Finds logs that are copies of each other, and different logs that claim the same server id. */
-
 import { sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import { hasSubsecondPrecision } from "../parse/timestamp-precision.ts";
 
-/** Two logs with the same server id may overlap by this many ms and still count as one server. */
+/** Two logs with the same id may overlap this long and still count as one server. */
 const overlapMs = 1000;
 
 /** Returns pairs of logs that claim the same server id at the same time. */
 export function findDuplicateServerLogs(logs: readonly ServerLog[]): [ServerLog, ServerLog][] {
   const spans = logs.map((log, at) => ({ log, at, begins: log.first.ms ?? 0, ends: log.last.ms ?? 0 }));
   const pairs: [number, number][] = [];
-  // The logs that have not ended yet when the current log begins. Only these can overlap with it.
   let running: typeof spans = [];
   for (const span of spans.sort((a, b) => a.begins - b.begins)) {
     if (span.ends - span.begins <= overlapMs) continue;
@@ -25,16 +22,12 @@ export function findDuplicateServerLogs(logs: readonly ServerLog[]): [ServerLog,
   return pairs.map(([one, other]) => [logs[one] as ServerLog, logs[other] as ServerLog]);
 }
 
-/** A log counts as a copy of another if they share this many identical lines, including the timestamps. */
+/** Logs that share this many lines, including the timestamps, are copies. */
 const minSharedLines = 5;
 
-/**
- * Detects logs that the user passed twice, in whole or in part. Returns each shorter log (`copy`) with the longer log
- * that it duplicates (`of`).
- */
+/** Finds logs that were passed twice, in whole or in part. `copy` is the shorter one. */
 export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog; of: ServerLog }[] {
   const kept: ServerLog[] = [];
-  /** An index for finding duplicate logs quickly: maps the text of a log line to the logs in `kept` that contain it. */
   const byLine = new Map<string, number[]>();
   const bySize = [...logs].sort((a, b) => b.recordCount - a.recordCount);
   return bySize.flatMap((copy) => {
@@ -57,8 +50,7 @@ export function findDuplicateLogs(logs: readonly ServerLog[]): { copy: ServerLog
 function isCopy(one: ServerLog, other: ServerLog): boolean {
   if (one.sid !== other.sid) return false;
   if (areInterleaved(one, other)) return false;
-  // If timestamps have only whole seconds, two different logs can have some identical lines by chance. Treat `one` as a
-  // copy only if all its lines are also in `other`.
+  // With whole seconds, different logs can share lines by chance.
   if (!hasSubsecondPrecision(one.first.at ?? "")) return [...one.lines].every((line) => other.lines.has(line));
   if (one.first.at === other.first.at && one.first.text === other.first.text) return true;
   let common = 0;
@@ -66,7 +58,7 @@ function isCopy(one: ServerLog, other: ServerLog): boolean {
   return common >= Math.min(minSharedLines, one.lines.size);
 }
 
-/** Returns whether two logs are mixed in one file, as in the output of two containers. */
+/** As in the output of two containers. */
 function areInterleaved(one: ServerLog, other: ServerLog): boolean {
   const isOne = one.first.file === other.first.file;
   return isOne && one.first.line < other.last.line && other.first.line < one.last.line;

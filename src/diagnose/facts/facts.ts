@@ -21,30 +21,28 @@ import type { Occurrence } from "../model/repeated-log-message.ts";
 import { isKnownSid } from "../model/unknown-sid.ts";
 import type { Members } from "./membership.ts";
 
-/** The last lines of a log, and its server if that is known. */
 export interface LogTail {
   readonly file: string;
   readonly tail: TailBuffer;
   readonly sid: number | undefined;
 }
 
-/** Everything that is known from the input. Each rule receives this, and turns it into findings. */
+/** Everything that is known from the input. Rules turn it into findings. */
 export interface Facts extends Observations {
-  /** A summary of each server log, in order of first appearance. One log can cover several restarts of its server. */
+  /** In order of first appearance. One log can cover several restarts. */
   readonly logs: readonly ServerLog[];
-  /** The starts and exits of the server processes in each log, including logs whose server id is unknown. */
+  /** The starts and exits in each log, even if its server id is unknown. */
   readonly lives: readonly ProcessTracker[];
   readonly tallies: FailureCounts;
-  /** The zxids that appear in each server's text log, by server id. */
+  /** By server id. */
   readonly data: ReadonlyMap<number, ZxidTracker>;
-  /** Logs that are copies of another log, each with its original. The copies are not in `logs`. */
+  /** The copies are not in `logs`. */
   readonly copies: readonly { readonly copy: ServerLog; readonly of: ServerLog }[];
-  /** Server ids that were wrongly guessed from file names: the same id was guessed for different servers. */
+  /** Ids that were guessed from file names for several different servers. */
   readonly misnamed: ReadonlySet<number>;
   /** Servers whose id was only guessed from the name of a file, host or container. */
   readonly assumed: readonly Assumed[];
   readonly members: Members;
-  /** The membership and role of each server, according to the logs. */
   readonly lists: MemberTracker;
   readonly configs: readonly ConfigFile[];
   /** Server ids that appear in outdated dynamic configuration files. */
@@ -58,16 +56,13 @@ export interface Facts extends Observations {
   readonly epochs: readonly EpochFile[];
   readonly dataFiles: readonly DataFile[];
   readonly clients: readonly ClientLog[];
-  /** The client sessions that the servers ended because of a timeout. */
+  /** The client sessions that timed out. */
   readonly expired: readonly ExpiredSession[];
-  /** Whether at least one server log has Windows line endings. */
   readonly isFromWindows: boolean;
   readonly machines: HostObservations;
   /** The ids of the servers whose logs have no election messages. */
   readonly quiet: readonly number[];
-  /** The last lines of each log that has no election messages. */
   readonly logsWithoutElections: readonly LogTail[];
-  /** The last lines of each log that has election messages. */
   readonly logTails: readonly LogTail[];
   /** Whether some log has gaps, so that a missing line proves nothing. */
   readonly isExcerpt: boolean;
@@ -75,12 +70,7 @@ export interface Facts extends Observations {
   readonly endMs: number;
 }
 
-/**
- * Returns true if the user's input has none of these: server or client logs, status responses, configurations,
- * manifests and data files.
- *
- * A server log without election messages may be ignored here. Output of commands such as `netstat` is always ignored.
- */
+/** Logs without election messages may be ignored here. The output of commands such as `netstat` always is. */
 export function hasNoServerEvidence({
   logs,
   lives,
@@ -97,20 +87,13 @@ export function hasNoServerEvidence({
   );
 }
 
-/**
- * The two sides of a network partition are assumed to notice it within this many ms of each other. Each side waits for
- * the `syncLimit` timeout, and this value is a generous estimate of that timeout.
- */
+/** The sides of a partition notice it within this time of each other: a generous estimate of `syncLimit`. */
 export const partitionWindowMs = 60_000;
-/**
- * How long servers may need to find each other at startup, in ms. A connection problem that ends within this time is
- * normal.
- */
+/** How long servers may need to find each other at startup. A connection problem that ends sooner is normal. */
 export const graceMs = 10_000;
 
 const maxEvidenceLines = 4;
 
-/** Builds a finding from log messages, with when and how often they occurred. */
 export function findingFromLogs<D extends Detail>(
   severity: Severity,
   sids: readonly number[],
@@ -135,10 +118,7 @@ function distinct(lines: readonly Evidence[]): Evidence[] {
   return [...new Map(lines.map((line) => [`${line.file}:${line.line}`, line])).values()];
 }
 
-/**
- * Builds a finding that has no timestamps. Its evidence typically comes from a file such as zoo.cfg, or from the output
- * of a command.
- */
+/** Builds a finding without timestamps, as from zoo.cfg or the output of a command. */
 export function findingFromFiles<D extends Detail>(
   severity: Severity,
   sids: readonly number[],

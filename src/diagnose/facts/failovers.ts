@@ -1,5 +1,3 @@
-/** Distinguishes elections after the loss of a leader from elections at startup. */
-
 import type { ElectionSummary } from "../../logs/election-summary.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 
@@ -7,7 +5,7 @@ export function isLoss(reason: StateReason): boolean {
   return reason !== "start" && reason !== "restart" && reason !== "heard";
 }
 
-/** Returns whether an election was held because the leader was lost. The same server may have been elected again. */
+/** Whether the leader was lost. The same server may have been elected again. */
 export function isReelection({ looking, outcome }: ElectionSummary): boolean {
   return outcome.kind !== "joined" && looking.some(({ reason }) => isLoss(reason));
 }

@@ -1,42 +1,28 @@
-/** Finds servers that are down, from the logs of their peers. */
 import { minSurvivalMs } from "../../logs/membership/ensemble.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Occurrence } from "../model/repeated-log-message.ts";
 import type { Facts } from "./facts.ts";
 
-/** A margin for comparing times in different logs, in ms. Threads log slightly out of order, and clocks differ. */
+/** Threads log slightly out of order, and clocks differ. */
 const slackMs = 1000;
 
 export interface ServerAbsence {
-  /**
-   * The log line that marks the start of the server's outage: a peer's failed or broken connection to it. Undefined if
-   * nothing shows that the server ever ran.
-   */
+  /** The peer's line that marks the start of the outage. Undefined if nothing shows that the server ever ran. */
   readonly since: Evidence | undefined;
-  /**
-   * The last log line in which a peer fails to reach the server. Set only if the failures stop before the logs end,
-   * which suggests that the server is running again.
-   */
+  /** The last failure. Set only if the failures stop before the logs end, so that the server may be back. */
   readonly until: Evidence | undefined;
   readonly seen: readonly Occurrence[];
 }
 
-/** A server that keeps logging for this many ms while a peer cannot reach it does not count as down. */
+/** A server that keeps logging this long while a peer cannot reach it is not down. */
 const minRunningUnreachableMs = 10_000;
 
-/**
- * Returns whether a server kept running while a peer could not connect to it. The proof is the server's own log: it
- * ends in the LOOKING state, well after the peer's first failed connection.
- */
 export function wasLookingWhileUnreachable({ looking, exit, until }: ServerLog, { first }: Occurrence): boolean {
   return looking !== undefined && !exit && until - (first.ms ?? until) >= minRunningUnreachableMs;
 }
 
-/**
- * Returns the log lines that show a server to be down, or undefined if there are none. These are its peers' failed or
- * broken connections.
- */
+/** Returns the failed or broken connections of peers that show a server to be down. */
 export function findServerAbsence(
   sid: number,
   { logs, endMs }: Pick<Facts, "logs" | "endMs">,
@@ -52,14 +38,11 @@ export function findServerAbsence(
     .sort((a, b) => a.last - b.last)
     .at(-1);
   const refused = others.flatMap(({ unreachable }) => unreachable.get(sid)?.seen ?? []);
-  // A crash shows as two things together: peers lose their connections to the server, and the server's own log stops.
-  // At level WARN, even a running server may log nothing for hours. So use broken connections only if the server logs
-  // at level INFO.
+  // At level WARN, even a running server may log nothing for hours, so a broken connection does not prove a crash.
   const broken = last?.hasInfoLines ? others.flatMap(({ broken: lost }) => lost.get(sid) ?? []) : [];
-  // The last time at which the server is known to have been running, in ms.
   const upMs = Math.max(last?.leaderFoundMs ?? lastMs, lastMs - slackMs);
   const isBeforeLastAlive = (one: Occurrence) => (one.last.ms ?? 0) < upMs;
-  // The leader's log lines about losing this follower, which may be the only sign that the follower is down.
+  // The leader's lines about losing a follower may be the only sign.
   const departed = others.flatMap(({ roles, hasInfoLines }) =>
     (last?.hasInfoLines ?? hasInfoLines) ? (roles.departed.get(sid) ?? []) : [],
   );
@@ -69,19 +52,15 @@ export function findServerAbsence(
   if (last && refused.some((one) => wasLookingWhileUnreachable(last, one))) return undefined;
   const sinceMs = Math.max(lastMs, heard?.last ?? lastMs);
   const fromMs = Number.isFinite(sinceMs) ? sinceMs : (seen[0]?.first.ms ?? endMs);
-  // In these two cases, the server does not count as down either:
-  // - All logs end right after its last activity, so the whole ensemble may have been shut down.
-  // - A peer received a message from it after the last failed connection.
+  // If all logs end right after its last activity, the whole ensemble may have been shut down.
   if (endMs - fromMs < minSurvivalMs || seen.every((one) => (one.last.ms ?? 0) < (heard?.last ?? 0))) return undefined;
   const inOrder = seen.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
   const lastFailureLine = latestOf(inOrder);
-  // Peers that log at level WARN write nothing when a stopped server comes back. They only stop logging connection
-  // errors. So if those errors stop well before the logs end, the server may be running again.
+  // At level WARN, peers log nothing when a server comes back. Their connection errors just stop.
   const mayBeBack =
     !others.some(({ hasInfoLines }) => hasInfoLines) && endMs - (lastFailureLine?.ms ?? 0) >= minSurvivalMs;
   const [first] = inOrder;
-  // Pick the log line that marks the start of the outage. Normally this is a peer's first failed connection. If the
-  // server's own log continues after that line, the server was not down yet, so use the peer's last failure.
+  // If the server's own log continues after the first failure, it was not down yet.
   const outageStart = first && (first.first.ms ?? 0) < lastMs ? first.last : first?.first;
   const since = last || heard || mayBeBack ? outageStart : undefined;
   return { since, until: mayBeBack ? lastFailureLine : undefined, seen: inOrder };

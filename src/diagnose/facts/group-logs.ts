@@ -1,5 +1,3 @@
-/** Separates the logs by ensemble if the input covers several ensembles, so that each can be diagnosed on its own. */
-
 import type { LogRecord } from "../../logs/records.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { ServerLog } from "../evidence/server-log/server-log-summary.ts";
@@ -7,13 +5,11 @@ import { splitFileName } from "../parse/ensemble-names.ts";
 import { findDuplicateLogs, findDuplicateServerLogs } from "./duplicate-logs.ts";
 import { rolledLogStem } from "./join-rotated-logs.ts";
 
-/** A function that maps a log file's path to a key. Files with the same key are taken to be from the same ensemble. */
 type GroupKey = (file: string) => string;
 
 /**
- * Splits log files by ensemble, in case the user passed the logs of several ensembles. Returns undefined if there is
- * only one. These are signs of several ensembles:
- * - Two servers with id 1 run at the same time, and so do two with id 2. (One duplicate id may just be a wrong myid.)
+ * Splits log files by ensemble, or returns undefined if there is only one. The signs of several:
+ * - Two ids are each used by two servers at the same time.
  * - The logs disagree about the addresses of the servers.
  * - Two groups of servers never mention each other.
  */
@@ -22,8 +18,7 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
   const pairs = findDuplicateServerLogs(logs);
   const splits = candidateGroupKeys(logs.map(({ first }) => first.file)).flatMap((groupKey) => {
     const nameOf = ({ first }: ServerLog) => groupKey(first.file);
-    // Two groups of log files are different ensembles if they use several of the same server ids at the same time. A
-    // single duplicate id is not enough, because it may be a wrong myid.
+    // A single duplicate id is not enough, because it may be a wrong myid.
     const clashes = groupBy(pairs, (pair) => JSON.stringify(pair.map(nameOf).sort())).filter(
       (group) => new Set(group.map(([{ sid }]) => sid)).size > 1,
     );
@@ -31,18 +26,11 @@ export function groupLogsByEnsemble(logs: readonly ServerLog[]): string[][] | un
     const sets = groupBy(logs, nameOf);
     return clashes.length > 0 || includesDifferentEnsembles(sets) ? [sets] : [];
   });
-  // There may be several ways to split the log files into ensembles. Choose the split with the fewest ensembles.
   const [fewest] = splits.sort((a, b) => a.length - b.length);
   return fewest?.map((set) => [...new Set(set.map(({ first }) => first.file))]);
 }
 
-/**
- * Splits log files into groups, so that no group mentions a server of another group. Each group is then an ensemble.
- * Returns undefined if there is no such split.
- *
- * The two sides of a network partition can look like this too, but at most one side has a leader. So every group must
- * have a leader.
- */
+/** The sides of a partition do not mention each other either, but only one can have a leader. Here each needs one. */
 function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefined {
   if (!logs.every(({ hasElectionStart }) => hasElectionStart)) return undefined;
   const sets: ServerLog[][] = [];
@@ -58,11 +46,10 @@ function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefin
   const isLed = (set: readonly ServerLog[]) => set.some(({ state }) => state === "LEADING" || state === "FOLLOWING");
   if (sets.length < 2 || !sets.every((set) => set.length > 1 && isLed(set))) return undefined;
   const files = sets.map((set) => [...new Set(set.map(({ first }) => first.file))]);
-  // Give up on splitting the log files by ensemble if one file belongs to several groups.
   return new Set(files.flat()).size === files.flat().length ? files : undefined;
 }
 
-/** Groups files by ensemble, using only the first records of each log. */
+/** Uses only the first records of each log. */
 export function groupRecordsByEnsemble(records: readonly LogRecord[]): string[][] | undefined {
   const logs = new Map<string, ServerLog>();
   for (const record of records) {
@@ -76,20 +63,14 @@ export function groupRecordsByEnsemble(records: readonly LogRecord[]): string[][
   return groupLogsByEnsemble([...logs.values()].filter((log) => !copied.has(log)));
 }
 
-/**
- * Returns the part of a file name that the logs of one ensemble share. Example: `kafka-zk2.log.1.gz` gives
- * `kafka-zk.log`.
- */
+/** What the log names of one ensemble share: `kafka-zk2.log.1.gz` gives `kafka-zk.log`. */
 export function ensembleKeyOf(file: string): string {
   return rolledLogStem(file)
     .replace(/\d+/g, "")
     .replace(/[-_.]+$/, "");
 }
 
-/**
- * Lists the ways to guess a log file's ensemble from its path. Each way is a function that returns a grouping key. For
- * `prod/zk1.log`, the keys are "prod", "zk1", and the path without digits, "prod/zk.log".
- */
+/** The ways to guess an ensemble from a path. For `prod/zk1.log`, the keys are "prod", "zk1" and "prod/zk.log". */
 function candidateGroupKeys(files: readonly string[]): GroupKey[] {
   const maxParts = Math.max(...files.map((file) => splitFileName(file).length));
   const byPart = Array.from(
@@ -101,7 +82,6 @@ function candidateGroupKeys(files: readonly string[]): GroupKey[] {
   return [...byPart, ensembleKeyOf];
 }
 
-/** The members, addresses and time span that a group of logs shows. */
 interface Summary {
   readonly sids: readonly number[];
   readonly hosts: ReadonlyMap<number, string>;
@@ -113,8 +93,7 @@ interface Summary {
 
 function summarize(logs: readonly ServerLog[]): Summary {
   const sids = sortUnique([...new Set(logs.map(({ sid }) => sid))]);
-  // A server contacts every voting member when it starts an election. So assume that a log with this moment names all
-  // members.
+  // A server contacts every voter when it starts an election.
   const isKnown = sids.length > 1 && logs.some(({ hasElectionStart }) => hasElectionStart);
   return {
     sids,
@@ -125,14 +104,9 @@ function summarize(logs: readonly ServerLog[]): Summary {
   };
 }
 
-/**
- * Returns whether at least two of these groups of logs come from different ensembles. Example: both groups have a
- * server 1, but they disagree about the addresses of the servers.
- */
 function includesDifferentEnsembles(sets: readonly (readonly ServerLog[])[]): boolean {
   if (sets.length < 2) return false;
-  // Every group of logs is compared with every other group below. To save time, first merge the groups that have the
-  // same servers and addresses.
+  // All pairs are compared, so first merge the groups that have the same servers and addresses.
   const alike = groupBy(sets.map(summarize), ({ sids, hosts, members }) => JSON.stringify([sids, [...hosts], members]));
   const kinds = alike.map((group) => ({
     ...group[0],
@@ -149,13 +123,9 @@ function areDifferentEnsembles(one: Summary, other: Summary): boolean {
   return known.length > 1 && known.every(([sid, host]) => other.hosts.get(sid) !== host);
 }
 
-/**
- * Minimum gap, in ms, between two sets of logs that count as coming from different periods. The value is large because
- * even a running server may log nothing for several minutes.
- */
+/** The gap between separate periods. It is large, because a running server may log nothing for minutes. */
 const quietMs = 600_000;
 
-/** Returns whether two groups of logs have different members and are more than `quietMs` apart in time. */
 function areFromSeparatePeriods(one: Summary, other: Summary): boolean {
   if (one.members === undefined || other.members === undefined || one.members === other.members) return false;
   return one.endMs + quietMs < other.beginMs || other.endMs + quietMs < one.beginMs;

@@ -1,5 +1,3 @@
-/** Maps the hosts in terminal output to servers and their ports. */
-
 import { sidFromName } from "../../logs/sid-from-name.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import type { ConfigServer } from "../evidence/config/zoo-cfg.ts";
@@ -8,7 +6,7 @@ import { portOf, stripPort } from "../parse/socket-address.ts";
 import type { Facts } from "./facts.ts";
 import { determineLeadership } from "./leadership.ts";
 
-/** The largest number in a host name, such as the 3 in "zk3", that is assumed to be a server id. */
+/** A larger number in a host name, as in node102, is not taken as a server id. */
 const maxSidInName = 9;
 
 /** Returns the servers on a host, from configurations or logs, or else from the host's name. */
@@ -17,16 +15,11 @@ export function serversOnHost(host: string, facts: Facts): number[] {
   const listed = serversListedOnHost(host, facts);
   if (listed.length > 0 || host === "") return listed;
   const named = sidFromName(host, false);
-  // True if the number in the host name may be used as the server id. The number must be small, as in zk3 but not
-  // node102. Also, no configuration may have `server.N` lines.
   const isLikely = named !== undefined && named <= maxSidInName && configs.every(({ servers }) => servers.size === 0);
   return named !== undefined && (isLikely || members.has(named)) ? [named] : [];
 }
 
-/**
- * Returns the ids of the servers that a configuration or a log places on `host`. Does not guess an id from a host name
- * such as "zk3".
- */
+/** Unlike `serversOnHost`, does not guess an id from a name such as "zk3". */
 export function serversListedOnHost(host: string, { configs, logs }: Facts): number[] {
   if (host === "") return [];
   const listed = configs.flatMap(({ servers }) => [...servers.values()].filter((one) => isAt(one, host)));
@@ -42,12 +35,7 @@ function isAt({ endpoints }: ConfigServer, host: string): boolean {
   return endpoints.some((one) => one.host === host);
 }
 
-/**
- * Finds custom election ports by looking at the addresses that servers failed to connect to. Returns an empty list if
- * the default port, 3888, is among them.
- *
- * @param sids the servers whose ports are wanted, or an empty list for all servers
- */
+/** Returns the election ports of `sids` (all servers if empty), or none if 3888 is among them. */
 function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): number[] {
   const called = logs.flatMap(({ unreachable }) =>
     [...unreachable].flatMap(([sid, { address }]) => (sids.length === 0 || sids.includes(sid) ? [address] : [])),
@@ -56,7 +44,7 @@ function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): n
   return ports.includes(3888) ? [] : sortUnique(new Set(ports));
 }
 
-/** Returns the quorum and election ports of these servers, from the configuration, the logs or the defaults. */
+/** The quorum and election ports, from the configuration, the logs or the defaults. */
 export function peerPorts(sids: readonly number[], facts: Facts): number[] {
   const { configs } = facts;
   const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));
@@ -84,7 +72,6 @@ export function clientPorts(sids: readonly number[], { configs }: Facts): number
   return ports.length > 0 ? sortUnique(new Set(ports)) : [2181];
 }
 
-/** Returns whether the configurations put all members on the same host. */
 export function isOneHost({ configs }: Facts): boolean {
   const hosts = configs.map(
     ({ servers }) => new Set([...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host))),
@@ -92,7 +79,6 @@ export function isOneHost({ configs }: Facts): boolean {
   return hosts.some(({ size }) => size > 0) && hosts.every(({ size }) => size <= 1);
 }
 
-/** Returns whether a status response or a log shows that the host's server leads or follows. */
 export function isHostServing(host: string, sids: readonly number[], facts: Facts): boolean {
   const { leader, following, isSeen } = determineLeadership(facts);
   const isOwn = (one: StatusResponse) =>

@@ -1,10 +1,7 @@
 import { groupBy } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 
-/**
- * Returns the most recent log of each server. Ignores the log of a duplicate process that exited because its port was
- * in use.
- */
+/** The latest log of each server, ignoring that of a second process. */
 export function lastLogs(logs: readonly ServerLog[]): ServerLog[] {
   return groupBy(logs, ({ sid }) => String(sid)).map((group) => {
     const own = group.filter((log) => !isSecondProcess(log));
@@ -14,7 +11,7 @@ export function lastLogs(logs: readonly ServerLog[]): ServerLog[] {
 
 const inUse = /Address already in use/;
 
-/** Returns whether a log comes from a duplicate process that exited because its port was in use. */
+/** A second process exits because its port is in use. */
 export function isSecondProcess({ exit, lastErrors }: ServerLog): boolean {
   return exit !== undefined && lastErrors.some(({ errorLine, reason }) => inUse.test(`${errorLine.text} ${reason}`));
 }

@@ -1,5 +1,3 @@
-/** Determines which server is the leader and which servers are followers when the logs end. */
-
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { Leadership } from "../model/diagnosis.ts";
@@ -10,31 +8,21 @@ import { type Facts, graceMs } from "./facts.ts";
 import { findServerAbsence } from "./find-down-servers.ts";
 import { lastLogs } from "./last-logs.ts";
 
-/**
- * A server logs FOLLOWING before it has connected to its leader, and the connection usually succeeds. After this many
- * failed attempts, success is no longer assumed.
- */
+/** A server logs FOLLOWING before it connects to its leader. After this many failures, success is no longer assumed. */
 const minRepeatedFailures = 2;
 
-/** Returns whether a leader logged that it has a quorum, or logged enough synchronized followers. */
 function hasFollowers({ sid, roles }: ServerLog, facts: Facts): boolean {
   return roles.isSynchronised || (roles.synchronised.size > 0 && hasQuorum(facts, [sid, ...roles.synchronised]));
 }
 
-/**
- * Uses one follower's log to find the other followers of the same leader.
- *
- * Returns [] unless this follower has served a client since the election. Serving a client proves that the leader
- * really got a quorum.
- */
+/** Finds the other followers in one follower's log. A client session proves that the leader really got a quorum. */
 function findFellowFollowers({ sid, roles, peersWithLeader, leaderFoundMs, lastSessionMs }: ServerLog): number[] {
   if (lastSessionMs <= leaderFoundMs || !roles.isSynchronised) return [];
   return [...peersWithLeader].flatMap(([peer, { leader }]) => (leader === roles.leader && peer !== sid ? [peer] : []));
 }
 
 /**
- * Determines the leader and its followers at the end of the input. The evidence is the leader's own log, the logs of at
- * least two followers, or status responses.
+ * The roles at the end of the input, from the leader's log, the logs of at least two followers, or status responses.
  */
 export function determineLeadership(facts: Facts): Leadership {
   const leadership = findLeaderAndFollowers(facts);
@@ -42,10 +30,7 @@ export function determineLeadership(facts: Facts): Leadership {
   return observing.length === 0 ? leadership : { ...leadership, observing };
 }
 
-/**
- * Returns whether a server is an observer. The server's own log or status response takes precedence over the server
- * list.
- */
+/** The server's own log or status response takes precedence over the server list. */
 function isObserver(sid: number, { logs, answers, members }: Facts): boolean {
   const state = lastLogs(logs).find((log) => log.sid === sid)?.state;
   if (state === "FOLLOWING" || state === "OBSERVING") return state === "OBSERVING";
@@ -60,10 +45,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     .filter((log) => log.state === "LEADING" && hasFollowers(log, facts) && !isServerGone(log.sid, facts))
     .filter((log) => !isReplacedAsLeader(log, current) && !hasSuccessor(log, current, facts))
     .sort((a, b) => b.until - a.until)[0];
-  // The time at which the current leader took over, minus a margin for clock differences.
   const sinceMs = (leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - maxClockSkewMs;
-  // Find the servers that have really joined a leader. A server enters the FOLLOWING state before it connects to the
-  // leader, so the state alone is not enough.
+  // A server enters FOLLOWING before it connects to the leader, so the state alone is not enough.
   const followers = current.filter(
     ({ sid, state, roles, until }) =>
       (state === "FOLLOWING" || state === "OBSERVING") &&
@@ -82,7 +65,6 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
     (log) =>
       log.sid !== leaderSid && (leading ? !endsUnderEarlierLeader(log, leading) : log.roles.leader === leaderSid),
   );
-  // The time at which the current leader took over, in ms.
   const beginsMs = leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
   const seenByLeader = current
     .filter(
@@ -100,21 +82,18 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const namedByLeader = leading ? connectedFollowersOf(leading) : [];
   const followersWithoutLogs = namedByLeader.filter((sid) => !logged.has(sid) && !isServerGone(sid, facts));
   const following = sortUnique(new Set([...shown, ...followersWithoutLogs]));
-  // Count only current members toward the quorum. A removed server may keep following a leader that has no quorum.
+  // A removed server may keep following a leader that has no quorum.
   const memberFollowers = following.filter((sid) => !facts.lists.isNonMember(sid));
   const isShown =
     leading !== undefined ||
     (leaderSid !== null && memberFollowers.length > 1 && hasQuorum(facts, [leaderSid, ...memberFollowers]));
   const known = new Set([...current.map(({ sid }) => sid), ...answers.flatMap(({ sid }) => sid ?? []), ...quiet]);
-  // Status responses (`srvr`) can identify the leader too, because a server answers "leader" only while it has a
-  // quorum.
+  // A server answers "leader" only while it has a quorum.
   const responses = current.length === 0 ? answers : currentResponses(facts);
   const reportedLeader =
     responses.find(({ mode }) => mode === "leader")?.sid ?? responses.find((one) => one.leader)?.leader ?? null;
-  // True if the logs show a leader, but nothing from the followers' side confirms it. The `srvr` responses are then the
-  // better evidence.
+  // If no follower confirms the leader in the logs, status responses are the better evidence.
   const isUnconfirmed = isShown && shown.length === 0 && responses.length > 0 && !isLosingQuorum(leading, facts);
-  // If the logs do not confirm a leader, take the leader and followers from status responses (`srvr`) instead.
   if ((!isShown || isUnconfirmed) && (reportedLeader !== null || (current.length > 0 && responses.length > 0))) {
     const others = responses.flatMap(({ sid, mode }) =>
       mode === "follower" || mode === "observer" ? (sid ?? []) : [],
@@ -137,8 +116,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   return {
     leader: isShown ? leaderSid : null,
     elected: isShown ? null : findElectedServer(current, facts),
-    // The leader counts as working if at least one follower is known. Some leaders' logs never name their followers,
-    // and such a leader is assumed to be working.
+    // Some leaders' logs never name their followers. Such a leader is assumed to work.
     isSeen: isShown && (following.length > 0 || namedByLeader.length === 0) && !isLosingQuorum(leading, facts),
     following,
     missing: isShown ? missing : [],
@@ -147,16 +125,12 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   };
 }
 
-/**
- * Returns whether a server voted after `leader` last became leader. Compares epochs, because the clocks of two servers
- * may differ.
- */
+/** Compares epochs, because the clocks of two servers may differ. */
 function votedAfterTermBegan({ votedEpoch }: ServerLog, leader: ServerLog): boolean {
   const epoch = leader.roles.terms.at(-1)?.epoch;
   return epoch !== undefined && votedEpoch !== undefined && votedEpoch >= epoch;
 }
 
-/** Returns whether another running server was elected after `leader`. */
 function hasSuccessor(leader: ServerLog, logs: readonly ServerLog[], facts: Facts): boolean {
   return logs.some(
     (log) =>
@@ -164,29 +138,20 @@ function hasSuccessor(leader: ServerLog, logs: readonly ServerLog[], facts: Fact
   );
 }
 
-/** Returns the followers that joined a leader and have not left, according to its log. */
 function connectedFollowersOf({ sid, roles }: ServerLog): number[] {
   const { connectedFollowers, synchronised, departed, terms } = roles;
   const all = new Set([...connectedFollowers, ...synchronised, ...(terms.at(-1)?.sids ?? [])]);
   return [...all].filter((one) => one !== sid && !departed.has(one));
 }
 
-/**
- * Returns true if the leader is about to step down at the end of its log. Followers have disconnected, and too few
- * remain for a quorum.
- */
+/** Whether so many followers have disconnected that the leader is about to step down. */
 function isLosingQuorum(leading: ServerLog | undefined, facts: Facts): boolean {
   const { connectedFollowers, departed } = leading?.roles ?? {};
   if (!leading || !connectedFollowers || !departed || departed.size === 0) return false;
   return !hasQuorum(facts, [leading.sid, ...connectedFollowers]);
 }
 
-/**
- * Returns true if we can trust that server `sid` kept running after its last log line.
- *
- * This holds if a connected peer would have logged the loss of `sid`. It also holds if no other log continues past that
- * line, because the diagnosis ends there.
- */
+/** A server is trusted to run on after its last line if a connected peer would log its loss, or no log goes further. */
 function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean {
   const others = current.filter((log) => log.sid !== sid);
   const untilMs = Math.max(...current.map(({ until }) => until));
@@ -198,8 +163,7 @@ function wouldExitBeNoticed(sid: number, current: readonly ServerLog[]): boolean
 }
 
 /**
- * Returns true if a follower's supposed leader is no longer leading. The first argument is that leader's log. It may
- * show that the server is now a follower, or that it restarted after the follower's log ended.
+ * Whether the first log is from the follower's leader, which now follows, or restarted after the follower's log ended.
  */
 function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog, follower: ServerLog): boolean {
   const startedMs = (isStarting ? until : start?.ms) ?? Number.NEGATIVE_INFINITY;
@@ -208,26 +172,19 @@ function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog
 }
 
 /**
- * Returns true if another server has taken over from this leader. The sign is that a follower timed out waiting for
- * this leader, and later became leader.
- *
- * The old leader's own log may not show this: after a pause or a partition, it can still end in LEADING.
+ * Whether a follower timed out on this leader and later led. After a pause or a partition, the old leader's log can
+ * still end in LEADING.
  */
 export function isReplacedAsLeader({ sid, leaderFoundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
   return logs.some(({ roles: { leaderTimeouts, terms }, start }) => {
-    // The time at which this follower last timed out waiting for the leader.
     const leftMs =
       (leaderTimeouts && (leaderTimeouts.leader ?? sid) === sid && leaderTimeouts.last.ms) || Number.NEGATIVE_INFINITY;
-    // Return true if the follower timed out on the old leader (at `leftMs`), and later became leader itself. Ignore a
-    // follower that restarted in between, because a new configuration may have put it in a different ensemble.
+    // Ignore a follower that restarted in between: a new configuration may have put it in another ensemble.
     return leftMs > Math.max(leaderFoundMs, start?.ms ?? leaderFoundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
   });
 }
 
-/**
- * Returns whether a log says nothing about its server's state: no role, no start and no failure. This is typical of a
- * log that begins after the last election.
- */
+/** Typical of a log that begins after the last election. */
 function hasUnknownState(
   { sid, stream, state, start, isStarting, leaderFoundMs, longestLooking, roles }: ServerLog,
   facts: Facts,
@@ -238,19 +195,14 @@ function hasUnknownState(
   return isUnknown && !start && !isStarting && !longestLooking && !hasFailed;
 }
 
-/** Returns whether a server chose its leader just before the logs end, and is not synchronized yet. */
+/** Whether a server chose its leader just before the logs end. */
 function isJoining({ sid, state, roles, leaderFoundMs }: ServerLog, facts: Facts): boolean {
   const isFirstAttempt =
     !roles.isSynchronised && roles.failures < minRepeatedFailures && facts.endMs - leaderFoundMs < graceMs;
   return (state === "FOLLOWING" || state === "OBSERVING") && isFirstAttempt && !isServerGone(sid, facts);
 }
 
-/**
- * Returns true if a follower's log is too old to prove that it follows the current leader (`leading`).
- *
- * This is the case if the leader logged the follower's disconnection after the follower's log ended. It is also the
- * case if the log ends under a previous leader, and the current leader's list of followers omits this server.
- */
+/** Whether a follower's log is too old to prove that it follows the current leader. */
 function endsUnderEarlierLeader({ sid, roles, until }: ServerLog, leading: ServerLog): boolean {
   const { connectedFollowers, terms, departed } = leading.roles;
   if (until <= (departed.get(sid)?.last.ms ?? Number.NEGATIVE_INFINITY)) return true;
@@ -268,7 +220,7 @@ function findMissingSince(missing: readonly number[], facts: Facts): string | nu
 function findElectedServer(current: readonly ServerLog[], facts: Facts): number | null {
   const up = current.filter(({ sid }) => !isServerGone(sid, facts));
   const leaders = up.filter(({ state }) => state === "LEADING").sort((a, b) => b.leaderFoundMs - a.leaderFoundMs);
-  // A log that ends before the latest election can still say LEADING, although that is out of date. Ignore such logs.
+  // A log that ends before the latest election can still say LEADING.
   const [leading, ...others] = leaders.filter(({ until }) => until >= (leaders[0]?.leaderFoundMs ?? 0));
   return leading && others.length === 0 && !up.some(({ looking }) => looking) ? leading.sid : null;
 }
@@ -278,10 +230,7 @@ function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
   return have >= need;
 }
 
-/**
- * Servers that seem to be missing may in fact be running, and have a leader among themselves. Returns the servers in
- * `sids` for which this is possible, or [] if there are not enough for a quorum.
- */
+/** Returns the servers in `sids` that may have a leader among themselves, or none if they are too few for a quorum. */
 export function serversPossiblyServingElsewhere(sids: readonly number[], facts: Facts): number[] {
   const silent = sids.filter((sid) => !facts.logs.some((log) => log.sid === sid && (log.looking || log.exit)));
   const ended = new Set(facts.lives.filter(({ hasExited }) => hasExited).map(({ sid }) => sid));

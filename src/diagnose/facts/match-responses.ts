@@ -1,12 +1,10 @@
-/** Works out which server each status response is from, and what role it has. */
-
 import { groupBy } from "../../trace/lists.ts";
 import { epochOf } from "../../zxid.ts";
 import { type ConfigFile, membersOf } from "../evidence/config/zoo-cfg.ts";
 import type { HostAddress } from "../evidence/hosts/ip-addr-output.ts";
 import type { StatusMode, StatusResponse } from "../evidence/status/status-response-type.ts";
 
-/** With more status responses than this, duplicates are not merged, because that would be too slow. */
+/** Merging more would be too slow. */
 const maxResponses = 1000;
 
 const roles: ReadonlySet<StatusMode> = new Set<StatusMode>([
@@ -17,20 +15,16 @@ const roles: ReadonlySet<StatusMode> = new Set<StatusMode>([
   "read-only",
 ]);
 
-/** Matches cloud host names such as `ip-10-0-0-3`. */
 const cloudName = /^ip-(\d+)-(\d+)-(\d+)-(\d+)(?:\.|$)/;
 
-/** Normalizes a host name: `zk1.example.com` becomes `zk1`, and `ip-10-0-0-3` becomes `10.0.0.3`. */
+/** `zk1.example.com` becomes `zk1`, and `ip-10-0-0-3` becomes `10.0.0.3`. */
 function normalizeHost(host: string): string {
   const parts = cloudName.exec(host)?.slice(1);
   if (parts) return parts.join(".");
   return /^[\d.]+$/.test(host) || host.includes(":") ? host : (host.split(".")[0] ?? host);
 }
 
-/**
- * The ways in which a user can name the host in a status command: by host name, by IP address, by container id, or not
- * at all ("here").
- */
+/** How a status command names its host: by name, IP address or container id, or not at all. */
 const namingStyles = ["name", "address", "container", "here"] as const;
 
 function namingStyleOf({ host }: StatusResponse): (typeof namingStyles)[number] {
@@ -40,17 +34,16 @@ function namingStyleOf({ host }: StatusResponse): (typeof namingStyles)[number] 
   return /^(?=.*\d)[\da-f]{12}$/.test(name) ? "container" : "name";
 }
 
-/** Repeated status responses from one server, all with the same mode, such as "follower". */
+/** The repeated responses of one server, all with the same mode. */
 type Server = [StatusResponse, ...StatusResponse[]];
 
-/** Groups status responses by server, judging by their host, mode and port. */
 function groupByServer(answers: readonly StatusResponse[]): Server[] {
   return groupBy(answers, ({ host, mode, port, evidence }) =>
     host === "" ? `${mode} ${port ?? evidence.line}` : `${normalizeHost(host)} ${mode}`,
   );
 }
 
-/** Merges status responses that come from one server under two names, such as its host name and its IP address. */
+/** Merges the responses of one server under two names, such as its host name and its IP address. */
 export function mergeHostAliases(
   answers: readonly StatusResponse[],
   configs: readonly ConfigFile[],
@@ -64,10 +57,7 @@ export function mergeHostAliases(
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);
   const listedSidOf = ({ host }: StatusResponse) =>
     lines.find(({ endpoints }) => endpoints.some((one) => one.host === host))?.id;
-  /**
-   * Returns true if two status responses come from the same host, and false if they do not. Returns undefined if that
-   * is unknown.
-   */
+  /** Undefined if unknown. */
   const isSame = (one: StatusResponse, other: StatusResponse): boolean | undefined => {
     const [id, otherId] = [listedSidOf(one), listedSidOf(other)];
     if (id !== undefined && otherId !== undefined) return id === otherId;
@@ -76,7 +66,6 @@ export function mergeHostAliases(
       ? undefined
       : known.some(({ address }) => address === normalizeHost(other.host));
   };
-  /** Maps each duplicate status response to the response that is kept for its server. */
   const aliases = new Map<StatusResponse, StatusResponse>();
   for (const [first, ...repeats] of own) if (first.host !== "") for (const one of repeats) aliases.set(one, first);
   for (const way of others) {
@@ -86,10 +75,7 @@ export function mergeHostAliases(
       const [answer] = server;
       const twin = [...unmatched].find((one) => {
         if (one.mode !== answer.mode || !isSameEpoch(one, answer)) return false;
-        // The user may have queried each server twice, by name and by IP address. If the hosts cannot be compared,
-        // treat two responses as one server in either of these cases:
-        // - Both responses say "leader".
-        // - Both sets of queries found the same roles, such as one leader and two followers.
+        // If the hosts cannot be compared, assume that each server was queried twice.
         return isSame(one, answer) ?? (hasSameModes || answer.mode === "leader");
       });
       if (!twin) continue;
@@ -104,10 +90,9 @@ export function mergeHostAliases(
   });
 }
 
-/** Merges two status responses of one server. `other` fills in the fields that `answer` lacks. */
 function mergeResponses(answer: StatusResponse, other: StatusResponse, sid: number | undefined): StatusResponse {
   const isLater = other.evidence.file === answer.evidence.file && other.evidence.line > answer.evidence.line;
-  // Use the later of the two status responses as evidence, because the earlier one may be outdated.
+  // The earlier response may be outdated.
   const { evidence, since } = isLater ? other : answer;
   return {
     ...answer,
@@ -128,17 +113,11 @@ function modesOf(servers: readonly Server[]): string {
     .join();
 }
 
-/** Returns whether two status responses have the same epoch in their zxids. A missing zxid matches any epoch. */
 function isSameEpoch({ zxid }: StatusResponse, other: StatusResponse): boolean {
   return zxid === null || other.zxid === null || epochOf(BigInt(zxid)) === epochOf(BigInt(other.zxid));
 }
 
-/**
- * Finds a leader that hides behind a "not serving" status response, and changes the response to "leader".
- *
- * With `leaderServes=no`, a healthy leader answers "not serving". If all other voters answer "follower", that server
- * must be the leader.
- */
+/** With `leaderServes=no`, a healthy leader answers "not serving". It is the leader if all other voters follow. */
 export function identifyNonServingLeader(
   answers: readonly StatusResponse[],
   configs: readonly ConfigFile[],
@@ -152,7 +131,7 @@ export function identifyNonServingLeader(
   const voters = membersOf(config).filter(({ role }) => role === "participant");
   const left = voters.filter(({ sid }) => !following.has(sid));
   const isLeft = following.size > 0 && left.length === 1 && left[0]?.sid === notServing.sid;
-  // Status responses with neither a sid nor a host are assumed to come from different servers.
+  // Nameless responses are assumed to come from different servers.
   const isNameless = answers.every(({ sid, host }) => sid === undefined && host === "");
   const isRest = isNameless && answers.filter(({ mode }) => mode === "follower").length === voters.length - 1;
   if (!isLeft && !(isRest && voters.length > 1)) return answers;

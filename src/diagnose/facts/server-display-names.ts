@@ -1,21 +1,15 @@
-/**
- * Finds display names for servers whose id was only guessed. The report then says "zk-1" instead of an id that may be
- * wrong.
- */
-
 import { serverLabelFromName, sidFromName } from "../../logs/sid-from-name.ts";
 import { groupBy } from "../../trace/lists.ts";
 import { stripDeploymentSuffix } from "../evidence/pasted-text/container-names.ts";
 import type { ServerName } from "../model/diagnosis.ts";
 import type { Facts } from "./facts.ts";
 
-/** Returns display names for servers whose id is not confirmed by any log line, myid file or configuration. */
+/** Names the servers whose id is only guessed, so that the report says "zk-1" instead of an id that may be wrong. */
 export function collectServerNames(facts: Facts): ServerName[] {
   const { assumed, logs, kills, answers, myids, quiet } = facts;
   const isAssumed = (file: string, sid: number) => assumed.some((one) => one.file === file && one.sid === sid);
   const confirmedLogs = logs.filter(({ first, sid }) => !isAssumed(first.file, sid));
-  // Learn how the number in a file name relates to the server id. Example: if zk-1.log is known to be from server 1,
-  // then zk-2.log is from server 2.
+  // If zk-1.log is known to be from server 1, then zk-2.log is from server 2.
   const numberings = new Set(confirmedLogs.map(({ first, sid }) => numberingOf(first.file, sid)));
   const shown = new Set([
     ...confirmedLogs.map(({ sid }) => sid),
@@ -35,34 +29,24 @@ export function collectServerNames(facts: Facts): ServerName[] {
   return groupBy(all, ({ sid }) => String(sid)).map((group) => ({ sid: group[0].sid, name: joinNames(group) }));
 }
 
-/**
- * Returns a key for the numbering scheme of a server's name. The key is the name with "#" for its number, followed by
- * the difference between the server id and that number.
- *
- * Example: server 5 is named "zk-4". The difference is 1, so the key is "zk-# 1".
- */
+/** A key for a numbering scheme. Server 5 named "zk-4" gives "zk-# 1", because its id is higher by 1. */
 function numberingOf(name: string, sid: number): string {
   const number = sidFromName(name, false);
   return `${number === undefined ? name : (serverLabelFromName(name) ?? name).replace(String(number), "#")} ${sid - (number ?? 0)}`;
 }
 
-/** Returns whether a configuration has a server line with this id and this host name. */
 function isListed(name: string, id: number, { configs }: Facts): boolean {
   return configs.some(({ servers }) =>
     servers.get(id)?.endpoints.some(({ host }) => host === name || host.startsWith(`${name}.`)),
   );
 }
 
-/**
- * Joins the different names of one server with "/". If one name contains another, as "prod-zk1" contains "zk1", keeps
- * only the longer name.
- */
+/** Of "prod-zk1" and "zk1", keeps only the longer name. */
 function joinNames(all: readonly ServerName[]): string {
   const names = [...new Set(all.map(({ name }) => name))];
   return names.filter((name) => !names.some((other) => other !== name && other.includes(name))).join("/");
 }
 
-/** Replaces each server label such as "S2" in a text with the server's name, if it has one. */
 export function replaceIdsWithNames(text: string, names: readonly ServerName[]): string {
   return names.reduce((result, { sid, name }) => result.replace(new RegExp(`\\bS${sid}\\b`, "g"), () => name), text);
 }

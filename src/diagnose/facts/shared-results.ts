@@ -1,4 +1,4 @@
-/** Caches the results of analyses that several rules use, so that each runs once per diagnosis. */
+/** The analyses that several rules use run once per diagnosis. */
 
 import type { Finding } from "../model/finding.ts";
 import { type FindingOf, type Kind, ofKind } from "../model/read-finding-fields.ts";
@@ -13,7 +13,6 @@ export function cached<T>(analyze: (facts: Facts) => T, facts: Facts): T {
   return known.get(analyze) as T;
 }
 
-/** Runs an analysis, or reuses its cached result, and returns its findings of one kind. */
 export function findingsOf<K extends Kind>(
   kind: K,
   analyze: (facts: Facts) => readonly Finding[],

@@ -1,5 +1,3 @@
-/** The result of a diagnosis: its findings, the input that was checked, and the leader. */
-
 import type { Unevaluated } from "../../formats/containers/docker-entrypoint-config.ts";
 import type { Finding } from "./finding.ts";
 import type { Supervisor } from "./finding-types/process-problems.ts";

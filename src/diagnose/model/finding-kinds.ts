@@ -1,6 +1,6 @@
 import type { Finding } from "./finding.ts";
 
-/** Every kind of finding. Shell completion and the error message for `--ignore` list the kinds in this order. */
+/** Shell completion and the error for `--ignore` list the kinds in this order. */
 export const findingKinds = [
   "ended",
   "unknown-error",

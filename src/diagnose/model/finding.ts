@@ -1,7 +1,4 @@
-/**
- * Types shared by all findings. A finding is a problem or note that `diagnose` reports. It is plain data without
- * message text.
- */
+/** A finding is a problem or note that `diagnose` reports. It is plain data without message text. */
 
 import type {
   AheadFinding,

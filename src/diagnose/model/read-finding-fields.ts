@@ -1,5 +1,3 @@
-/** Small helper functions for filtering findings and reading their fields. */
-
 import type { Finding } from "./finding.ts";
 
 export type Kind = Finding["kind"];
@@ -14,7 +12,6 @@ export function areAllNotes(findings: readonly Finding[]): boolean {
   return findings.every(({ severity }) => severity === "note");
 }
 
-/** Returns the time from a finding's first log line to its last, in ms. */
 export function durationMs({ first, last }: Finding): number {
   return (last?.ms ?? 0) - (first?.ms ?? 0);
 }

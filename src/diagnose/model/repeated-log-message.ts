@@ -11,7 +11,7 @@ export interface Occurrence {
   count: number;
 }
 
-/** Counts one more line of a repeated message. Creates a new `Occurrence` if `occurrence` is undefined. */
+/** Changes `occurrence` in place. */
 export function countOccurrence(occurrence: Occurrence | undefined, evidence: Evidence): Occurrence {
   if (!occurrence) return { first: evidence, last: evidence, count: 1 };
   occurrence.last = evidence;
@@ -27,18 +27,12 @@ export function evidenceOf(record: LogRecord): Evidence {
 
 const withoutColon = memoize((text) => text.replace(/:? *$/, ""));
 
-/**
- * Creates the `Evidence` for a line that is not a log record, such as a line of zoo.cfg. `at` is the line's index,
- * starting at 0.
- */
+/** For a line that is not a log record. `at` counts from 0. */
 export function evidenceAt(file: string, at: number, text = ""): Evidence {
   return { file, line: at + 1, at: null, ms: null, text: text.trim() };
 }
 
-/**
- * Returns the text that the report quotes for a log entry. If the original text was not stored, builds a similar one
- * from the entry's fields.
- */
+/** If the original text was not stored, builds a similar one from the entry's fields. */
 function textOf(entry: Entry, sid: number): string {
   switch (entry.kind) {
     case "failure":

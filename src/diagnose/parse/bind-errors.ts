@@ -1,9 +1,4 @@
-/** Classifies the errors that Java reports when it cannot listen on an address. */
-
-/**
- * Returns why an address cannot be bound. It also matches Chinese messages, because the JVM uses the language of its
- * host.
- */
+/** The JVM uses the language of its host, so Chinese messages are matched too. */
 export function classifyBindError(cause: string): "in-use" | "foreign" | "denied" | "family" | "other" {
   if (/assign|not available|无法指定|无法分配|不能指定/i.test(cause)) return "foreign";
   if (/(?:Protocol|Address) family/.test(cause)) return "family";

@@ -1,27 +1,15 @@
-/** This file has helpers that use file names to tell the files of several ensembles apart. */
-
-/**
- * Splits a path into its folders and the words of its name. Drops `.log` or `.out` and everything after it, as in
- * `.log.1.gz`.
- */
+/** Splits a path into its folders and the words of its name, without `.log` or `.out` and what follows. */
 export function splitFileName(file: string): string[] {
   const folders = file.split(/[/\\]/);
   const name = folders.pop() ?? "";
   return [...folders, ...name.replace(/\.(?:log|out)\b.*$/, "").split(/[-_.]+/)];
 }
 
-/** Matches a date with an optional time, as in the name of a rotated log. */
 const date = /\d{4}[-_.]?\d\d[-_.]?\d\d(?:[-_.T]?\d\d){0,3}/g;
-/**
- * Matches words such as "part" and "day" in a log file's name. A number after such a word, as in "part2", usually
- * counts the files of one log.
- */
+/** A number after such a word, as in "part2", usually counts the files of one log. */
 const rotationWord = /^(?:log|out|part|old|bak|copy|day|run|restart)?$/i;
 
-/**
- * Returns whether the names of two logs of server `sid` suggest different ensembles. Example: "prod1-zk1" and
- * "prod2-zk1" do, but "zk1-part1" and "zk1-part2" do not.
- */
+/** "prod1-zk1" and "prod2-zk1" do, but "zk1-part1" and "zk1-part2" do not. */
 export function namesSuggestDifferentEnsembles(one: string, other: string, sid: number): boolean {
   const [here, there] = [one, other].map((file) => splitFileName(file.replace(date, ""))) as [string[], string[]];
   return here.some((part, at) => {
@@ -33,7 +21,7 @@ export function namesSuggestDifferentEnsembles(one: string, other: string, sid: 
   });
 }
 
-/** Returns the index of the group whose paths share the longest prefix with `file`. Returns undefined on a tie. */
+/** The index of the group whose paths share the longest prefix with `file`. Undefined on a tie. */
 export function findClosestGroup(file: string, groups: readonly (readonly string[])[]): number | undefined {
   const scores = groups.map((files) =>
     Math.max(...files.map((other) => commonPrefixLength(splitFileName(file), splitFileName(other)))),
@@ -47,10 +35,7 @@ function commonPrefixLength(one: readonly string[], other: readonly string[]): n
   return firstDifference < 0 ? one.length : firstDifference;
 }
 
-/**
- * Returns, for each group of files, the command-line arguments that select only that group. Prefers a folder, then a
- * wildcard pattern, then the list of files.
- */
+/** The arguments that select each group alone: a folder, or else a wildcard pattern, or else the files. */
 export function groupsToArguments(groups: readonly (readonly string[])[]): string[][] {
   return groups.map((files, at) => {
     const others = groups.flatMap((group, other) => (other === at ? [] : group));
@@ -70,10 +55,7 @@ export function groupsToArguments(groups: readonly (readonly string[])[]): strin
   });
 }
 
-/**
- * Returns a wildcard pattern that matches all the paths: `zk1.log` and `zk2.log` give `zk*.log`. Returns undefined if
- * the paths have different depths.
- */
+/** `zk1.log` and `zk2.log` give `zk*.log`. Undefined if the paths have different depths. */
 function patternOf([first = [], ...others]: readonly (readonly string[])[]): string[] | undefined {
   if (others.some((other) => other.length !== first.length)) return undefined;
   return first.map((part, at) => {
@@ -98,10 +80,6 @@ function matchesPattern(file: string, pattern: readonly string[]): boolean {
   );
 }
 
-/**
- * Returns the length of the common prefix or suffix of `texts`. The callback `matchesUpTo` tests whether one text
- * matches up to a given length.
- */
 function commonLength(texts: readonly string[], matchesUpTo: (text: string, length: number) => boolean): number {
   const shortest = Math.min(...texts.map((text) => text.length));
   let length = 0;

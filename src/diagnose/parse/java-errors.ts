@@ -1,15 +1,9 @@
-/** Classifies the exceptions in logs. */
-
 import { memoize } from "../../logs/memoize.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import type { ConnectCause } from "../model/finding-types/connection-problems.ts";
 import type { DiskProblem, FollowCause } from "../model/finding-types/replication-problems.ts";
 import type { DatabaseProblem } from "../model/finding-types/startup-problems.ts";
 
-/**
- * Returns why a connection could not be opened. The reason comes from the Java exception text in `cause`, or from
- * "<unresolved>" in the address.
- */
 export function classifyConnectError(cause: string, address: string): ConnectCause | "unresolved" | "tls" {
   return address.includes("<unresolved>") ? "unresolved" : classifyConnectException(cause);
 }
@@ -19,12 +13,12 @@ const classifyConnectException = memoize((cause): ReturnType<typeof classifyConn
   if (/SSL|X509|certificate/i.test(cause)) return "tls";
   if (/timed? ?out|SocketTimeoutException|连接超时|連線逾時/i.test(cause)) return "timeout";
   if (/NoRouteToHost|no route|unreachable|网络不可达/i.test(cause)) return "no-route";
-  // "Connection refused" may be logged in another language, so also match the Java class ConnectException.
+  // "Connection refused" may be logged in another language.
   if (/refused|ConnectException/i.test(cause)) return "refused";
   return "other";
 });
 
-/** Returns whether a connection was refused, or failed for a reason that the log does not name. */
+/** A connection whose error the log does not name may have been refused too. */
 export function mayBeRefused(cause: string): boolean {
   return cause === "refused" || cause === "other";
 }
@@ -44,7 +38,6 @@ export function classifyFollowError(reason: string): FollowCause {
   return "other";
 }
 
-/** Returns the leader's host name from a follower's connection error, or "" if the error names no host. */
 export function leaderHostOf(reason: string): string {
   return /Failed connect to ([^\s/:]+)|UnknownHostException: ([\w.-]+)/.exec(reason)?.slice(1).find(Boolean) ?? "";
 }
@@ -52,65 +45,54 @@ export function leaderHostOf(reason: string): string {
 /** An upper bound for any realistic value of jute.maxbuffer. */
 const maxTxnBytes = 1 << 29;
 
-/** Returns what is wrong with the data on disk (QuorumPeer.loadDataBase, FileTxnSnapLog.restore). */
+/** See QuorumPeer.loadDataBase and FileTxnSnapLog.restore. */
 export function classifyDatabaseError(reason: string): DatabaseProblem {
-  // Test for "accepted epoch" first, because that error message also contains "current epoch".
+  // This message contains "current epoch" too, so it comes first.
   if (/accepted epoch/.test(reason)) return "accepted-epoch";
   if (/current epoch/.test(reason)) return "current-epoch";
-  // ZooKeeper throws this error if it finds transaction logs in the snapshot folder, or the reverse
-  // (FileTxnSnapLog.checkSnapDir and checkLogDir).
+  // FileTxnSnapLog.checkSnapDir and checkLogDir.
   if (/(?:Snapshot|Log) directory has (?:log|snapshot) files/.test(reason)) return "mixed-up";
   if (/No snapshot found/.test(reason)) return "no-snapshot";
-  // Logged by Learner.syncWithLeader, or thrown by FileTxnLog.truncate.
+  // Learner.syncWithLeader and FileTxnLog.truncate.
   if (/Not able to truncate the log|No log files found to truncate/.test(reason)) return "uncut";
   const length = /Unreasonable length ?= ?(-?\d+)/.exec(reason)?.[1];
-  // In an "Unreasonable length" error, a negative or huge length means a damaged file. Any other length means that a
-  // transaction exceeds jute.maxbuffer.
+  // A negative or huge length means a damaged file. Any other exceeds jute.maxbuffer.
   if (length !== undefined) return Number(length) < 0 || Number(length) > maxTxnBytes ? "cut-short" : "too-long";
-  // Thrown by SerializeUtils.deserializeTxn for a transaction that a newer version wrote.
+  // SerializeUtils.deserializeTxn.
   if (/Unsupported Txn with type/.test(reason)) return "newer";
   return corruptions.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";
 }
 
-/** Errors that occur while the data files are read. */
 const corruptions: readonly (readonly [DatabaseProblem, RegExp])[] = [
-  // Thrown by QuorumPeer.readLongFromFile if an epoch file does not contain a number.
+  // QuorumPeer.readLongFromFile.
   ["epoch-file", /Found .* in \S*(?:current|accepted)Epoch/],
-  // Errors of a damaged snapshot. They come from FileSnap.deserialize, SnapStream.checkSealIntegrity,
-  // ReferenceCountedACLCache.deserialize, java.util.zip and Snappy.
+  // FileSnap.deserialize, SnapStream.checkSealIntegrity, ReferenceCountedACLCache.deserialize, java.util.zip and
+  // Snappy.
   [
     "snapshot",
     /CRC corruption|mismatching magic headers|valid snapshots|ZipException|FAILED_TO_UNCOMPRESS|NegativeArraySize|missing acls/,
   ],
-  // Errors of a damaged transaction log. They come from FileTxnLog.FileTxnIterator and DataTree.processTxn.
+  // FileTxnLog.FileTxnIterator and DataTree.processTxn.
   ["log", /CRC check failed|has invalid magic number|Invalid type of op/],
-  // ZKDatabase.addCommittedProposal reports missing transactions since 3.9.4. Earlier versions ignore the gap.
+  // ZKDatabase.addCommittedProposal, since 3.9.4. Earlier versions ignore the gap.
   ["gap", /Committed proposal cached out of order/],
-  // These errors mean that the transaction log does not match the snapshot. They come from DataTree.deserialize,
-  // ReferenceCountedACLCache.convertLong and FileTxnSnapLog.processTransaction.
+  // DataTree.deserialize, ReferenceCountedACLCache.convertLong and FileTxnSnapLog.processTransaction.
   ["inconsistent", /Invalid Datatree|Failed to fetch acls|Failed to process transaction/],
   ["cut-short", /EOFException|partial/],
 ];
 
-/** Returns whether the text of an exception shows a problem with the data files on disk. */
 export function isDataError(reason: string): boolean {
   return classifyDatabaseError(reason) !== "other";
 }
 
-/**
- * Matches an error message that names a folder such as /conf or /etc. In a container, these folders normally come from
- * the Docker image or from a Kubernetes ConfigMap.
- */
+/** In a container, folders such as /conf and /etc normally come from the image or from a ConfigMap. */
 const imageFolder = /^(?!.*(?:version-2|\/data\b)).*[\s'"‘(]\/(?:conf|config|etc|opt|usr|docker-entrypoint[\w.]*)\//;
 
-/**
- * Returns whether an error is about a network port. Such an error can say "Permission denied", just like a disk error.
- */
+/** Such an error can say "Permission denied", just like a disk error. */
 export function isPortError(reason: string): boolean {
   return /\bjava\.net\.(?:Socket|Bind)Exception|\bbind\(\.\.\) failed|: bind(?::|$)|\blisten tcp/.test(reason);
 }
 
-/** Returns why a server cannot write to its disk, or undefined if the error has another cause. */
 export function classifyDiskError(reason: string): DiskProblem | undefined {
   if (isPortError(reason)) return undefined;
   if (/(?:create|write to|Missing) data directory (?![/\\]|[A-Za-z]:|null\b)\S/.test(reason)) return "relative";
@@ -127,19 +109,13 @@ export function classifyDiskError(reason: string): DiskProblem | undefined {
   return /Input\/output error|Stale file handle|输入\/输出错误/i.test(reason) ? "broken" : undefined;
 }
 
-/**
- * Checks for a "permission denied" error on reading a ZooKeeper data file. Excludes snapshot.0, because a new server
- * writes that file instead of reading it.
- */
+/** Excludes snapshot.0, because a new server writes that file instead of reading it. */
 export function isUnreadableDataError(reason: string): boolean {
   const file = /version-2[\\/](?:log\.[\da-f]+|snapshot\.(?!0 )[\da-f]+(?:\.\w+)?|(?:current|accepted)Epoch) \(/;
   return file.test(reason) && classifyDiskError(reason) === "denied";
 }
 
-/**
- * Removes the class name and final full stop from an exception, so that its message fits into a sentence. Keeps the
- * class name if the message is only a path, name or number.
- */
+/** Makes an exception fit into a sentence. Keeps the class name only if the message is just a path, name or number. */
 export function exceptionMessageOf(cause: string): string {
   const [, thrown, word] = /^(?:Caused by: )?(?:[\w$]+\.)+([\w$]+): (\S*[./]\S*|-?\d+)$/.exec(cause) ?? [];
   if (thrown && word) return `${thrown}: ${word}`;
@@ -147,10 +123,10 @@ export function exceptionMessageOf(cause: string): string {
   return message.trim().replace(/(?<!\.)\s*[.!]$/, "");
 }
 
-/** Parses the servers in "only synced with sids: [ [1, 2] ]". Returns null if the text has no such list. */
+/** Parses "only synced with sids: [ [1, 2] ]". */
 export function parseSyncedSids(reason: string): number[] | null {
   const [, list] = /synced with(?: sids)?: *([\d\s,[\]]*)/.exec(reason) ?? [];
   if (list === undefined) return null;
-  // Collect every id. During a reconfiguration, the log message has two lists: the old and the new configuration.
+  // During a reconfiguration, the message has two lists: the old and the new configuration.
   return sortUnique(list.match(/\d+/g)?.map(Number) ?? []);
 }

@@ -1,4 +1,3 @@
-/** Classifies the startup errors that have a specific fix. */
 import type { AbortProblem, SettingProblem } from "../model/finding-types/startup-problems.ts";
 
 const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
@@ -23,8 +22,7 @@ const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
   ["daemon", /^(?:Error response from daemon|ERROR: for )/],
   ["supervisor", /start operation timed out/],
   ["authority", /^No CA found/],
-  // A file path was parsed as the client port, because the server was started with several arguments
-  // (ServerConfig.parse).
+  // With several arguments, the server parses the first as its client port (ServerConfig.parse).
   ["arguments", /^(?:\S+: )?For input string: ".*(?:[\\/]|\.(?:cfg|conf|properties))/],
   ["large-id", /Server ID is too large/],
   [
@@ -43,7 +41,6 @@ const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
   ["jaas", /LoginException|JAAS|SASL configuration/],
 ];
 
-/** Returns why a server failed to start, given the last error of its process or start script. */
 export function classifyAbort(reason: string): AbortProblem {
   return aborts.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";
 }
@@ -61,13 +58,11 @@ const settings: readonly (readonly [SettingProblem, RegExp])[] = [
   ["dynamic", / must be in a separate dynamic config file/],
   ["line", /\bdoes not have the form /],
   ["number", /^For input string: "/],
-  // The configuration has observers but too few voters (QuorumPeerConfig.parseDynamicConfig, or parseProperties before
-  // 3.5).
+  // QuorumPeerConfig.parseDynamicConfig, or parseProperties before 3.5.
   ["voters", /^Observers w\/o (?:quorum|participants)/],
   ["nobody", /number of participants should be/],
 ];
 
-/** Returns why a server rejects its configuration, given the message of the exception. */
 export function classifySettingError(reason: string): SettingProblem {
   return settings.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";
 }

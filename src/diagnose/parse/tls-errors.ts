@@ -1,4 +1,3 @@
-/** Classifies the exceptions of failed TLS connections with peers and clients. */
 import type { TlsProblem } from "../model/finding-types/connection-problems.ts";
 
 const problems: readonly (readonly [TlsProblem, RegExp])[] = [
@@ -18,14 +17,13 @@ export function classifyTlsError(cause: string): TlsProblem {
   return problems.find(([, text]) => text.test(cause))?.[0] ?? "other";
 }
 
-/** Returns whether a server cannot use its own key store or trust store. */
 export function isKeyStoreError(cause: string): boolean {
   return cause.includes("X509Exception");
 }
 
 const months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/** Parses the validity dates of a certificate, which Java prints as "NotAfter: Sat Dec 19 13:15:12 UTC 2026". */
+/** Java prints "NotAfter: Sat Dec 19 13:15:12 UTC 2026". */
 export function parseValidityDate(cause: string): { readonly ends: string | null; readonly begins: string | null } {
   const dayOf = (which: string) => {
     const [, month = "", day = "", year] =

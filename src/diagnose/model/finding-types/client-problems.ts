@@ -1,4 +1,3 @@
-/** Findings about clients, and about other programs that connect to a server. */
 import type { ForeignProtocol } from "./connection-problems.ts";
 
 /** A client's log shows a problem (`trouble`) with the listed `servers`. */
@@ -44,7 +43,6 @@ const clientFaults = ["too-long", "foreign", "unknown-user", "forbidden", "too-n
 
 export type ClientFault = (typeof clientFaults)[number];
 
-/** Returns whether the client's log alone shows the cause of this problem, as with a failed authentication. */
 export function isClientFault(trouble: ClientTrouble): trouble is ClientFault {
   return clientFaults.some((one) => one === trouble);
 }

@@ -1,4 +1,3 @@
-/** Findings about lost data, and about the log files themselves. */
 export type DataFinding =
   /**
    * A server restarted with a lower zxid than it had before. `holder` is a server with newer data, or null if none is

@@ -1,4 +1,3 @@
-/** Findings about server processes that exit, do not start, or lack a resource. */
 export type ProcessFinding =
   /**
    * A server exited by itself. `said` is its last error, `reason` is the root cause, and `code` is the exit code. Each

@@ -1,4 +1,3 @@
-/** Findings from responses to four-letter words and from the AdminServer. */
 export type StatusFinding =
   /**
    * A server does not serve clients, usually because it has no leader.
