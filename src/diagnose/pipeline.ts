@@ -4,14 +4,7 @@
  */
 
 import { classifyStackTraces } from "./analysis/process-exits.ts";
-import { type LinkedFindings, separateCausesFromEffects } from "./engine/causes-and-effects.ts";
-import {
-  markByClosingStatus,
-  markByLaterStatus,
-  markRestarted,
-  markServingAtEnd,
-} from "./engine/downgrade-resolved-problems.ts";
-import type { AnyRule } from "./engine/look-up-rules.ts";
+import { type LinkedFindings, separateCausesFromEffects } from "./engine/causes.ts";
 import {
   mergeByRule,
   mergeLogsWithFiles,
@@ -20,6 +13,8 @@ import {
   quoteStartupComplaint,
 } from "./engine/merge-findings.ts";
 import { addQuorumImpact } from "./engine/quorum-impact.ts";
+import { markByClosingStatus, markByLaterStatus, markRestarted, markServingAtEnd } from "./engine/resolved-problems.ts";
+import type { AnyRule } from "./engine/rule.ts";
 import { putObservedCausesFirst, registryOrder, reportOrder } from "./engine/sort-findings.ts";
 import type { Facts } from "./facts/facts.ts";
 import { determineLeadership } from "./facts/leadership.ts";

@@ -2,7 +2,7 @@
 
 import { groupRecordsByEnsemble } from "../../diagnose/facts/group-logs.ts";
 import type { EnsembleRecords } from "../../diagnose/input/match-configs.ts";
-import { unknownSid } from "../../diagnose/model/unknown-sid.ts";
+import { unknownSid } from "../../diagnose/model/member.ts";
 import { findClosestGroup, groupsToArguments } from "../../diagnose/parse/ensemble-names.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { type ConfiguredMember, filterDepartureRecords, inferEnsemble } from "../../logs/membership/ensemble.ts";

@@ -3,8 +3,8 @@ import { sortUnique } from "../../trace/lists.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { areAllNotes, type FindingOf } from "../model/read-finding-fields.ts";
-import { portOf } from "../parse/socket-address.ts";
+import { areAllNotes, type FindingOf } from "../model/finding.ts";
+import { portOf } from "../parse/addresses.ts";
 
 export function isCutOffFromHealthyServers(
   client: FindingOf<"client-log">,

@@ -10,9 +10,8 @@ import {
   unidentifiedHosts,
 } from "../facts/hosts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
+import { ipv4Of, loopbackListener } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
-import { loopbackListener } from "../parse/localhost-addresses.ts";
-import { ipv4Of } from "../parse/socket-address.ts";
 
 export function checkListeningPorts(facts: Facts): Finding[] {
   const { listings } = facts.machines;

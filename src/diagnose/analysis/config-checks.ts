@@ -1,8 +1,7 @@
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
-import { cached } from "../facts/shared-results.ts";
+import { cached, type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { isLoopbackHost, isRemoteHost } from "../parse/localhost-addresses.ts";
+import { isLoopbackHost, isRemoteHost } from "../parse/addresses.ts";
 
 /** `sids` is empty if the id of the file's server is unknown. */
 export function checkEachConfig<F>(

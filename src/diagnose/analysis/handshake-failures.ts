@@ -3,10 +3,9 @@ import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import type { TlsProblem } from "../model/finding-types/connection-problems.ts";
-import type { Occurrence } from "../model/repeated-log-message.ts";
+import type { Occurrence } from "../model/occurrence.ts";
 import { detectProtocol } from "../parse/foreign-traffic.ts";
-import { exceptionMessageOf } from "../parse/java-errors.ts";
-import { classifyTlsError, isKeyStoreError } from "../parse/tls-errors.ts";
+import { classifyTlsError, exceptionMessageOf, isKeyStoreError } from "../parse/java-errors.ts";
 
 export function isSaslError({ cause }: { readonly cause: string }): boolean {
   return /Sasl|GSS|authenticat|LoginException/i.test(cause);

@@ -3,8 +3,8 @@ import { sidsOf } from "../../trace/lists.ts";
 import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
-import type { Occurrence } from "../model/repeated-log-message.ts";
-import { isKnownSid } from "../model/unknown-sid.ts";
+import { isKnownSid } from "../model/member.ts";
+import type { Occurrence } from "../model/occurrence.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
 
 /** Counts groups if there are `group.N` lines. Returns 0 if there are weights that the input does not show. */

@@ -4,8 +4,7 @@ import { parseServerAddress } from "../../formats/containers/server-line.ts";
 import { groupBy } from "../../trace/lists.ts";
 import type { ConfigFile, ConfigLine } from "../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
-import type { Evidence, Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/read-finding-fields.ts";
+import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
 import { decodeAsLatin1, hasTrailingComment, invisibleCharacters } from "../parse/java-properties-quirks.ts";
 import { checkEachConfig, isReleaseBefore } from "./config-checks.ts";
 

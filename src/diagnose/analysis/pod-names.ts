@@ -5,9 +5,8 @@ import { sortUnique } from "../../trace/lists.ts";
 import type { ConfigFile, ConfigServer } from "../evidence/config/zoo-cfg.ts";
 import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
-import type { Evidence, Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/read-finding-fields.ts";
-import { evidenceAt } from "../model/repeated-log-message.ts";
+import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
+import { evidenceAt } from "../model/occurrence.ts";
 
 type Unnamed = FindingOf<"pods-unnamed">;
 

@@ -4,9 +4,9 @@ import type { ProcessEnd, ProcessStart, ProcessTracker } from "../evidence/serve
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import type { ExitCause } from "../model/finding-types/process-problems.ts";
-import { unknownSid } from "../model/unknown-sid.ts";
-import { classifyBindError } from "../parse/bind-errors.ts";
+import { unknownSid } from "../model/member.ts";
 import {
+  classifyBindError,
   classifyDiskError,
   exceptionMessageOf,
   isDataError,

@@ -10,13 +10,12 @@ import {
 } from "../evidence/server-log/looking-time.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { TimeSpan } from "../evidence/server-log/uptime-tracker.ts";
-import { isServerGone } from "../facts/down-at-end.ts";
+import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
-import { lastLogs } from "../facts/last-logs.ts";
 import { determineLeadership } from "../facts/leadership.ts";
-import type { Evidence, Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/read-finding-fields.ts";
-import type { Occurrence } from "../model/repeated-log-message.ts";
+import { lastLogs } from "../facts/logs.ts";
+import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
+import type { Occurrence } from "../model/occurrence.ts";
 
 /** One drop is normal: a server drops any connection that it opened to a higher id, and waits for a call back. */
 export const minDropped = 3;

@@ -5,19 +5,18 @@ import { maxFragmentLines } from "../evidence/server-log/detect-partial-log.ts";
 import { lookingDurationMs } from "../evidence/server-log/looking-time.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { StatusResponse } from "../evidence/status/status-response-type.ts";
-import { responsesOfServingPeers } from "../facts/current-responses.ts";
-import { isServerGone } from "../facts/down-at-end.ts";
+import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
-import { lastLogs } from "../facts/last-logs.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
-import type { Finding } from "../model/finding.ts";
+import { lastLogs } from "../facts/logs.ts";
+import { responsesOfServingPeers } from "../facts/responses.ts";
+import type { Finding, FindingOf } from "../model/finding.ts";
 import type { ConnectCause } from "../model/finding-types/connection-problems.ts";
 import type { LeftOutCause, MissingCause } from "../model/finding-types/replication-problems.ts";
-import type { FindingOf } from "../model/read-finding-fields.ts";
-import { evidenceOf, type Occurrence } from "../model/repeated-log-message.ts";
-import { isKnownSid } from "../model/unknown-sid.ts";
+import { isKnownSid } from "../model/member.ts";
+import { evidenceOf, type Occurrence } from "../model/occurrence.ts";
+import { loopbackPattern } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
-import { loopbackPattern } from "../parse/localhost-addresses.ts";
 
 function findUnreachableCause(
   peer: number,

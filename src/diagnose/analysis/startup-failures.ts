@@ -5,9 +5,8 @@ import type { FailureCount } from "../evidence/server-log/count-error-messages.t
 import type { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { type Facts, findingFromFiles, findingFromLogs, graceMs } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
-import { evidenceAt } from "../model/repeated-log-message.ts";
-import { classifyBindError } from "../parse/bind-errors.ts";
-import { classifyDiskError, isUnreadableDataError } from "../parse/java-errors.ts";
+import { evidenceAt } from "../model/occurrence.ts";
+import { classifyBindError, classifyDiskError, isUnreadableDataError } from "../parse/java-errors.ts";
 import { decodeAsLatin1 } from "../parse/java-properties-quirks.ts";
 import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
 

@@ -1,8 +1,7 @@
 import { type Facts, findingFromLogs } from "../facts/facts.ts";
-import type { Finding } from "../model/finding.ts";
+import type { Finding, FindingOf } from "../model/finding.ts";
 import type { DiskProblem } from "../model/finding-types/replication-problems.ts";
-import type { FindingOf } from "../model/read-finding-fields.ts";
-import type { Occurrence } from "../model/repeated-log-message.ts";
+import type { Occurrence } from "../model/occurrence.ts";
 import { classifyDatabaseError, exceptionMessageOf } from "../parse/java-errors.ts";
 
 /** `said` is the full error text, and `reason` is the exception to show to the user. */

@@ -1,8 +1,8 @@
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import type { Facts } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { ofKind } from "../model/read-finding-fields.ts";
-import type { RuleSet } from "./look-up-rules.ts";
+import { ofKind } from "../model/finding.ts";
+import type { RuleSet } from "./rule.ts";
 
 /** Merges a fault in a log with the same fault in a file. Not if it is over: the file may have changed since. */
 export function mergeLogsWithFiles(findings: readonly Finding[], rules: RuleSet): Finding[] {

@@ -1,7 +1,7 @@
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
-import type { RuleSet } from "./look-up-rules.ts";
+import type { RuleSet } from "./rule.ts";
 
 /** Records whether a quorum remains without all the servers that any finding reports as absent. */
 export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {

@@ -1,8 +1,7 @@
 /** What a rule can declare. `pipeline.ts` shows when each property is used. */
 
 import type { Facts } from "../facts/facts.ts";
-import type { Basis, Finding, Severity } from "../model/finding.ts";
-import type { FindingOf, Kind } from "../model/read-finding-fields.ts";
+import type { Basis, Finding, FindingOf, Kind, Severity } from "../model/finding.ts";
 
 export type Source =
   | "server logs"
@@ -15,7 +14,7 @@ export type Source =
   | "containers";
 
 /** A category of findings, which saves listing their kinds. */
-export type Tag =
+type Tag =
   /** A server is not running, or runs outside its ensemble: standalone or with a wrong id. */
   | "process-down"
   /** A server's peers cannot connect to it, or do not receive its votes. */
@@ -39,7 +38,7 @@ export type Tag =
   /** The heading names only one server. The others are listed below it. */
   | "names-first-server";
 
-export type Recovery =
+type Recovery =
   /** The affected servers were restarted after the fault, and now lead or follow. */
   | "restarted"
   /** A later status command in the same terminal session shows that the server works. */
@@ -150,4 +149,59 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly isNormalOnceOver?: (finding: F, facts: Facts) => boolean;
   /** True drops the finding. Called after all rules have run. */
   readonly isRedundant?: (finding: F, facts: Facts, reported: readonly Finding[]) => boolean;
+}
+
+export type AnyRule = Rule<Kind, Finding>;
+
+export class RuleSet {
+  /** In the order of `rules/index.ts`, which breaks ties in the report. */
+  readonly all: readonly AnyRule[];
+  readonly #byKind: Readonly<Record<Kind, AnyRule>>;
+
+  constructor(rules: { readonly [K in Kind]: Rule<K> }) {
+    this.#byKind = rules as unknown as Record<Kind, AnyRule>;
+    this.all = Object.values(this.#byKind);
+  }
+
+  of({ kind }: Pick<Finding, "kind">): AnyRule {
+    return this.#byKind[kind];
+  }
+
+  readonly hasTag = (finding: Pick<Finding, "kind">, tag: Tag): boolean =>
+    this.of(finding).tags?.includes(tag) ?? false;
+
+  recoversBy(finding: Finding, recovery: Recovery): boolean {
+    return this.of(finding).recovery?.includes(recovery) ?? false;
+  }
+
+  basis(finding: Finding): Basis {
+    const { basis } = this.of(finding);
+    return typeof basis === "function" ? basis(finding) : basis;
+  }
+
+  needsWholeLog(finding: Finding): boolean {
+    const { needsWholeLog = false } = this.of(finding);
+    return typeof needsWholeLog === "function" ? needsWholeLog(finding) : needsWholeLog;
+  }
+
+  rank(finding: Finding): Rank {
+    const { rank = "server" } = this.of(finding);
+    return typeof rank === "function" ? rank(finding) : rank;
+  }
+
+  involved(finding: Finding): readonly number[] {
+    return this.of(finding).servers?.involved?.(finding) ?? finding.sids;
+  }
+
+  readonly absent = (finding: Finding): readonly number[] => {
+    // `server-down` is the only note that reports a server as gone.
+    if (finding.severity === "note" && finding.kind !== "server-down") return [];
+    // A warning can be about a server that runs again.
+    if (this.hasTag(finding, "process-down")) return finding.severity === "error" ? finding.sids : [];
+    return this.of(finding).servers?.absent?.(finding) ?? [];
+  };
+
+  cutOff(finding: Finding): readonly number[] {
+    return this.of(finding).servers?.cutOff?.(finding) ?? this.absent(finding);
+  }
 }

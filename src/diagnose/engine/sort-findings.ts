@@ -1,8 +1,7 @@
 import type { Facts } from "../facts/facts.ts";
 import type { Finding, Severity } from "../model/finding.ts";
-import { includesAny } from "../model/read-finding-fields.ts";
-import type { RuleSet } from "./look-up-rules.ts";
-import type { Rank } from "./rule.ts";
+import { includesAny } from "../model/finding.ts";
+import type { Rank, RuleSet } from "./rule.ts";
 
 const severityOrder: readonly Severity[] = ["error", "warning", "note"];
 

@@ -16,9 +16,18 @@ import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
 import type { StatusResponse } from "../evidence/status/status-response-type.ts";
 import type { Assumed } from "../model/diagnosis.ts";
-import type { Common, Detail, Evidence, Severity } from "../model/finding.ts";
-import type { Occurrence } from "../model/repeated-log-message.ts";
-import { isKnownSid } from "../model/unknown-sid.ts";
+import {
+  type Common,
+  type Detail,
+  type Evidence,
+  type Finding,
+  type FindingOf,
+  type Kind,
+  ofKind,
+  type Severity,
+} from "../model/finding.ts";
+import { isKnownSid } from "../model/member.ts";
+import type { Occurrence } from "../model/occurrence.ts";
 import type { Members } from "./membership.ts";
 
 export interface LogTail {
@@ -138,4 +147,23 @@ export function findingFromFiles<D extends Detail>(
 
 export function singleOccurrence(evidence: Evidence): Occurrence {
   return { first: evidence, last: evidence, count: 1 };
+}
+
+/** The analyses that several rules use run once per diagnosis. */
+
+const results = new WeakMap<Facts, Map<unknown, unknown>>();
+
+export function cached<T>(analyze: (facts: Facts) => T, facts: Facts): T {
+  const known = results.get(facts) ?? new Map<unknown, unknown>();
+  results.set(facts, known);
+  if (!known.has(analyze)) known.set(analyze, analyze(facts));
+  return known.get(analyze) as T;
+}
+
+export function findingsOf<K extends Kind>(
+  kind: K,
+  analyze: (facts: Facts) => readonly Finding[],
+  facts: Facts,
+): FindingOf<K>[] {
+  return ofKind(kind, cached(analyze, facts));
 }

@@ -2,8 +2,7 @@ import type { LogRecord } from "../../logs/records.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import { splitFileName } from "../parse/ensemble-names.ts";
-import { findDuplicateLogs, findDuplicateServerLogs } from "./duplicate-logs.ts";
-import { rolledLogStem } from "./join-rotated-logs.ts";
+import { findDuplicateLogs, findDuplicateServerLogs, rolledLogStem } from "./logs.ts";
 
 type GroupKey = (file: string) => string;
 

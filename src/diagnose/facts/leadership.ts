@@ -1,12 +1,11 @@
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import type { Leadership } from "../model/diagnosis.ts";
-import { isKnownSid } from "../model/unknown-sid.ts";
-import { currentResponses } from "./current-responses.ts";
-import { isServerGone, maxClockSkewMs } from "./down-at-end.ts";
+import { isKnownSid } from "../model/member.ts";
+import { findServerAbsence, isServerGone, maxClockSkewMs } from "./down-servers.ts";
 import { type Facts, graceMs } from "./facts.ts";
-import { findServerAbsence } from "./find-down-servers.ts";
-import { lastLogs } from "./last-logs.ts";
+import { lastLogs } from "./logs.ts";
+import { currentResponses } from "./responses.ts";
 
 /** A server logs FOLLOWING before it connects to its leader. After this many failures, success is no longer assumed. */
 const minRepeatedFailures = 2;

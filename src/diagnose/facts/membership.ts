@@ -3,9 +3,9 @@ import { type Support, supportOf } from "../../trace/cluster/quorum.ts";
 import type { TraceServer } from "../../trace/format/events.ts";
 import { type ConfigFile, membersOf, selectActiveConfigs, versionOf } from "../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
-import type { Member } from "../model/ensemble-member.ts";
-import type { QuorumState } from "../model/finding-types/quorum-state.ts";
-import { isKnownSid } from "../model/unknown-sid.ts";
+import type { QuorumState } from "../model/finding-types/connection-problems.ts";
+import type { Member } from "../model/member.ts";
+import { isKnownSid } from "../model/member.ts";
 
 export class Members {
   readonly #all: readonly TraceServer[];

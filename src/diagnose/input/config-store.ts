@@ -19,7 +19,7 @@ import { type EpochFile, readEpochFile } from "../evidence/data-dir/epoch-files.
 import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
 import type { EmbeddedFile } from "../evidence/pasted-text/embedded-config-files.ts";
 import { findLatestMemberList } from "../facts/membership.ts";
-import type { Member } from "../model/ensemble-member.ts";
+import type { Member } from "../model/member.ts";
 import { type EnsembleRecords, selectEnsembleConfigs } from "./match-configs.ts";
 
 export class ConfigStore {

@@ -18,22 +18,27 @@ import { ServerLog } from "../evidence/server-log/server-log-summary.ts";
 import { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
 import { assignResponsesToServers, readStatusResponses } from "../evidence/status/four-letter-words.ts";
 import type { StatusResponse } from "../evidence/status/status-response-type.ts";
-import { isServerGone } from "../facts/down-at-end.ts";
-import { findDuplicateLogs, findDuplicateServerLogs } from "../facts/duplicate-logs.ts";
+import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
 import { groupLogsByEnsemble } from "../facts/group-logs.ts";
-import { beginsProcess, continuesLog, repeatsPreviousFile } from "../facts/join-rotated-logs.ts";
+import { findLeaderChanges } from "../facts/leader-changes.ts";
 import { determineLeadership } from "../facts/leadership.ts";
-import { identifyNonServingLeader, mergeHostAliases } from "../facts/match-responses.ts";
+import {
+  beginsProcess,
+  continuesLog,
+  findDuplicateLogs,
+  findDuplicateServerLogs,
+  repeatsPreviousFile,
+} from "../facts/logs.ts";
 import { determineMembers, findLatestMemberList, type Members } from "../facts/membership.ts";
-import { collectServerNames } from "../facts/server-display-names.ts";
+import { identifyNonServingLeader, mergeHostAliases } from "../facts/responses.ts";
+import { collectServerNames } from "../facts/server-names.ts";
 import type { Assumed, Diagnosis } from "../model/diagnosis.ts";
-import type { Member } from "../model/ensemble-member.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { isKnownSid, placeholderSid } from "../model/unknown-sid.ts";
+import type { Member } from "../model/member.ts";
+import { isKnownSid, placeholderSid } from "../model/member.ts";
 import { arrangeForReport, runRules, runRulesOnMixedLogs } from "../pipeline.ts";
 import { envVariablesBySetting } from "../report/env-variables.ts";
-import { findLeaderChanges } from "../report/leader-changes.ts";
 import { decideVerdict } from "../report/verdict.ts";
 import { ConfigStore } from "./config-store.ts";
 

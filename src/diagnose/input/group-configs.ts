@@ -3,7 +3,7 @@
 import { groupBy } from "../../trace/lists.ts";
 import type { MyidFile } from "../evidence/config/myid-file.ts";
 import { type ConfigFile, folderOf, isWildcard } from "../evidence/config/zoo-cfg.ts";
-import { isLoopbackHost } from "../parse/localhost-addresses.ts";
+import { isLoopbackHost } from "../parse/addresses.ts";
 
 /** Returns the hosts in a configuration's server lines, except 0.0.0.0. */
 export function listedHosts({ servers }: ConfigFile): string[] {

@@ -1,4 +1,4 @@
-import type { FindingOf, Kind } from "../model/read-finding-fields.ts";
+import type { FindingOf, Kind } from "../model/finding.ts";
 
 export type Messages<Kinds extends Kind = Kind> = {
   readonly [K in Kinds]: {

@@ -1,6 +1,5 @@
 import { epochOf } from "../../zxid.ts";
-import type { Finding } from "../model/finding.ts";
-import type { FindingOf } from "../model/read-finding-fields.ts";
+import type { Finding, FindingOf } from "../model/finding.ts";
 
 export type Overwritten = Extract<Finding, { kind: "overwritten" }>;
 

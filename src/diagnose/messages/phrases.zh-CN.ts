@@ -1,10 +1,9 @@
 import type { Scaled } from "../../formats/containers/compose-servers.ts";
 import type { Setup } from "../../formats/containers/find-image.ts";
 import { list, servers } from "../../messages/grammar.zh-CN.ts";
-import type { ForeignProtocol } from "../model/finding-types/connection-problems.ts";
+import type { ForeignProtocol, QuorumState } from "../model/finding-types/connection-problems.ts";
 import type { FirewallTool } from "../model/finding-types/host-problems.ts";
 import type { Supervisor } from "../model/finding-types/process-problems.ts";
-import type { QuorumState } from "../model/finding-types/quorum-state.ts";
 import type { AbortProblem } from "../model/finding-types/startup-problems.ts";
 import { formatImageServerList, numberSteps } from "./format.ts";
 import { findUnableToVote, openPortCommands, usualPorts } from "./phrases.en.ts";

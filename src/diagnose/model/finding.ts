@@ -8,13 +8,10 @@ import type {
   ProbeFinding,
 } from "./finding-types/client-problems.ts";
 import type { ConfigFinding } from "./finding-types/config-problems.ts";
-import type { ConnectionFinding } from "./finding-types/connection-problems.ts";
-import type { DataFinding } from "./finding-types/data-problems.ts";
+import type { ConnectionFinding, ListenerOrAuthFinding } from "./finding-types/connection-problems.ts";
 import type { MachineFinding } from "./finding-types/host-problems.ts";
-import type { LeaderFinding } from "./finding-types/leader-problems.ts";
-import type { ListenerOrAuthFinding } from "./finding-types/listening-problems.ts";
 import type { ProcessFinding, SupervisedFinding } from "./finding-types/process-problems.ts";
-import type { ReplicationFinding } from "./finding-types/replication-problems.ts";
+import type { DataFinding, LeaderFinding, ReplicationFinding } from "./finding-types/replication-problems.ts";
 import type { StartupFinding } from "./finding-types/startup-problems.ts";
 import type { StatusFinding } from "./finding-types/status-responses.ts";
 
@@ -87,3 +84,45 @@ export type Detail =
   | SupervisedFinding
   | HarmlessFinding;
 export type Finding = Common & Detail;
+
+export type Kind = Finding["kind"];
+
+export type FindingOf<K extends Kind> = Finding & { readonly kind: K };
+
+export function ofKind<K extends Kind>(kind: K, findings: readonly Finding[]): FindingOf<K>[] {
+  return findings.filter((finding): finding is FindingOf<K> => finding.kind === kind);
+}
+
+export function areAllNotes(findings: readonly Finding[]): boolean {
+  return findings.every(({ severity }) => severity === "note");
+}
+
+export function durationMs({ first, last }: Finding): number {
+  return (last?.ms ?? 0) - (first?.ms ?? 0);
+}
+
+export function peersOf({ peers }: { readonly peers: readonly number[] }): readonly number[] {
+  return peers;
+}
+
+export function sidsAndPeers({
+  sids,
+  peers,
+}: Pick<Finding, "sids"> & { readonly peers: readonly number[] }): readonly number[] {
+  return [...sids, ...peers];
+}
+
+export function sidsAndLeader({
+  sids,
+  leader,
+}: Pick<Finding, "sids"> & { readonly leader: number | null }): readonly number[] {
+  return leader === null ? sids : [...sids, leader];
+}
+
+export function includesAll<T>(list: readonly T[], wanted: readonly T[]): boolean {
+  return wanted.every((item) => list.includes(item));
+}
+
+export function includesAny<T>(list: readonly T[], wanted: readonly T[]): boolean {
+  return wanted.some((item) => list.includes(item));
+}

@@ -1,4 +1,4 @@
-import { replaceIdsWithNames } from "../facts/server-display-names.ts";
+import { replaceIdsWithNames } from "../facts/server-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import { replaceSettingsWithVariables } from "./env-variables.ts";

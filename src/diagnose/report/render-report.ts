@@ -1,9 +1,9 @@
 import type { Block } from "../../render/document.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
-import { replaceIdsWithNames } from "../facts/server-display-names.ts";
+import { replaceIdsWithNames } from "../facts/server-names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { unknownSid } from "../model/unknown-sid.ts";
+import { unknownSid } from "../model/member.ts";
 import { rules } from "../rules/index.ts";
 import { replaceSettingsWithVariables } from "./env-variables.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";

@@ -6,10 +6,10 @@ import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/parsers.ts";
 import { maxFragmentLines } from "../evidence/server-log/detect-partial-log.ts";
 import type { TailBuffer } from "../evidence/server-log/log-end.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
-import { currentResponses } from "../facts/current-responses.ts";
-import { isServerGone } from "../facts/down-at-end.ts";
+import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
-import { lastLogs } from "../facts/last-logs.ts";
+import { lastLogs } from "../facts/logs.ts";
+import { currentResponses } from "../facts/responses.ts";
 import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 

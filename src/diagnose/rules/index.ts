@@ -1,6 +1,6 @@
 /** The report uses this order to break ties when it sorts the findings. */
 
-import { RuleSet } from "../engine/look-up-rules.ts";
+import { RuleSet } from "../engine/rule.ts";
 import { clientCutOffRule } from "./clients/client-cut-off-from-servers.ts";
 import { clientLogRule } from "./clients/client-log-errors.ts";
 import { clientRefusedRule } from "./clients/client-refused-by-auth-or-tls.ts";

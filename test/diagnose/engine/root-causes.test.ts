@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { findRootCauses } from "../../../src/diagnose/engine/root-causes.ts";
+import { findRootCauses } from "../../../src/diagnose/engine/causes.ts";
 import { run } from "../../cli/fake-io.ts";
 import "../../seed.ts";
 import { checkProblemIsReported } from "../support/check-finding.ts";

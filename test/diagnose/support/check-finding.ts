@@ -1,7 +1,7 @@
 /** Checks that every finding must pass. `testRule` applies them to its invalid cases, and messages.test.ts to the samples. */
 import fc from "fast-check";
 import { expect } from "vitest";
-import { separateCausesFromEffects } from "../../../src/diagnose/engine/causes-and-effects.ts";
+import { separateCausesFromEffects } from "../../../src/diagnose/engine/causes.ts";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";

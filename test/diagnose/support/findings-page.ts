@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { AnyRule } from "../../../src/diagnose/engine/look-up-rules.ts";
+import type { AnyRule } from "../../../src/diagnose/engine/rule.ts";
 import { rules } from "../../../src/diagnose/rules/index.ts";
 
 const rulesFolder = join(import.meta.dirname, "../../../src/diagnose/rules");

@@ -1,8 +1,8 @@
 /** More samples for samples.ts: processes, leaders, addresses and status output. */
 
 import type { Detail } from "../../../src/diagnose/model/finding.ts";
-import { reconfigRefusals } from "../../../src/diagnose/model/finding-types/leader-problems.ts";
 import { exitCodes, recoverableErrorNames } from "../../../src/diagnose/model/finding-types/process-problems.ts";
+import { reconfigRefusals } from "../../../src/diagnose/model/finding-types/replication-problems.ts";
 
 const fullSupport = { unit: "votes", have: 3, need: 2, of: 3 } as const;
 

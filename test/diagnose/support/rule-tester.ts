@@ -7,7 +7,7 @@ import { Document } from "../../../src/diagnose/evidence/pasted-text/split-into-
 import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
 import { Collector } from "../../../src/diagnose/input/evidence-collector.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
-import { unknownSid } from "../../../src/diagnose/model/unknown-sid.ts";
+import { unknownSid } from "../../../src/diagnose/model/member.ts";
 import { withThreadDetails } from "../../../src/logs/patterns/define.ts";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../src/logs/patterns/failures.ts";

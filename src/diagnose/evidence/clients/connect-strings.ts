@@ -3,7 +3,7 @@
  */
 
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/repeated-log-message.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface ConnectString {

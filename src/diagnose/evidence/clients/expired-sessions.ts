@@ -3,7 +3,7 @@
  * searched, because only their last lines are kept in memory.
  */
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/repeated-log-message.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
 import type { TailBuffer } from "../server-log/log-end.ts";
 
 export interface ExpiredSession {

@@ -1,7 +1,7 @@
 import { splitLines } from "../../../text/line-and-column.ts";
 import { maskSecrets } from "../../../text/mask-secrets.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/repeated-log-message.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
 
 export interface NamedText {
   readonly file: string;

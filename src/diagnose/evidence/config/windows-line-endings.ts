@@ -4,7 +4,7 @@
  */
 
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/repeated-log-message.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 /** Matches a carriage return as `cat -A`, `cat -v`, `less` and vim display it: ^M, with a final $ for `cat -A`. */

@@ -6,8 +6,8 @@ import { parseServerAddress, type ServerAddress } from "../../../formats/contain
 import { type Property, readProperties } from "../../../formats/java-properties.ts";
 import { areNamesZeroBased, sidFromName } from "../../../logs/sid-from-name.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
-import type { Member } from "../../model/ensemble-member.ts";
 import type { Evidence } from "../../model/finding.ts";
+import type { Member } from "../../model/member.ts";
 import { invisibleCharacters, stripTrailingComment } from "../../parse/java-properties-quirks.ts";
 import type { LineContext } from "../pasted-text/split-into-lines.ts";
 import { SourceText } from "./config-line-numbers.ts";

@@ -1,6 +1,6 @@
 /** Reads the content of /etc/hosts from terminal output, which may cover several hosts. */
 import type { Evidence } from "../../model/finding.ts";
-import { isIpv4Loopback } from "../../parse/localhost-addresses.ts";
+import { isIpv4Loopback } from "../../parse/addresses.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 interface HostsLine {

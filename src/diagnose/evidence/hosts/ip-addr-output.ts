@@ -1,6 +1,6 @@
 /** Reads the addresses of hosts from `ip addr` or `ifconfig`, and from the /etc/hosts lines in the same text. */
 import type { Evidence } from "../../model/finding.ts";
-import { isIpv4Loopback } from "../../parse/localhost-addresses.ts";
+import { isIpv4Loopback } from "../../parse/addresses.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 import { parseHostsLine } from "./etc-hosts.ts";
 

@@ -1,5 +1,5 @@
 /** Evaluates iptables rules for a new connection from another host. */
-import { parsePort } from "../../parse/socket-address.ts";
+import { parsePort } from "../../parse/addresses.ts";
 
 interface Rule {
   readonly target: string;

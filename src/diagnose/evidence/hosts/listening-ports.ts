@@ -1,7 +1,7 @@
 /** Reads listening ports from the output of netstat, ss and lsof. */
 
 import type { Evidence } from "../../model/finding.ts";
-import { parsePort } from "../../parse/socket-address.ts";
+import { parsePort } from "../../parse/addresses.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 interface Listener {

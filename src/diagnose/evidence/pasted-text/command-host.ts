@@ -3,7 +3,7 @@
  */
 
 import { parsePromptHost } from "../../../text/detect-shell-prompt.ts";
-import { isLocalTarget } from "../../parse/localhost-addresses.ts";
+import { isLocalTarget } from "../../parse/addresses.ts";
 
 /**
  * The host or Kubernetes pod that a command, prompt or heading refers to. `host` is "" for an unnamed local machine.

@@ -3,7 +3,7 @@ import { isHeadingDecoration, parseServerHeading } from "../../../logs/repair/se
 import { containsTypedCommand } from "../../../text/detect-shell-prompt.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/repeated-log-message.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
 import { type CommandTarget, commandTarget } from "./command-host.ts";
 
 /**

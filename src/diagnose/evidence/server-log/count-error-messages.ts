@@ -1,6 +1,6 @@
 import type { LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
+import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
 
 /** How often one failure message occurs in one server log. `signature` names the message, such as "slow-fsync". */
 export interface FailureCount extends Occurrence {

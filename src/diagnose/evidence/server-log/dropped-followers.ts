@@ -2,8 +2,8 @@
 
 import type { ThreadAwareEntry } from "../../../logs/patterns/define.ts";
 import type { LogRecord } from "../../../logs/records.ts";
-import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
-import { ipOf } from "../../parse/socket-address.ts";
+import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
+import { ipOf } from "../../parse/addresses.ts";
 
 /** Maximum number of hosts that are tracked, which limits the memory used for a damaged log. */
 const maxHosts = 100;

@@ -6,7 +6,7 @@
 import { memoize } from "../../../logs/memoize.ts";
 import type { ThreadAwareEntry } from "../../../logs/patterns/define.ts";
 import type { LogRecord } from "../../../logs/records.ts";
-import { remoteIpv4Of, stripPort } from "../../parse/socket-address.ts";
+import { remoteIpv4Of, stripPort } from "../../parse/addresses.ts";
 
 /** Maximum number of addresses that are tracked, which limits the memory used for a damaged log. */
 const maxEntries = 1000;

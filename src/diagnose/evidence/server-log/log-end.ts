@@ -6,7 +6,7 @@ import type { Pattern } from "../../../logs/records.ts";
 import type { Zone } from "../../../logs/time/time-zone.ts";
 import { decodeBytes } from "../../../text/detect-encoding.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { unknownSid } from "../../model/unknown-sid.ts";
+import { unknownSid } from "../../model/member.ts";
 
 /** Number of bytes that are kept from the end of a log. */
 const tailBytes = 32 << 10;

@@ -1,5 +1,5 @@
 import type { Evidence } from "../../model/finding.ts";
-import type { Occurrence } from "../../model/repeated-log-message.ts";
+import type { Occurrence } from "../../model/occurrence.ts";
 import type { TimeSpan } from "./uptime-tracker.ts";
 
 /** A period in which a server was LOOKING, that is, trying to elect a leader. */

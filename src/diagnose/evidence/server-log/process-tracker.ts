@@ -1,7 +1,7 @@
 /** Tracks the starts and exits of one server's process across restarts. */
 import type { LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
+import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
 import { classifyDiskError } from "../../parse/java-errors.ts";
 
 /**

@@ -5,7 +5,7 @@ import { sortUnique } from "../../../trace/lists.ts";
 import { epochOf } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { DiskProblem, FollowCause } from "../../model/finding-types/replication-problems.ts";
-import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
+import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
 import { classifyDiskError, classifyFollowError, leaderHostOf } from "../../parse/java-errors.ts";
 import { DroppedFollowers } from "./dropped-followers.ts";
 import { LearnerAddresses } from "./learner-addresses.ts";

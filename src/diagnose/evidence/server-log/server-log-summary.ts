@@ -5,9 +5,9 @@ import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { PeerState } from "../../../trace/format/events.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { ConnectCause } from "../../model/finding-types/connection-problems.ts";
-import { countOccurrence, evidenceOf, type Occurrence } from "../../model/repeated-log-message.ts";
+import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
+import { stripPort, stripResolvedIp } from "../../parse/addresses.ts";
 import { classifyConnectError } from "../../parse/java-errors.ts";
-import { stripPort, stripResolvedIp } from "../../parse/socket-address.ts";
 import { isWildcard } from "../config/zoo-cfg.ts";
 import type { LastError, TailSummary } from "./log-end.ts";
 import {

@@ -1,7 +1,7 @@
 /** Measures how long a server takes to load or save its data, and to shut down its leader or follower role. */
 import type { LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceOf } from "../../model/repeated-log-message.ts";
+import { evidenceOf } from "../../model/occurrence.ts";
 
 const duplicateLineWindowMs = 1000;
 

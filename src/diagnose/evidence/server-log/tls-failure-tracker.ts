@@ -3,7 +3,7 @@
 import { memoize } from "../../../logs/memoize.ts";
 import type { LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { countOccurrence, type Occurrence } from "../../model/repeated-log-message.ts";
+import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
 
 export interface FailedHandshake {
   /** The peer, or null for an incoming connection from an unknown sender. */

@@ -9,7 +9,7 @@ import { areNamesZeroBased, sidFromName } from "../../../logs/sid-from-name.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { stripPort } from "../../parse/socket-address.ts";
+import { stripPort } from "../../parse/addresses.ts";
 import type { ConfigFile } from "../config/zoo-cfg.ts";
 import { type CommandTarget, commandPort, commandTarget } from "../pasted-text/command-host.ts";
 import { assignLoopHosts } from "../pasted-text/for-loops.ts";

@@ -1,5 +1,5 @@
 /** Reads the JSON status lists of Solr (`/admin/zookeeper/status`) and Exhibitor (`/exhibitor/v1/cluster/status`). */
-import { stripPort } from "../../parse/socket-address.ts";
+import { stripPort } from "../../parse/addresses.ts";
 import type { StatusMode } from "./status-response-type.ts";
 
 export interface Status {

@@ -1,6 +1,6 @@
 import type { Scaled } from "../../../formats/containers/compose-servers.ts";
 import type { VariableProblem } from "../../../formats/containers/docker-entrypoint-config.ts";
-import type { QuorumState } from "./quorum-state.ts";
+import type { QuorumState } from "./connection-problems.ts";
 
 /** Findings about zoo.cfg and container configurations. */
 export type ConfigFinding =

@@ -1,4 +1,4 @@
-import type { QuorumState } from "./quorum-state.ts";
+import type { QuorumState } from "./connection-problems.ts";
 
 /**
  * A problem on a server's machine, such as a firewall or a full disk, found in pasted command output. `hosts` names the

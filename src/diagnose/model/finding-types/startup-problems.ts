@@ -1,6 +1,6 @@
 import type { Scaled } from "../../../formats/containers/compose-servers.ts";
 import type { Setup } from "../../../formats/containers/find-image.ts";
-import type { QuorumState } from "./quorum-state.ts";
+import type { QuorumState } from "./connection-problems.ts";
 
 /** Findings about server ids and startup. */
 export type StartupFinding =

@@ -5,7 +5,7 @@ import {
 } from "../../analysis/client-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
-import { ofKind } from "../../model/read-finding-fields.ts";
+import { ofKind } from "../../model/finding.ts";
 
 export const clientCutOffRule: Rule<"client-cut-off"> = {
   kind: "client-cut-off",

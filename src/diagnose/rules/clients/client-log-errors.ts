@@ -4,10 +4,9 @@ import type { CauseContext, Rule } from "../../engine/rule.ts";
 import type { ClientLog } from "../../evidence/clients/client-log.ts";
 import { matchExpiredSession } from "../../evidence/clients/expired-sessions.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
+import type { Finding, FindingOf } from "../../model/finding.ts";
 import { isClientFault } from "../../model/finding-types/client-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { isOwnHost } from "../../parse/localhost-addresses.ts";
+import { isOwnHost } from "../../parse/addresses.ts";
 
 export const clientLogRule: Rule<"client-log"> = {
   kind: "client-log",

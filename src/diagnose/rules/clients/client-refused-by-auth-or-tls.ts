@@ -3,10 +3,9 @@ import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { FailedHandshake } from "../../evidence/server-log/tls-failure-tracker.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { Evidence } from "../../model/finding.ts";
+import type { Evidence, FindingOf } from "../../model/finding.ts";
 import type { ClientTls } from "../../model/finding-types/connection-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { classifyTlsError, isKeyStoreError, parseValidityDate } from "../../parse/tls-errors.ts";
+import { classifyTlsError, isKeyStoreError, parseValidityDate } from "../../parse/java-errors.ts";
 
 export const clientRefusedRule: Rule<"client-refused"> = {
   kind: "client-refused",

@@ -4,7 +4,7 @@ import { maxLagMs } from "../../analysis/client-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const clientAheadRule: Rule<"client-ahead"> = {
   kind: "client-ahead",

@@ -2,7 +2,7 @@ import { findProfileByIdVariable } from "../../../formats/containers/find-image.
 import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const ignoredVariableRule: Rule<"ignored-variable"> = {
   kind: "ignored-variable",

@@ -3,9 +3,8 @@ import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, findConfigOwner, isWildcard } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { Evidence } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { containerLocalAddress } from "../../parse/localhost-addresses.ts";
+import type { Evidence, FindingOf } from "../../model/finding.ts";
+import { containerLocalAddress } from "../../parse/addresses.ts";
 
 export const noSuchHostRule: Rule<"no-such-host"> = {
   kind: "no-such-host",

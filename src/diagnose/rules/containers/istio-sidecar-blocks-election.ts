@@ -3,7 +3,7 @@ import { bypassesSidecar, readSidecars } from "../../evidence/kubernetes/istio-s
 import { Document } from "../../evidence/pasted-text/split-into-lines.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { FindingOf, Kind } from "../../model/read-finding-fields.ts";
+import type { FindingOf, Kind } from "../../model/finding.ts";
 
 const symptoms: readonly Kind[] = [
   "not-serving",

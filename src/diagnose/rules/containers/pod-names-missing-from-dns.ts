@@ -1,6 +1,6 @@
 import { checkStatefulSets } from "../../analysis/pod-names.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
 
 export const podsUnnamedRule: Rule<"pods-unnamed"> = {
   kind: "pods-unnamed",

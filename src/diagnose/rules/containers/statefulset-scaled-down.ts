@@ -1,10 +1,8 @@
 import { sortUnique } from "../../../trace/lists.ts";
 import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import { cached } from "../../facts/shared-results.ts";
-import type { Finding } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { cached, type Facts, findingFromFiles } from "../../facts/facts.ts";
+import type { Finding, FindingOf } from "../../model/finding.ts";
 
 export const scaledDownRule: Rule<"scaled-down"> = {
   kind: "scaled-down",

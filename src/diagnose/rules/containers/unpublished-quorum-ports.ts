@@ -4,9 +4,8 @@ import type { Rule } from "../../engine/rule.ts";
 import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
-import { type FindingOf, peersOf } from "../../model/read-finding-fields.ts";
-import { isRemoteHost } from "../../parse/localhost-addresses.ts";
-import { ipOf } from "../../parse/socket-address.ts";
+import { type FindingOf, peersOf } from "../../model/finding.ts";
+import { ipOf, isRemoteHost } from "../../parse/addresses.ts";
 
 export const unpublishedRule: Rule<"unpublished"> = {
   kind: "unpublished",

@@ -2,7 +2,7 @@ import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { isSameServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const digestRule: Rule<"digest"> = {
   kind: "digest",

@@ -2,7 +2,7 @@ import { hexZxid } from "../../../zxid.ts";
 import { sharesServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const divergedRule: Rule<"diverged"> = {
   kind: "diverged",

@@ -2,10 +2,10 @@ import { sidsOf } from "../../../trace/lists.ts";
 import { hexZxid } from "../../../zxid.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { DataLoss, LoggedZxid } from "../../evidence/server-log/zxid-tracker.ts";
-import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { ensembleKeyOf } from "../../facts/group-logs.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { findDuplicateServerLogs } from "../../facts/logs.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import { namesSuggestDifferentEnsembles } from "../../parse/ensemble-names.ts";
 
 export const dataLostRule: Rule<"data-lost"> = {

@@ -3,7 +3,7 @@ import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { OverwrittenData } from "../../evidence/server-log/zxid-tracker.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const overwrittenRule: Rule<"overwritten"> = {
   kind: "overwritten",

@@ -1,8 +1,8 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isServerGone } from "../../facts/down-at-end.ts";
+import { isServerGone } from "../../facts/down-servers.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {

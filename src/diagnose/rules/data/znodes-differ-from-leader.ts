@@ -2,7 +2,7 @@ import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { StatusMode, StatusResponse } from "../../evidence/status/status-response-type.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const znodesDifferRule: Rule<"znodes-differ"> = {
   kind: "znodes-differ",

@@ -3,8 +3,8 @@ import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { sharesServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import { isLoss, isReelection } from "../../facts/failovers.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { isLoss, isReelection } from "../../facts/leader-changes.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const repeatedElectionsRule: Rule<"repeated-elections"> = {
   kind: "repeated-elections",

@@ -1,7 +1,7 @@
 import { isLeftOut } from "../../analysis/causes.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
 
 export const leftOutRule: Rule<"left-out"> = {
   kind: "left-out",

@@ -11,10 +11,10 @@ import type { LeaderTerm } from "../../evidence/server-log/role-tracker.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { isReplacedAsLeader } from "../../facts/leadership.ts";
+import { hasSubsecondPrecision } from "../../facts/logs.ts";
 import type { Finding } from "../../model/finding.ts";
-import { type FindingOf, ofKind } from "../../model/read-finding-fields.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
-import { hasSubsecondPrecision } from "../../parse/timestamp-precision.ts";
+import { type FindingOf, ofKind } from "../../model/finding.ts";
+import { isKnownSid } from "../../model/member.ts";
 
 export const twoLeadersRule: Rule<"two-leaders"> = {
   kind: "two-leaders",

@@ -4,9 +4,9 @@ import { maxFragmentLines } from "../../evidence/server-log/detect-partial-log.t
 import { findingFromFiles, type LogTail } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Finding } from "../../model/finding.ts";
+import { areAllNotes, type FindingOf } from "../../model/finding.ts";
 import type { Harmless } from "../../model/finding-types/client-problems.ts";
-import { areAllNotes, type FindingOf } from "../../model/read-finding-fields.ts";
-import { evidenceAt } from "../../model/repeated-log-message.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
 
 export const harmlessRule: Rule<"harmless"> = {
   kind: "harmless",

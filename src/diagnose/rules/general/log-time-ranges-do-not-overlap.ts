@@ -3,8 +3,8 @@ import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { isKnownSid } from "../../model/member.ts";
 
 export const otherTimesRule: Rule<"other-times"> = {
   kind: "other-times",

@@ -4,8 +4,8 @@ import type { EarlierFindings, Rule } from "../../engine/rule.ts";
 import { isZooKeeperLine, type LastError } from "../../evidence/server-log/log-end.ts";
 import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import { areAllNotes, type FindingOf } from "../../model/read-finding-fields.ts";
-import { evidenceAt } from "../../model/repeated-log-message.ts";
+import { areAllNotes, type FindingOf } from "../../model/finding.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
 import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const unknownErrorRule: Rule<"unknown-error"> = {

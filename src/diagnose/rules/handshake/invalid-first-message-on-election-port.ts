@@ -2,7 +2,7 @@ import { sidsOf } from "../../../trace/lists.ts";
 import { minDropped } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import { detectProtocol } from "../../parse/foreign-traffic.ts";
 
 export const badGreetingRule: Rule<"bad-greeting"> = {

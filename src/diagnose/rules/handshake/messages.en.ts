@@ -12,8 +12,7 @@ import {
   withQuorumState,
 } from "../../messages/phrases.en.ts";
 import { nameServers, oneAtATime } from "../../messages/procedures.en.ts";
-import type { Certificate, TlsProblem } from "../../model/finding-types/connection-problems.ts";
-import type { QuorumState } from "../../model/finding-types/quorum-state.ts";
+import type { Certificate, QuorumState, TlsProblem } from "../../model/finding-types/connection-problems.ts";
 
 function saslFix(sids: readonly number[], peer: number | null, reason: string): string {
   if (/clock skew/i.test(reason)) return clockFix;

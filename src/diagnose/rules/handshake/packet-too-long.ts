@@ -1,6 +1,6 @@
 import { classifyPacketLengths } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
 
 export const tooLongRule: Rule<"too-long"> = {
   kind: "too-long",

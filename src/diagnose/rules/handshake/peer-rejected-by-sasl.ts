@@ -2,10 +2,10 @@ import { sidsOf } from "../../../trace/lists.ts";
 import { isSaslError, kerberosReason } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { isKnownSid } from "../../model/member.ts";
+import { ipOf } from "../../parse/addresses.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
-import { ipOf } from "../../parse/socket-address.ts";
 
 export const saslRefusedRule: Rule<"sasl-refused"> = {
   kind: "sasl-refused",

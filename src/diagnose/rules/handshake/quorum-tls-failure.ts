@@ -4,13 +4,12 @@ import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
+import { type FindingOf, sidsAndPeers } from "../../model/finding.ts";
 import type { Certificate } from "../../model/finding-types/connection-problems.ts";
-import { type FindingOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
-import { classifyTlsError, parseValidityDate } from "../../parse/tls-errors.ts";
+import { isKnownSid } from "../../model/member.ts";
+import { classifyTlsError, parseValidityDate } from "../../parse/java-errors.ts";
 
 export const tlsRule: Rule<"tls"> = {
   kind: "tls",

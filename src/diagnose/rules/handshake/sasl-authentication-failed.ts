@@ -2,7 +2,7 @@ import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { isSaslError, kerberosReason } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import { type FindingOf, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
+import { type FindingOf, peersOf, sidsAndPeers } from "../../model/finding.ts";
 
 export const saslFailedRule: Rule<"sasl-failed"> = {
   kind: "sasl-failed",

@@ -1,8 +1,8 @@
 import { hasWrongAddressFor } from "../../analysis/causes.ts";
 import { classifyPacketLengths } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
-import { includesAll } from "../../model/read-finding-fields.ts";
+import { findingsOf } from "../../facts/facts.ts";
+import { includesAll } from "../../model/finding.ts";
 
 export const otherProtocolRule: Rule<"other-protocol"> = {
   kind: "other-protocol",

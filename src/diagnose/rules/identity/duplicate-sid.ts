@@ -3,10 +3,9 @@ import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup
 import type { Rule } from "../../engine/rule.ts";
 import type { MyidFile } from "../../evidence/config/myid-file.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
 import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { findDuplicateServerLogs } from "../../facts/logs.ts";
+import type { Finding, FindingOf } from "../../model/finding.ts";
 
 export const duplicateSidRule: Rule<"duplicate-sid"> = {
   kind: "duplicate-sid",

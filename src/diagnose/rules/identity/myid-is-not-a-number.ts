@@ -1,6 +1,6 @@
 import { checkMyids } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
 
 export const myidNotNumberRule: Rule<"myid-not-number"> = {
   kind: "myid-not-number",

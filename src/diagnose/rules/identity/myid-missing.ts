@@ -1,9 +1,9 @@
 import { isSameServer } from "../../analysis/causes.ts";
 import { checkMyids } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
+import { findingsOf } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { isKnownSid } from "../../model/member.ts";
 
 export const myidMissingRule: Rule<"myid-missing"> = {
   kind: "myid-missing",

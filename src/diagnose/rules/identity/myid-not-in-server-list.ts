@@ -4,10 +4,8 @@ import { containerSetup, fullTextOf, notInPeerList } from "../../analysis/startu
 import type { Rule } from "../../engine/rule.ts";
 import { isDynamic } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
-import type { Finding } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
+import type { Finding, FindingOf } from "../../model/finding.ts";
 
 export const notInListRule: Rule<"not-in-list"> = {
   kind: "not-in-list",

@@ -3,9 +3,9 @@ import type { Rule } from "../../engine/rule.ts";
 import { isWildcard } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
-import { ipSocketAddress } from "../../parse/socket-address.ts";
+import { type FindingOf, includesAll } from "../../model/finding.ts";
+import { isKnownSid } from "../../model/member.ts";
+import { ipSocketAddress } from "../../parse/addresses.ts";
 
 export const addressesExchangedRule: Rule<"addresses-exchanged"> = {
   kind: "addresses-exchanged",

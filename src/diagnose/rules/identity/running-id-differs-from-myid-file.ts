@@ -5,9 +5,8 @@ import { folderOf } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { Evidence } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { classifyBindError } from "../../parse/bind-errors.ts";
+import type { Evidence, FindingOf } from "../../model/finding.ts";
+import { classifyBindError } from "../../parse/java-errors.ts";
 
 export const idNotReadRule: Rule<"id-not-read"> = {
   kind: "id-not-read",

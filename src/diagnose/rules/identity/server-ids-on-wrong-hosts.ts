@@ -4,11 +4,10 @@ import type { MyidFile } from "../../evidence/config/myid-file.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { Evidence } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
-import { classifyBindError } from "../../parse/bind-errors.ts";
-import { stripPort } from "../../parse/socket-address.ts";
+import type { Evidence, FindingOf } from "../../model/finding.ts";
+import { isKnownSid } from "../../model/member.ts";
+import { stripPort } from "../../parse/addresses.ts";
+import { classifyBindError } from "../../parse/java-errors.ts";
 
 export const idsMovedRule: Rule<"ids-moved"> = {
   kind: "ids-moved",

@@ -1,9 +1,9 @@
 import { sharesServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import { lastLogs } from "../../facts/last-logs.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { evidenceOf } from "../../model/repeated-log-message.ts";
+import { lastLogs } from "../../facts/logs.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { evidenceOf } from "../../model/occurrence.ts";
 
 export const noVoteRule: Rule<"no-vote"> = {
   kind: "no-vote",

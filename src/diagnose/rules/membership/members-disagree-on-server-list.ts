@@ -2,7 +2,7 @@ import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const membersDisagreeRule: Rule<"members-disagree"> = {
   kind: "members-disagree",

@@ -1,8 +1,8 @@
 import { sharesServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { evidenceOf } from "../../model/repeated-log-message.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { evidenceOf } from "../../model/occurrence.ts";
 
 export const observerCountedRule: Rule<"observer-counted"> = {
   kind: "observer-counted",

@@ -4,7 +4,7 @@ import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
+import { type FindingOf, includesAll } from "../../model/finding.ts";
 
 export const oldListRule: Rule<"old-list"> = {
   kind: "old-list",

@@ -2,9 +2,9 @@ import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import { lastLogs } from "../../facts/last-logs.ts";
-import { reconfigRefusals } from "../../model/finding-types/leader-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { lastLogs } from "../../facts/logs.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { reconfigRefusals } from "../../model/finding-types/replication-problems.ts";
 
 export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   kind: "reconfig-refused",

@@ -11,7 +11,7 @@ import {
 } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Evidence, Finding } from "../../model/finding.ts";
-import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
+import { type FindingOf, includesAll } from "../../model/finding.ts";
 
 export const membersDifferRule: Rule<"members-differ"> = {
   kind: "members-differ",

@@ -2,11 +2,11 @@ import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { Firewall } from "../../evidence/hosts/firewalls.ts";
 import type { FailedConnections } from "../../evidence/server-log/server-log-summary.ts";
-import { closingResponses } from "../../facts/current-responses.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, isOneHost, peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
+import { closingResponses } from "../../facts/responses.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, peersOf } from "../../model/read-finding-fields.ts";
+import { type FindingOf, peersOf } from "../../model/finding.ts";
 
 export const firewalledRule: Rule<"firewalled"> = {
   kind: "firewalled",

@@ -1,7 +1,7 @@
 import { findLeaderLosses } from "../../analysis/lost-leader.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
 
 export const partitionRule: Rule<"partition"> = {
   kind: "partition",

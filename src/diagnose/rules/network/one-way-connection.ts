@@ -9,9 +9,9 @@ import {
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { Facts } from "../../facts/facts.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
-import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
+import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "../../model/finding.ts";
 
 export const oneWayRule: Rule<"one-way"> = {
   kind: "one-way",

@@ -5,8 +5,8 @@ import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import { lookingDurationMs } from "../../evidence/server-log/looking-time.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
-import { type FindingOf, includesAny, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
-import type { Occurrence } from "../../model/repeated-log-message.ts";
+import { type FindingOf, includesAny, peersOf, sidsAndPeers } from "../../model/finding.ts";
+import type { Occurrence } from "../../model/occurrence.ts";
 
 export const endsAtOnceRule: Rule<"ends-at-once"> = {
   kind: "ends-at-once",

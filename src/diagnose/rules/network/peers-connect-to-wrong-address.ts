@@ -2,8 +2,8 @@ import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
-import { type FindingOf, peersOf } from "../../model/read-finding-fields.ts";
-import { resolvedIpv4Address } from "../../parse/socket-address.ts";
+import { type FindingOf, peersOf } from "../../model/finding.ts";
+import { resolvedIpv4Address } from "../../parse/addresses.ts";
 
 export const otherAddressRule: Rule<"other-address"> = {
   kind: "other-address",

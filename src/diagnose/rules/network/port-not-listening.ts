@@ -1,6 +1,6 @@
 import { checkListeningPorts } from "../../analysis/closed-ports.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
 
 export const notListeningRule: Rule<"not-listening"> = {
   kind: "not-listening",

@@ -4,14 +4,20 @@ import type { Rule } from "../../engine/rule.ts";
 import { type ConfigServer, findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
 import { longerPeriod, lookingDurationMs } from "../../evidence/server-log/looking-time.ts";
 import type { FailedConnections, ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { type Facts, findingFromFiles, findingFromLogs, graceMs, hasNoServerEvidence } from "../../facts/facts.ts";
+import {
+  type Facts,
+  findingFromFiles,
+  findingFromLogs,
+  findingsOf,
+  graceMs,
+  hasNoServerEvidence,
+} from "../../facts/facts.ts";
 import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { isKnownSid, unknownSid } from "../../model/unknown-sid.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { isKnownSid, unknownSid } from "../../model/member.ts";
+import { loopbackPattern } from "../../parse/addresses.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
-import { loopbackPattern } from "../../parse/localhost-addresses.ts";
 
 export const loopbackRule: Rule<"loopback"> = {
   kind: "loopback",

@@ -2,10 +2,9 @@ import { sortUnique } from "../../../trace/lists.ts";
 import { disagreeOnOwnAddress, hasWrongAddressFor, isSuspectedWildcard } from "../../analysis/causes.ts";
 import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { graceMs } from "../../facts/facts.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf, graceMs } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
-import { durationMs, type FindingOf, ofKind, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
+import { durationMs, type FindingOf, ofKind, peersOf, sidsAndPeers } from "../../model/finding.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const unreachableRule: Rule<"unreachable"> = {

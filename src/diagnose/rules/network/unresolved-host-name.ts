@@ -1,9 +1,9 @@
 import { isSameServer, sharesServer } from "../../analysis/causes.ts";
 import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
-import { includesAll, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
+import { includesAll, peersOf, sidsAndPeers } from "../../model/finding.ts";
 
 export const unresolvedRule: Rule<"unresolved"> = {
   kind: "unresolved",

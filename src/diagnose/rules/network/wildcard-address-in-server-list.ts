@@ -3,9 +3,8 @@ import { checkEachConfig } from "../../analysis/config-checks.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
-import { findingFromFiles } from "../../facts/facts.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
-import { type FindingOf, peersOf, sidsAndPeers } from "../../model/read-finding-fields.ts";
+import { findingFromFiles, findingsOf } from "../../facts/facts.ts";
+import { type FindingOf, peersOf, sidsAndPeers } from "../../model/finding.ts";
 
 export const wildcardAddressRule: Rule<"wildcard-address"> = {
   kind: "wildcard-address",

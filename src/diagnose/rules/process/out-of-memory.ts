@@ -2,7 +2,7 @@ import { findProfileByIdVariable } from "../../../formats/containers/find-image.
 import { classifyExits } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/config/container-definitions.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
 
 export const outOfMemoryRule: Rule<"out-of-memory"> = {
   kind: "out-of-memory",

@@ -2,7 +2,7 @@ import type { Rule } from "../../engine/rule.ts";
 import type { LineContext } from "../../evidence/pasted-text/split-into-lines.ts";
 import type { SupervisorReport } from "../../evidence/processes/process-supervisor-logs.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const supervisedRule: Rule<"supervised"> = {
   kind: "supervised",

@@ -1,9 +1,9 @@
 import { findServersReportedAbsent } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { findServerAbsence, type ServerAbsence } from "../../facts/down-servers.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
-import { findServerAbsence, type ServerAbsence } from "../../facts/find-down-servers.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const serverDownRule: Rule<"server-down"> = {
   kind: "server-down",

@@ -1,9 +1,8 @@
 import { isSameServer } from "../../analysis/causes.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const endedRule: Rule<"ended"> = {
   kind: "ended",

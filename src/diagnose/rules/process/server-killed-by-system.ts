@@ -5,9 +5,9 @@ import { workloadOf } from "../../evidence/pasted-text/container-names.ts";
 import type { SystemKill } from "../../evidence/processes/system-kills.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
+import { type FindingOf, includesAll } from "../../model/finding.ts";
 import type { Killer, PodEnsemble } from "../../model/finding-types/process-problems.ts";
-import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
+import { isKnownSid } from "../../model/member.ts";
 
 export const killedRule: Rule<"killed"> = {
   kind: "killed",

@@ -2,7 +2,7 @@ import { sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, isOneHost, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const notRunningRule: Rule<"not-running"> = {
   kind: "not-running",

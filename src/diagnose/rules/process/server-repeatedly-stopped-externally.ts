@@ -2,7 +2,7 @@ import { sidsOf } from "../../../trace/lists.ts";
 import { isRepeatedlyStopped, minExits } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const stoppedOutsideRule: Rule<"stopped-outside"> = {
   kind: "stopped-outside",

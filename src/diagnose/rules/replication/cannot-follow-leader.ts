@@ -11,12 +11,12 @@ import { type Facts, findingFromLogs, partitionWindowMs, singleOccurrence } from
 import { serversListedOnHost, serversOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence } from "../../model/finding.ts";
+import { type FindingOf, includesAll, sidsAndLeader } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
-import { type FindingOf, includesAll, sidsAndLeader } from "../../model/read-finding-fields.ts";
-import type { Occurrence } from "../../model/repeated-log-message.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
+import { isKnownSid } from "../../model/member.ts";
+import type { Occurrence } from "../../model/occurrence.ts";
+import { portOf, resolvedIpv4Address } from "../../parse/addresses.ts";
 import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostOf } from "../../parse/java-errors.ts";
-import { portOf, resolvedIpv4Address } from "../../parse/socket-address.ts";
 
 export const cannotFollowRule: Rule<"cannot-follow"> = {
   kind: "cannot-follow",

@@ -3,8 +3,8 @@ import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
-import { type FindingOf, includesAny } from "../../model/read-finding-fields.ts";
-import type { Occurrence } from "../../model/repeated-log-message.ts";
+import { type FindingOf, includesAny } from "../../model/finding.ts";
+import type { Occurrence } from "../../model/occurrence.ts";
 
 export const followerSilentRule: Rule<"follower-silent"> = {
   kind: "follower-silent",

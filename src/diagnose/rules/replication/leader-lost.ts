@@ -5,8 +5,8 @@ import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, sidsAndLeader } from "../../model/read-finding-fields.ts";
-import type { Occurrence } from "../../model/repeated-log-message.ts";
+import { type FindingOf, sidsAndLeader } from "../../model/finding.ts";
+import type { Occurrence } from "../../model/occurrence.ts";
 
 export const leaderLostRule: Rule<"leader-lost"> = {
   kind: "leader-lost",

@@ -1,8 +1,8 @@
 import { leaderLossCauses } from "../../analysis/causes.ts";
 import { findLeaderLosses } from "../../analysis/lost-leader.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
-import { sidsAndLeader } from "../../model/read-finding-fields.ts";
+import { findingsOf } from "../../facts/facts.ts";
+import { sidsAndLeader } from "../../model/finding.ts";
 
 export const leaderSilentRule: Rule<"leader-silent"> = {
   kind: "leader-silent",

@@ -1,8 +1,8 @@
 import { isPartOfRepeatedElections, isSoonAfter, occurredOnce } from "../../analysis/causes.ts";
 import { findLeaderLosses } from "../../analysis/lost-leader.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
-import { includesAll } from "../../model/read-finding-fields.ts";
+import { findingsOf } from "../../facts/facts.ts";
+import { includesAll } from "../../model/finding.ts";
 
 export const quorumLostRule: Rule<"quorum-lost"> = {
   kind: "quorum-lost",

@@ -4,10 +4,8 @@ import { quorumSize } from "../../analysis/lost-leader.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { findingFromLogs } from "../../facts/facts.ts";
-import { cached } from "../../facts/shared-results.ts";
-import type { Finding } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { cached, findingFromLogs } from "../../facts/facts.ts";
+import type { Finding, FindingOf } from "../../model/finding.ts";
 import { parseSyncedSids } from "../../parse/java-errors.ts";
 
 export const neverSynchronisedRule: Rule<"never-synchronised"> = {

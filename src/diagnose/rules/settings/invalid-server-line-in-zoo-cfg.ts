@@ -4,7 +4,7 @@ import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import { decodeAsLatin1, invisibleCharacters } from "../../parse/java-properties-quirks.ts";
 
 export const badServerLineRule: Rule<"bad-server-line"> = {

@@ -3,9 +3,8 @@ import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isDynamic, isWildcard } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { Evidence } from "../../model/finding.ts";
+import type { Evidence, FindingOf } from "../../model/finding.ts";
 import type { RefusedProblem } from "../../model/finding-types/config-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const refusedSettingRule: Rule<"refused-setting"> = {
   kind: "refused-setting",

@@ -1,6 +1,6 @@
 import { findMisreadLines } from "../../analysis/misparsed-config-lines.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
 
 export const misreadValueRule: Rule<"misread-value"> = {
   kind: "misread-value",

@@ -2,7 +2,7 @@ import { checkEachConfig, isEnsembleConfig } from "../../analysis/config-checks.
 import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const settingMissingRule: Rule<"setting-missing"> = {
   kind: "setting-missing",

@@ -1,6 +1,6 @@
 import { findMisreadLines } from "../../analysis/misparsed-config-lines.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
 
 export const misreadKeyRule: Rule<"misread-key"> = {
   kind: "misread-key",

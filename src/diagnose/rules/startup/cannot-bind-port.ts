@@ -8,13 +8,12 @@ import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/config/container-definitions.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { findDuplicateServerLogs } from "../../facts/duplicate-logs.ts";
-import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
+import { findDuplicateServerLogs } from "../../facts/logs.ts";
 import type { Finding } from "../../model/finding.ts";
-import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
-import { classifyBindError } from "../../parse/bind-errors.ts";
-import { portOf } from "../../parse/socket-address.ts";
+import { type FindingOf, includesAll } from "../../model/finding.ts";
+import { portOf } from "../../parse/addresses.ts";
+import { classifyBindError } from "../../parse/java-errors.ts";
 
 export const cannotBindRule: Rule<"cannot-bind"> = {
   kind: "cannot-bind",

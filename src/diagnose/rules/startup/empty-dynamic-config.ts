@@ -1,7 +1,7 @@
 import type { Rule } from "../../engine/rule.ts";
 import { findConfigOwner, isDynamic } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const emptyDynamicRule: Rule<"empty-dynamic"> = {
   kind: "empty-dynamic",

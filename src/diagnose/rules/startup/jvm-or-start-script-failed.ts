@@ -1,7 +1,7 @@
 import { classifyExits } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
-import { includesAny } from "../../model/read-finding-fields.ts";
+import { findingsOf } from "../../facts/facts.ts";
+import { includesAny } from "../../model/finding.ts";
 
 export const abortedRule: Rule<"aborted"> = {
   kind: "aborted",

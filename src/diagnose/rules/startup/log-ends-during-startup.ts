@@ -1,8 +1,8 @@
 import { findServersReportedAbsent } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../../facts/facts.ts";
-import { lastLogs } from "../../facts/last-logs.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { lastLogs } from "../../facts/logs.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const startUnfinishedRule: Rule<"start-unfinished"> = {
   kind: "start-unfinished",

@@ -18,8 +18,8 @@ import {
   restart,
   resyncFromLeader,
 } from "../../messages/procedures.en.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 const doesNotStart = "The server does not start.";
 

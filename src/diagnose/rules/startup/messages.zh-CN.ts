@@ -25,8 +25,8 @@ import {
   restart,
   resyncFromLeader,
 } from "../../messages/procedures.zh-CN.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 type StandAlone = FindingOf<"stand-alone">;
 

@@ -3,7 +3,7 @@ import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const noClientPortRule: Rule<"no-client-port"> = {
   kind: "no-client-port",

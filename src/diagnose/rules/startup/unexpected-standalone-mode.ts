@@ -10,9 +10,8 @@ import { isZooKeeperWorkload } from "../../evidence/pasted-text/container-names.
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { Evidence } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
+import type { Evidence, FindingOf } from "../../model/finding.ts";
+import { isKnownSid } from "../../model/member.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const standAloneRule: Rule<"stand-alone"> = {

@@ -5,8 +5,7 @@ import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/config/container-definitions.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { Severity } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf, Severity } from "../../model/finding.ts";
 
 export const commandBlockedRule: Rule<"command-blocked"> = {
   kind: "command-blocked",

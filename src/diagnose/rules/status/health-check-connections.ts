@@ -1,9 +1,9 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import { areAllNotes, type FindingOf } from "../../model/finding.ts";
 import type { ProbedPort } from "../../model/finding-types/client-problems.ts";
-import { areAllNotes, type FindingOf } from "../../model/read-finding-fields.ts";
-import type { Occurrence } from "../../model/repeated-log-message.ts";
+import type { Occurrence } from "../../model/occurrence.ts";
 
 export const probedRule: Rule<"probed"> = {
   kind: "probed",

@@ -3,7 +3,7 @@ import type { Rule } from "../../engine/rule.ts";
 import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 import type { Members } from "../../facts/membership.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const followersMissingRule: Rule<"followers-missing"> = {
   kind: "followers-missing",

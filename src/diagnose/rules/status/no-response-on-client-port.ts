@@ -3,8 +3,7 @@ import { respondingSids, responsesInMode } from "../../analysis/status-responses
 import type { Rule } from "../../engine/rule.ts";
 import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { Finding, FindingOf } from "../../model/finding.ts";
 
 export const noAnswerRule: Rule<"no-answer"> = {
   kind: "no-answer",

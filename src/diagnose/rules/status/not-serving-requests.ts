@@ -7,7 +7,7 @@ import type { StatusResponse } from "../../evidence/status/status-response-type.
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { electionPorts, serversOnHost } from "../../facts/hosts.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, includesAll } from "../../model/read-finding-fields.ts";
+import { type FindingOf, includesAll } from "../../model/finding.ts";
 
 export const notServingRule: Rule<"not-serving"> = {
   kind: "not-serving",

@@ -1,10 +1,10 @@
 import { findingFromResponses } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { StatusMode } from "../../evidence/status/status-response-type.ts";
-import { currentResponses, responsesOfServingPeers } from "../../facts/current-responses.ts";
 import type { Facts } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { currentResponses, responsesOfServingPeers } from "../../facts/responses.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const answerRule: Rule<"answer"> = {
   kind: "answer",

@@ -5,11 +5,9 @@ import { findLoadFailures } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { DataFile } from "../../evidence/data-dir/data-files.ts";
 import type { EpochFile } from "../../evidence/data-dir/epoch-files.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
-import type { Evidence } from "../../model/finding.ts";
+import { type Facts, findingFromFiles, findingsOf } from "../../facts/facts.ts";
+import type { Evidence, FindingOf } from "../../model/finding.ts";
 import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const databaseRule: Rule<"database"> = {
   kind: "database",

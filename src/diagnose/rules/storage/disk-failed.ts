@@ -5,9 +5,9 @@ import { findLoadFailures } from "../../analysis/startup-failures.ts";
 import { toDiskFinding } from "../../analysis/storage-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { Facts } from "../../facts/facts.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const diskFailedRule: Rule<"disk-failed"> = {
   kind: "disk-failed",

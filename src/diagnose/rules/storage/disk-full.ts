@@ -2,7 +2,7 @@ import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const diskFullRule: Rule<"disk-full"> = {
   kind: "disk-full",

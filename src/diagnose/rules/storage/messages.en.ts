@@ -21,9 +21,9 @@ import {
   resyncFromLeader,
   sortDataFiles,
 } from "../../messages/procedures.en.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
 import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {
   "current-epoch": "the epoch in its currentEpoch file is older than the epoch of its last transaction",

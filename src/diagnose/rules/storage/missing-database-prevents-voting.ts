@@ -2,9 +2,8 @@ import { sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { Evidence } from "../../model/finding.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
+import type { Evidence, FindingOf } from "../../model/finding.ts";
+import { isKnownSid } from "../../model/member.ts";
 
 export const noDatabaseRule: Rule<"no-database"> = {
   kind: "no-database",

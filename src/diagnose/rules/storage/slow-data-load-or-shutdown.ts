@@ -1,8 +1,8 @@
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { isKnownSid } from "../../model/member.ts";
 
 export const standstillRule: Rule<"standstill"> = {
   kind: "standstill",

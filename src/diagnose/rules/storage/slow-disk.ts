@@ -2,8 +2,8 @@ import { sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { isKnownSid } from "../../model/unknown-sid.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { isKnownSid } from "../../model/member.ts";
 
 export const slowDiskRule: Rule<"slow-disk"> = {
   kind: "slow-disk",

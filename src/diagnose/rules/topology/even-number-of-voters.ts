@@ -1,7 +1,7 @@
 import { ensembleSizeCauses } from "../../analysis/causes.ts";
 import { checkEachConfig, checkEnsembleSize } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { ofKind } from "../../model/read-finding-fields.ts";
+import { ofKind } from "../../model/finding.ts";
 
 export const evenEnsembleRule: Rule<"even-ensemble"> = {
   kind: "even-ensemble",

@@ -1,6 +1,6 @@
 import { findPeerTypeMismatches } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { findingsOf } from "../../facts/facts.ts";
 
 export const observerMissingPeerTypeRule: Rule<"observer-untold"> = {
   kind: "observer-untold",

@@ -4,9 +4,8 @@ import { checkEachConfig, settingsByHost } from "../../analysis/config-checks.ts
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { Evidence } from "../../model/finding.ts";
+import type { Evidence, FindingOf } from "../../model/finding.ts";
 import type { PortUse } from "../../model/finding-types/config-problems.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
 
 export const portCollisionRule: Rule<"port-collision"> = {
   kind: "port-collision",

@@ -2,7 +2,7 @@ import { checkEachConfig, isReleaseBefore } from "../../analysis/config-checks.t
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, membersOf } from "../../evidence/config/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const grouplessRule: Rule<"groupless"> = {
   kind: "groupless",

@@ -1,6 +1,49 @@
-import { sortUnique } from "../../trace/lists.ts";
+import { isBeforeStart } from "../../logs/patterns/startup-errors.ts";
+import type { LogRecord } from "../../logs/records.ts";
+import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
+import { groupBy, sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
-import { hasSubsecondPrecision } from "../parse/timestamp-precision.ts";
+
+/** The latest log of each server, ignoring that of a second process. */
+export function lastLogs(logs: readonly ServerLog[]): ServerLog[] {
+  return groupBy(logs, ({ sid }) => String(sid)).map((group) => {
+    const own = group.filter((log) => !isSecondProcess(log));
+    return (own.length > 0 ? own : group).reduce((last, log) => (log.until >= last.until ? log : last));
+  });
+}
+
+const inUse = /Address already in use/;
+
+/** A second process exits because its port is in use. */
+export function isSecondProcess({ exit, lastErrors }: ServerLog): boolean {
+  return exit !== undefined && lastErrors.some(({ errorLine, reason }) => inUse.test(`${errorLine.text} ${reason}`));
+}
+
+/** `zookeeper.log.1.gz` gives `zookeeper.log`. */
+export function rolledLogStem(file: string): string {
+  return file
+    .replace(/\.gz$/, "")
+    .replace(/(?<=\.(?:log|out))[.-][\d._-]+$/, "")
+    .replace(/[-_.]\d{4}-?\d\d-?\d\d(?:[-_.]\d+)*(?=\.(?:log|out)$)/, "");
+}
+
+export function beginsProcess({ entry }: LogRecord): boolean {
+  return entry.kind === "start" || isBeforeStart(entry);
+}
+
+/** Whether the file that starts with `record` continues this log after a rotation, without a restart. */
+export function continuesLog({ sid, first, last, until, exit }: ServerLog, record: LogRecord): boolean {
+  const { file, ms } = record;
+  if (sid !== record.sid || exit || beginsProcess(record)) return false;
+  const isLater = ms > (first.ms ?? ms) && ms >= until - outOfOrderMs;
+  return isLater && file !== last.file && rolledLogStem(file) === rolledLogStem(last.file);
+}
+
+/** The parser infers a state at the start of a rotated file. That record must not count as a state change. */
+export function repeatsPreviousFile({ entry, file }: LogRecord, { state, first }: ServerLog): boolean {
+  if (entry.kind === "state") return entry.isInferred === true && entry.state === state;
+  return entry.kind === "look" && entry.isInferred === true && state === "LOOKING" && first.file !== file;
+}
 
 /** Two logs with the same id may overlap this long and still count as one server. */
 const overlapMs = 1000;
@@ -62,4 +105,9 @@ function isCopy(one: ServerLog, other: ServerLog): boolean {
 function areInterleaved(one: ServerLog, other: ServerLog): boolean {
   const isOne = one.first.file === other.first.file;
   return isOne && one.first.line < other.last.line && other.first.line < one.last.line;
+}
+
+/** As in `09:53:30,635`, `09:53:30.635Z` and `1763805210635`. */
+export function hasSubsecondPrecision(at: string): boolean {
+  return /\d:\d\d:\d\d[.,:]\d|^\d{13,}$|^\d{9,}[.,]\d|^\d{17}/.test(at);
 }

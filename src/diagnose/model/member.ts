@@ -1,3 +1,12 @@
+export interface Member {
+  readonly sid: number;
+  readonly role: "participant" | "observer";
+  readonly weight?: number;
+  readonly group?: number;
+  /** The fields whose values are only guessed, such as "role". */
+  readonly inferred?: readonly string[];
+}
+
 /** The sid of a log whose server is unknown, for example because the server found no myid file. */
 export const unknownSid = -1;
 

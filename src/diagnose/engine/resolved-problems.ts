@@ -1,10 +1,10 @@
 import { sidsOf } from "../../trace/lists.ts";
-import { closingResponses } from "../facts/current-responses.ts";
 import type { Facts } from "../facts/facts.ts";
-import { lastLogs } from "../facts/last-logs.ts";
 import { determineLeadership } from "../facts/leadership.ts";
+import { lastLogs } from "../facts/logs.ts";
+import { closingResponses } from "../facts/responses.ts";
 import type { Finding } from "../model/finding.ts";
-import type { RuleSet } from "./look-up-rules.ts";
+import type { RuleSet } from "./rule.ts";
 
 export function markRestarted(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   const { leader, following } = determineLeadership(facts);

@@ -2,7 +2,7 @@ import { memoize } from "../../logs/memoize.ts";
 import type { Entry, LogRecord } from "../../logs/records.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { Evidence } from "./finding.ts";
-import { isKnownSid } from "./unknown-sid.ts";
+import { isKnownSid } from "./member.ts";
 
 /** The first and last line of a repeated message, and its count. The lines in between are not kept. */
 export interface Occurrence {
