@@ -1,7 +1,7 @@
 import type { Scene } from "../render/animation.ts";
 import { isLinked } from "../render/election-table/network-faults.ts";
 import type { PageMessages } from "../render/html/messages.en.ts";
-import { actionsFor, type InsertedStep } from "./scenario-edits/edit-types.ts";
+import { actionsFor, type InsertedStep } from "./changes.ts";
 
 /** A network fault for which the user must click more servers. */
 export interface PendingSelection {

@@ -14,9 +14,8 @@ import { texts as traditionalAnimation } from "../zookeeper/views/animation/mess
   script: "traditional",
 };
 import { texts as simplifiedAnimation } from "../zookeeper/views/animation/messages.zh-CN.ts";
-import type { Change } from "./scenario-edits/edit-types.ts";
-import { clusterToYaml } from "./scenario-edits/export-scenario-yaml.ts";
-import { runScenario } from "./scenario-edits/simulate-edited-scenario.ts";
+import type { Change } from "./changes.ts";
+import { clusterToYaml, runScenario } from "./edit-scenario.ts";
 
 export interface Run {
   /** Without those that could not be applied. */

@@ -1,7 +1,7 @@
 /** The entry point in the browser: unpacks the embedded data and simulator, and renders the page. */
 import { render } from "preact";
 import type { Engine } from "./engine.ts";
-import { Page } from "./root-component.tsx";
+import { Page } from "./page.tsx";
 
 /** Large texts are stored as base64-encoded gzip. */
 async function readEmbedded(id: string): Promise<string | undefined> {

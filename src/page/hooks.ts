@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { type Address, formatAddress, parseAddress } from "./url-state.ts";
+import { type Address, formatAddress, parseAddress } from "./address.ts";
 
 /** With `push`, the browser's Back button undoes the update. */
 export type Navigate = (fields: Address, mode?: "push") => void;
@@ -61,4 +61,29 @@ export function useKeys(actions: Readonly<Record<string, (() => void) | undefine
 
 export function prefersReducedMotion(): boolean {
   return matchMedia("(prefers-reduced-motion: reduce)").matches;
+}
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The unit is 1/16 rem (normally 1 px), so that drawings grow with the font size. */
+export function useSize() {
+  const ref = useRef<HTMLDivElement>(null);
+  const [size, setSize] = useState<Size | undefined>(undefined);
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (!element) return;
+    const measure = () => {
+      const unit = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
+      const [width, height] = [Math.floor(element.clientWidth / unit), Math.floor(element.clientHeight / unit)];
+      setSize((old) => (old?.width === width && old.height === height ? old : { width, height }));
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  return [ref, size] as const;
 }

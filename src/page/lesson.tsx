@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import type { PageMessages } from "../render/html/messages.en.ts";
 import type { PageLesson, PageQuestion } from "../render/html/page-data.ts";
-import { HtmlElectionTable } from "./election-table-view.tsx";
+import { HtmlElectionTable } from "./election-table.tsx";
 import { useKeys } from "./hooks.ts";
 
 interface Props {

@@ -56,7 +56,6 @@ test.each([
   "src/scenario/importers/config/",
   "src/scenario/importers/lists/",
   "src/scenario/importers/prose/sentence/parse-sentence.ts",
-  "src/app/teaching/",
   "src/teaching/",
   "src/teaching/rules/glossary.en.ts",
 ])("%s is built, but is not in quick.cjs", (path) => {

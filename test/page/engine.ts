@@ -1,5 +1,5 @@
 /** Runs the page's simulator in Node.js. */
-import { parseChanges } from "../../src/page/scenario-edits/edit-types.ts";
+import { parseChanges } from "../../src/page/changes.ts";
 import "../../src/page/engine.ts";
 import type { Engine, Run } from "../../src/page/engine.ts";
 import { builtinDescription, builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";

@@ -7,7 +7,7 @@ import {
   findSceneBefore,
   formatChanges,
   parseChanges,
-} from "../../src/page/scenario-edits/edit-types.ts";
+} from "../../src/page/changes.ts";
 import type { Scene } from "../../src/render/animation.ts";
 import { run } from "../cli/fake-io.ts";
 import { type JsonLine, runOnPage, traceOf, zooKeeperScenarios } from "./engine.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { formatChanges, parseChanges } from "../../src/page/scenario-edits/edit-types.ts";
-import { chooseLanguage, formatAddress, parseAddress } from "../../src/page/url-state.ts";
+import { chooseLanguage, formatAddress, parseAddress } from "../../src/page/address.ts";
+import { formatChanges, parseChanges } from "../../src/page/changes.ts";
 
 test.each([
   "#show=partition",

@@ -2,8 +2,7 @@ import { expect, test } from "vitest";
 import { clusterToArguments } from "../../src/app/input/to-command-line.ts";
 import { readScenario, simulate } from "../../src/index.ts";
 import { planLab } from "../../src/lab/plan.ts";
-import { applyChange, toCluster } from "../../src/page/scenario-edits/apply-edit.ts";
-import { clusterToYaml } from "../../src/page/scenario-edits/export-scenario-yaml.ts";
+import { applyChange, clusterToYaml, toCluster } from "../../src/page/edit-scenario.ts";
 import { run } from "../cli/fake-io.ts";
 
 const data = "--servers 5 --zxid 8,8,8,7,7 --epoch 1";

@@ -1,6 +1,6 @@
 /** Derives the answer to each quiz question from the trace, independently of the quiz's own code. */
 
-import type { Question } from "../../src/teaching/quiz/questions/question-types.ts";
+import type { Question } from "../../src/teaching/quiz/questions.ts";
 import type { PhaseEvent, TraceEvent } from "../../src/trace/format/events.ts";
 import { isQuorum, supportOf } from "../zookeeper/explain/checker/quorums.ts";
 import type { ReferenceModel } from "../zookeeper/explain/checker/reference-model.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { texts as en } from "../../src/teaching/rules/faq/messages.en.ts";
-import { faqAnswers } from "../../src/teaching/rules/faq/question-patterns.ts";
+import { faqAnswers } from "../../src/teaching/rules/faq/patterns.ts";
 import { terms } from "../../src/teaching/rules/glossary.ts";
 import { texts as rules } from "../../src/teaching/rules/rules.en.ts";
 

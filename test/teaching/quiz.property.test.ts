@@ -2,19 +2,18 @@ import { readdirSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { builtin, normalize } from "../../src/app/protocols/parse-scenario.ts";
-import { generateRandomElection } from "../../src/app/teaching/random-quiz-scenario.ts";
 import { readTrace } from "../../src/library/traces.ts";
 import { applyFlags } from "../../src/scenario/flags/apply-flags.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
-import { buildQuestions, selectQuestions } from "../../src/teaching/quiz/questions/index.ts";
+import { buildQuestions, generateRandomElection, selectQuestions } from "../../src/teaching/quiz/generate.ts";
 import {
   type LeaderQuestion,
   type Mistake,
   type Question,
   refutingScenarios,
-} from "../../src/teaching/quiz/questions/question-types.ts";
+} from "../../src/teaching/quiz/questions.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../src/trace/format/events.ts";
 import { TraceView } from "../../src/trace/trace-view.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";

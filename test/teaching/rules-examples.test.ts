@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { builtin } from "../../src/app/protocols/parse-scenario.ts";
 import { languages } from "../../src/messages/languages.ts";
 import { defaultTiming } from "../../src/scenario/model/defaults.ts";
-import { buildRulesData } from "../../src/teaching/rules/election-rules-overview.ts";
+import { buildRulesData } from "../../src/teaching/rules/overview.ts";
 import { rulesMessagesOf } from "../../src/teaching/translations.ts";
 import type { TraceEvent } from "../../src/trace/format/events.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";

@@ -1,7 +1,7 @@
 import { languages } from "../../messages/languages.ts";
 import { isOtherSystem } from "../../teaching/rules/faq/other-systems.ts";
 import { terms } from "../../teaching/rules/glossary.ts";
-import { findTermsByName } from "../../teaching/rules/render-glossary-term.ts";
+import { findTermsByName } from "../../teaching/rules/glossary-entries.ts";
 import { glossaryMessagesOf } from "../../teaching/translations.ts";
 import { findTourStop } from "../../zookeeper/source-tour/stops.ts";
 

@@ -1,18 +1,14 @@
 import { Command } from "commander";
-import { QuizFormatter, toQuestionDocuments } from "../../app/teaching/format-quiz.ts";
-import type { LessonDocument, LessonsDocument } from "../../app/teaching/lessons.ts";
-import {
-  buildLesson,
-  buildLessonBlocks,
-  type Lesson,
-  lessonIds,
-  loadLessonMessages,
-} from "../../app/teaching/lessons.ts";
+import { renderLessonTable } from "../../app/teaching.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
 import type { Block } from "../../render/document.ts";
 import { renderBlocks } from "../../render/print.ts";
+import type { LessonDocument, LessonsDocument } from "../../teaching/learn/build-lesson.ts";
+import { buildLesson, buildLessonBlocks, type Lesson, loadLessonMessages } from "../../teaching/learn/build-lesson.ts";
+import { lessonIds } from "../../teaching/learn/lessons.ts";
+import { QuizFormatter, toQuestionDocuments } from "../../teaching/quiz/format.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
@@ -54,7 +50,7 @@ async function run(n: string | undefined, options: Options, context: CommandCont
 
 async function formatLessons(number: number | undefined, options: Options, context: CommandContext): Promise<string> {
   if (options.format === "html") {
-    const { renderPlayground } = await import("../../app/teaching/build-playground-page.ts");
+    const { renderPlayground } = await import("../../teaching/learn/playground.ts");
     return renderPlayground(context.language, number ?? 1);
   }
   return number === undefined ? formatOverview(options, context) : formatSheet(number, options, context);
@@ -87,10 +83,10 @@ async function formatSheet(number: number, options: Options, context: CommandCon
   const style = resolveStyle(options, context);
   const { language } = style.messages;
   const { format } = options;
-  const found = await buildLesson(number, format === "markdown" ? "markdown" : "table", style);
+  const found = buildLesson(number, style);
   const texts = new QuizFormatter(language);
   if (format === "json") {
-    const { electionTable, questions, ...lesson } = found;
+    const { questions, ...lesson } = found;
     const asked = toQuestionDocuments(questions);
     const document: LessonDocument = { type: "lesson", version: 1, language, ...lesson, questions: asked };
     return `${JSON.stringify(document, undefined, 2)}\n`;
@@ -98,7 +94,7 @@ async function formatSheet(number: number, options: Options, context: CommandCon
   const print = (blocks: Block[]) => renderBlocks(blocks, format, style);
   return [
     print(buildLessonBlocks(found, language)),
-    found.electionTable,
+    await renderLessonTable(found, format === "markdown" ? "markdown" : "table", style),
     print(texts.sheet(found.questions, undefined)),
     print(endBlocks(found, language)),
   ].join("\n");
@@ -127,9 +123,10 @@ async function teach(first: number | undefined, options: Options, context: Comma
   if (first === undefined) await printBlocks(session, listBlocks(progress, language));
   let number = first ?? (await askForLesson(nextAfter(progress), session));
   while (number !== undefined) {
-    const lesson = await buildLesson(number, "table", style);
+    const lesson = buildLesson(number, style);
+    const table = await renderLessonTable(lesson, "table", style);
     save({ ...progress, at: number });
-    await printLesson(renderBlocks(buildLessonBlocks(lesson, language), "text", style), lesson.electionTable, screen);
+    await printLesson(renderBlocks(buildLessonBlocks(lesson, language), "text", style), table, screen);
     const { right, asked, stopped } = await askQuestions(lesson.questions, lesson.questions.length, session);
     if (stopped) return;
     save({ at: number, done: { ...progress.done, [number]: { right, of: asked } } });

@@ -4,15 +4,15 @@ import { resolveInputName } from "../../app/input/load-scenario.ts";
 import { resolveSource } from "../../app/input/open-source.ts";
 import { clusterToArguments } from "../../app/input/to-command-line.ts";
 import type { NoElection } from "../../app/logs/to-trace.ts";
-import { QuizFormatter } from "../../app/teaching/format-quiz.ts";
-import { createQuiz, generateRandomQuiz, type QuizQuestion } from "../../app/teaching/generate-quiz.ts";
-import { createWhatIfQuestion, tryChange, type WhatIfQuestion } from "../../app/teaching/what-if-quiz-question.ts";
+import { createWhatIfQuestion, loadQuizTrace, tryChange } from "../../app/teaching.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Block } from "../../render/document.ts";
 import { renderBlocks } from "../../render/print.ts";
 import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
+import { QuizFormatter, type WhatIfQuestion } from "../../teaching/quiz/format.ts";
+import { createQuiz, generateRandomQuiz, type QuizQuestion } from "../../teaching/quiz/generate.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
@@ -55,7 +55,7 @@ export const quizCommand: CommandDefinition<string | undefined, QuizOptions> = {
 };
 
 interface QuizPlan {
-  readonly questions: AsyncIterable<QuizQuestion> | readonly QuizQuestion[];
+  readonly questions: Iterable<QuizQuestion>;
   readonly total: number | undefined;
   readonly cluster: Cluster | undefined;
   readonly whatIf: WhatIfQuestion | undefined;
@@ -77,7 +77,7 @@ async function run(scenario: string | undefined, options: QuizOptions, context: 
     await runSession(asked, { screen: new Screen(io, language), style, texts }, io);
     return exitCode.done;
   }
-  const questions = await firstOf(asked.questions, options.questions ?? asked.total ?? questionsPerSheet);
+  const questions = firstOf(asked.questions, options.questions ?? asked.total ?? questionsPerSheet);
   const given = options.answers === undefined ? undefined : parseAnswers(options.answers, questions);
   const blocks = () => (given ? texts.marked(questions, given) : texts.sheet(questions, asked.whatIf));
   const { format } = options;
@@ -101,15 +101,15 @@ async function quizOnOneElection(
   // Undefined if the quiz is about a trace or about logs.
   const rerunArguments = cluster && (words ?? clusterToArguments(cluster));
   const style = resolveStyle(options, context);
-  const display = { language: style.messages.language, ascii: style.ascii };
   const questionLimit = options.questions ?? questionsPerElection;
-  const { questions, leader } = await createQuiz(
-    source,
+  const trace = await loadQuizTrace(source);
+  const questions = createQuiz(
+    trace,
     questionLimit,
-    display,
+    style,
     typeof rerunArguments === "string" ? undefined : rerunArguments,
   );
-  const whatIf = cluster && (await createWhatIfQuestion(cluster, leader, { style: () => style }));
+  const whatIf = cluster && (await createWhatIfQuestion(cluster, trace.result?.leader ?? null, style));
   return { questions, total: questions.length, cluster, whatIf };
 }
 
@@ -123,8 +123,7 @@ async function quizOnRandomElections(
   const [first] = given;
   if (first !== undefined) throw new InputError([{ path: first, fault: ["goesNotWith", "--random"] }]);
   const style = resolveStyle(options, context);
-  const display = { language: style.messages.language, ascii: style.ascii };
-  const questions = generateRandomQuiz(seed === undefined ? context.io.seed() : parseSeed(seed), display);
+  const questions = generateRandomQuiz(seed === undefined ? context.io.seed() : parseSeed(seed), style);
   return { questions, total: options.questions, cluster: undefined, whatIf: undefined };
 }
 
@@ -135,9 +134,9 @@ function parseSeed(text: string): number {
   ]);
 }
 
-async function firstOf<Item>(items: AsyncIterable<Item> | Iterable<Item>, limit: number): Promise<Item[]> {
+function firstOf<Item>(items: Iterable<Item>, limit: number): Item[] {
   const first: Item[] = [];
-  for await (const item of items) {
+  for (const item of items) {
     first.push(item);
     if (first.length >= limit) break;
   }
@@ -194,7 +193,7 @@ async function askWhatIf(cluster: Cluster, question: WhatIfQuestion, session: Pr
       return;
     }
     try {
-      const { isRight, leader, changes } = await tryChange(cluster, question, typed, { style: () => style });
+      const { isRight, leader, changes } = await tryChange(cluster, question, typed, style);
       const wrong = changes > 1 ? words.openSeveral(changes) : words.openWrong(typed, leader);
       await printBlocks(session, [{ kind: "line", text: isRight ? words.openRight(question.sid, typed) : wrong }]);
       if (isRight) return;

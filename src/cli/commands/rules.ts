@@ -1,6 +1,6 @@
 import { Command } from "commander";
-import { formatRules, type RulesSubject } from "../../app/teaching/render-election-rules.ts";
 import { InputError } from "../../errors/input-error.ts";
+import { formatRules, type RulesSubject } from "../../teaching/rules/format.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { exitCode } from "../terminal/report-error.ts";

@@ -1,8 +1,8 @@
-import type { QuizFormatter } from "../../app/teaching/format-quiz.ts";
-import type { QuizQuestion } from "../../app/teaching/generate-quiz.ts";
 import type { Block } from "../../render/document.ts";
 import type { Style } from "../../render/style.ts";
 import { blocksToText } from "../../render/terminal-text.ts";
+import type { QuizFormatter } from "../../teaching/quiz/format.ts";
+import type { QuizQuestion } from "../../teaching/quiz/generate.ts";
 import type { Screen } from "./screen.ts";
 
 export interface PromptSession {
@@ -24,13 +24,13 @@ export function printBlocks({ screen, style }: PromptSession, blocks: readonly B
 
 /** @param total undefined if the questions never end */
 export async function askQuestions(
-  questions: AsyncIterable<QuizQuestion> | Iterable<QuizQuestion>,
+  questions: Iterable<QuizQuestion>,
   total: number | undefined,
   session: PromptSession,
 ): Promise<Score> {
   const { screen, style, texts } = session;
   let [right, asked] = [0, 0];
-  for await (const question of questions) {
+  for (const question of questions) {
     const text = blocksToText(texts.question(question, asked + 1, total, right), style);
     await screen.print(screen.isEmpty ? text : `\n${text}`);
     const key = await askForChoice(question, session);

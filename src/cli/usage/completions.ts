@@ -3,8 +3,8 @@ import { findingKinds } from "../../app/diagnose/re-export-finding-kinds.ts";
 import { termNames } from "../../app/input/glossary-term-names.ts";
 import { schemaNames } from "../../app/json-schemas.ts";
 import { comparableProtocolNames, protocolExtensions } from "../../app/protocols/registry.ts";
-import { lessonIds } from "../../app/teaching/lessons.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
+import { lessonIds } from "../../teaching/learn/lessons.ts";
 
 export async function findCompletions(words: readonly string[], program: Command): Promise<string[]> {
   const partial = words.at(-1) ?? "";

@@ -29,7 +29,7 @@ async function findCommandFor(words: readonly string[], io: Io): Promise<string[
   if (words.length > 1 && parseProtocolNames(words)) return ["compare", ...words];
   const { loadDescription } = await import("../../app/input/load-scenario.ts");
   if (await succeeds(() => loadDescription(text, io))) return ["simulate", text];
-  const { formatRules } = await import("../../app/teaching/render-election-rules.ts");
+  const { formatRules } = await import("../../teaching/rules/format.ts");
   const isAnswered = await succeeds(() =>
     formatRules({ term: text }, "json", "en", () => resolveStyle({ color: false }, { io, language: "en" })),
   );

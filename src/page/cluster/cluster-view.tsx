@@ -6,10 +6,10 @@ import type { CutLink } from "../../render/election-table/table.ts";
 import type { PageMessages } from "../../render/html/messages.en.ts";
 import { paintAttributes } from "../../render/picture/colours.ts";
 import { crossPath, zigzagPath } from "../../render/picture/faults.ts";
-import { arrowheadPath, FlightLegend, Flights, linePath } from "./animated-messages.tsx";
+import { useSize } from "../hooks.ts";
+import { arrowheadPath, FlightLegend, Flights, linePath } from "./flights.tsx";
+import { along, type ClusterLayout, layOutCluster, lineBetween } from "./layout.ts";
 import { ServerNode } from "./server-node.tsx";
-import { along, type ClusterLayout, layOutCluster, lineBetween } from "./server-positions.ts";
-import { useSize } from "./use-element-size.ts";
 
 interface Props {
   readonly animation: Animation;

@@ -2,8 +2,8 @@ import type { ElectionTableCell } from "../../render/election-table/table.ts";
 import { shapeOf } from "../../render/picture/cells.ts";
 import { type Colour, paintAttributes } from "../../render/picture/colours.ts";
 import { drawCentredText, fitText } from "../../render/picture/svg.ts";
-import { chooseCellText } from "../election-table.ts";
-import { type ClusterLayout, zxidLabelBox } from "./server-positions.ts";
+import { chooseCellText } from "../election-table.tsx";
+import { type ClusterLayout, zxidLabelBox } from "./layout.ts";
 
 interface Props {
   readonly name: string;

@@ -1,5 +1,5 @@
 import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
-import type { Mistake, Question } from "../quiz/questions/question-types.ts";
+import type { Mistake, Question } from "../quiz/questions.ts";
 import type { MythId } from "../rules/myths.ts";
 
 export type LessonQuiz =

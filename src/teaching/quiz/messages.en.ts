@@ -7,7 +7,7 @@ import {
   formatLabelledVote,
   type VoteText,
 } from "../../zookeeper/views/votes.en.ts";
-import type { DecisionTiming, LearnerDataOutcome, Mistake } from "./questions/question-types.ts";
+import type { DecisionTiming, LearnerDataOutcome, Mistake } from "./questions.ts";
 
 interface ReceivedVoteText {
   readonly from: number;

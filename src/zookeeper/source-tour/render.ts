@@ -1,9 +1,14 @@
 import { formatServerRanges } from "../../messages/format-server-lists.ts";
+import { createMessageLookup } from "../../messages/languages.ts";
 import type { Block } from "../../render/document.ts";
 import type { Explanation } from "../explain/explanation.ts";
 import { findExecutedBranches, type JavaBranch, javaBranches } from "../explain/java-branches.ts";
 import type { SourceTourMessages } from "./messages.en.ts";
+import * as en from "./messages.en.ts";
+import * as zhCN from "./messages.zh-CN.ts";
 import { branchSteps, getTourStep, sourceTour, type TourStop } from "./stops.ts";
+
+export const sourceTourMessagesOf = createMessageLookup({ en, "zh-CN": zhCN });
 
 export function renderSourceTour(texts: SourceTourMessages): Block[] {
   return [

@@ -1,13 +1,18 @@
 import { electionTableMessagesOf } from "../../messages/translations.ts";
-import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocols/service.ts";
-import { checkStep } from "../../protocols/service.ts";
+import {
+  checkStep,
+  type ExplainOptions,
+  type ExplainResult,
+  type ExplainTools,
+  type Source,
+} from "../../protocols/service.ts";
 import { renderBlocks } from "../../render/print.ts";
 import { symbolsFor } from "../../render/style.ts";
 import type { Explanation } from "../explain/explanation.ts";
 import { roundOf } from "../explain/filter.ts";
 import { buildBriefExplanation, buildConclusionWithView, buildExplanation } from "../explain/from-source.ts";
 import { renderExplanationJson } from "../explain/json.ts";
-import { sourceTourMessagesOf } from "../source-tour/translations.ts";
+import { sourceTourMessagesOf } from "../source-tour/render.ts";
 import { checkRounds, checkServers } from "./check-options.ts";
 import { describeUnknown, explainMessagesOf, renderFullExplanation, renderHeadline } from "./explain-full/render.ts";
 import { renderShortExplanation, shortExplanationMessagesOf } from "./explain-short/render.ts";

@@ -14,7 +14,7 @@ import { run } from "../fake-io.ts";
 const requests = vi.hoisted((): unknown[] => []);
 
 // Building the playground simulates every scenario in every language, which is slow.
-vi.mock("../../../src/app/teaching/build-playground-page.ts", () => ({
+vi.mock("../../../src/teaching/learn/playground.ts", () => ({
   renderPlayground: (...args: unknown[]) => `<html>${args}`,
 }));
 

@@ -5,9 +5,9 @@
 
 import type { TermId } from "../glossary.ts";
 import { texts as en, type FaqMessages } from "./messages.en.ts";
-import { type FaqEntry, faqAnswers } from "./question-patterns.ts";
-import { isNumeral } from "./quorum-size-questions.ts";
+import { type FaqEntry, faqAnswers } from "./patterns.ts";
 import type { QuorumCounts } from "./quorum-sizes.en.ts";
+import { isNumeral } from "./quorum-sizes.ts";
 import type { Token } from "./tokenize.ts";
 
 type WordCategory = keyof FaqMessages;

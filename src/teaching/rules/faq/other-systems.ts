@@ -1,6 +1,6 @@
 import type { TermId } from "../glossary.ts";
 import type { FaqMessages } from "./messages.en.ts";
-import type { FaqEntry, QuestionId } from "./question-patterns.ts";
+import type { FaqEntry, QuestionId } from "./patterns.ts";
 import { buildDictionary, type DictionaryEntry, tokenize } from "./tokenize.ts";
 
 export interface OtherSystem {

@@ -1,13 +1,12 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Animation, Scene } from "../render/animation.ts";
+import type { Animation, Scene, Tally } from "../render/animation.ts";
 import type { PageMessages } from "../render/html/messages.en.ts";
 import { ActionBar, canPick, type PendingSelection, sidOf, toInsertedStep } from "./action-bar.tsx";
+import type { Change } from "./changes.ts";
 import { ClusterView } from "./cluster/cluster-view.tsx";
-import { VoteMeter } from "./cluster/vote-progress-bars.tsx";
-import { ElectionTableView } from "./election-table-view.tsx";
+import { ElectionTableView } from "./election-table.tsx";
 import { prefersReducedMotion, useKeys } from "./hooks.ts";
 import { createSceneQuestion } from "./prediction.ts";
-import type { Change } from "./scenario-edits/edit-types.ts";
 import { ServerDetails } from "./server-details.tsx";
 
 interface Props {
@@ -196,4 +195,35 @@ function useArrivalDelay(scene: Scene, previous: Scene | undefined): Scene {
     return () => clearTimeout(timer);
   }, [visit]);
   return isDelayed && arrived !== visit ? visit.before : scene;
+}
+
+interface VoteMeterProps {
+  readonly tallies: readonly Tally[];
+  readonly scene: Scene;
+  readonly messages: PageMessages;
+}
+
+function VoteMeter({ tallies, scene: { wait }, messages }: VoteMeterProps) {
+  return (
+    <div class="meters">
+      {tallies.map(({ candidate, text, have, need, of, isEnough }, at) => (
+        <div key={at} class={isEnough ? "meter enough" : "meter"}>
+          <p>
+            <b>{candidate === undefined ? messages.eachCandidate : messages.candidate.replace("{name}", candidate)}</b>{" "}
+            {text}
+            {isEnough && " ✓"}
+          </p>
+          <div class="bar" style={{ "--have": have / of, "--need": need / of, "--slots": of <= 20 ? of : 1 }}>
+            <span>{messages.quorum}</span>
+          </div>
+        </div>
+      ))}
+      {wait && (
+        <div class="meter wait">
+          <p>{messages.waits.replace("{time}", wait.text)}</p>
+          <div class="bar" />
+        </div>
+      )}
+    </div>
+  );
 }

@@ -3,17 +3,12 @@ import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import { type Language, languages } from "../../../messages/languages.ts";
+import type { Block } from "../../../render/document.ts";
 import { sourceTourNames } from "../../../zookeeper/source-tour/stops.ts";
 import { faqMessagesOf, glossaryMessagesOf, rulesMessagesOf } from "../../translations.ts";
-import { buildRulesData, listRuleNames } from "../election-rules-overview.ts";
 import { extractCandidateNames } from "../glossary.ts";
-import { listGlossaryEntries, listTermNames } from "../render-glossary-term.ts";
-import { findClosestFaqEntry, findFaqEntry, findQuorumFaqEntry, findSubjectTerms } from "./match-question.ts";
-import { texts as en } from "./messages.en.ts";
-import { answerSystemQuestion, findOtherSystems, isAboutUncoveredSystem } from "./other-systems.ts";
-import { type FaqEntry, faqAnswers } from "./question-patterns.ts";
-import { parseQuorumQuestion } from "./quorum-size-questions.ts";
-import { appendRelatedEntries } from "./related-entries.ts";
+import { listGlossaryEntries, listTermNames } from "../glossary-entries.ts";
+import { buildRulesData, listRuleNames } from "../overview.ts";
 import {
   buildPageForEntry,
   buildPageForNames,
@@ -21,7 +16,19 @@ import {
   markAsBestMatch,
   markAsClosestMatch,
   prependQuorumAnswers,
-} from "./render-answer.ts";
+  type RelatedEntry,
+} from "./answer-page.ts";
+import {
+  findClosestFaqEntry,
+  findFaqEntry,
+  findQuorumFaqEntry,
+  findSubjectTerms,
+  rankFaqEntries,
+} from "./match-question.ts";
+import { texts as en } from "./messages.en.ts";
+import { answerSystemQuestion, findOtherSystems, isAboutUncoveredSystem } from "./other-systems.ts";
+import { type FaqEntry, faqAnswers } from "./patterns.ts";
+import { parseQuorumQuestion } from "./quorum-sizes.ts";
 import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";
 
 /** A prefix such as "1.", "Q2:" or "##" in a question that was copied from a list. */
@@ -140,4 +147,41 @@ function findNamesSharingWords(phrase: string, known: readonly string[]): readon
 
 function memberOf(name: string): string {
   return name.slice(name.lastIndexOf(".") + 1);
+}
+
+const maxRelated = 2;
+
+/** Adds the next best matches below an answer, because the best one may be the wrong one. */
+function appendRelatedEntries(page: FaqPage, words: readonly Token[], language: Language): FaqPage {
+  const { questions, misunderstandings, myths, terms } = page.data;
+  const shown = new Set<string>([...questions, ...misunderstandings, ...myths, ...terms].map(({ id }) => id));
+  const related: RelatedEntry[] = [];
+  for (const entry of rankFaqEntries(words)) {
+    const id = idOf(entry);
+    if (related.length === maxRelated || shown.has(id)) continue;
+    shown.add(id);
+    related.push({ heading: headingOf(entry, language), command: `zk-elect rules ${id}` });
+  }
+  if (related.length === 0) return page;
+  const blocks: Block[] = [
+    { kind: "heading", text: rulesMessagesOf(language).otherMatches },
+    ...related.map(({ heading, command }): Block => ({ kind: "entry", text: heading, note: command })),
+  ];
+  return { blocks: [...page.blocks, ...blocks], data: { ...page.data, related } };
+}
+
+function idOf(entry: FaqEntry): string {
+  if ("terms" in entry) return entry.question ?? entry.terms[0] ?? "";
+  if ("myth" in entry) return entry.myth;
+  return "question" in entry ? entry.question : entry.misunderstanding;
+}
+
+function headingOf(entry: FaqEntry, language: Language): string {
+  const id = idOf(entry);
+  const find = <Item extends { readonly id: string }>(items: readonly Item[] = []) =>
+    items.find((item) => item.id === id);
+  const data = buildPageForEntry(entry, language)?.data;
+  const claim = (find(data?.misunderstandings) ?? find(data?.myths))?.claim;
+  if (claim !== undefined) return rulesMessagesOf(language).misconception(claim);
+  return find(data?.questions)?.question ?? find(data?.terms)?.term ?? id;
 }

@@ -1,10 +1,9 @@
-import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
-import { majorityOf, supportOf } from "../../../trace/cluster/quorum.ts";
-import type { SettledEvent, TraceEvent, Vote } from "../../../trace/format/events.ts";
-import type { Occurrence } from "../../../trace/leaderships.ts";
-import { sidsOf } from "../../../trace/lists.ts";
-import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
-import { pickBestVote, winsBySid, winsByZxid, winsByZxidThenSid } from "./generate-wrong-answers.ts";
+import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
+import { majorityOf, supportOf } from "../../trace/cluster/quorum.ts";
+import type { SettledEvent, TraceEvent, Vote } from "../../trace/format/events.ts";
+import type { Occurrence } from "../../trace/leaderships.ts";
+import { sidsOf } from "../../trace/lists.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 import {
   buildChoices,
   type DecisionQuestion,
@@ -12,7 +11,8 @@ import {
   type LeaderQuestion,
   type Mistake,
   type NeededQuestion,
-} from "./question-types.ts";
+} from "./questions.ts";
+import { pickBestVote, winsBySid, winsByZxid, winsByZxidThenSid } from "./vote-questions.ts";
 
 /** `vote` is the server's latest vote for itself. */
 interface Candidate {

@@ -1,13 +1,19 @@
 import { type Language, languages } from "../../../messages/languages.ts";
 import type { Block } from "../../../render/document.ts";
-import { renderTourStop } from "../../../zookeeper/source-tour/render.ts";
+import { renderTourStop, sourceTourMessagesOf } from "../../../zookeeper/source-tour/render.ts";
 import { findTourStop, type TourStop } from "../../../zookeeper/source-tour/stops.ts";
-import { sourceTourMessagesOf } from "../../../zookeeper/source-tour/translations.ts";
 import { glossaryMessagesOf, mythMessagesOf, quorumAnswerMessagesOf, rulesMessagesOf } from "../../translations.ts";
-import { buildRulesData, findRulesForTerm, type RulesData, renderTermRules } from "../election-rules-overview.ts";
-import { type Entry, findTermsByName, getGlossaryEntry, renderGlossaryEntry } from "../render-glossary-term.ts";
-import { listMyths, type MythEntry, renderMyths } from "../render-misconceptions.ts";
-import type { FaqEntry } from "./question-patterns.ts";
+import { type Entry, findTermsByName, getGlossaryEntry, renderGlossaryEntry } from "../glossary-entries.ts";
+import {
+  buildRulesData,
+  findRulesForTerm,
+  listMyths,
+  type MythEntry,
+  type RulesData,
+  renderMyths,
+  renderTermRules,
+} from "../overview.ts";
+import type { FaqEntry } from "./patterns.ts";
 import type { QuorumCounts } from "./quorum-sizes.en.ts";
 
 export interface FaqPage {

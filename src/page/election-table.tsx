@@ -1,10 +1,94 @@
+import { useLayoutEffect, useMemo } from "preact/hooks";
 import type { Animation } from "../render/animation.ts";
 import { type ElectionTableCell, type ElectionTableRow, labelWithCount } from "../render/election-table/table.ts";
+import type { PageMessages } from "../render/html/messages.en.ts";
 import { drawElectionArrows, drawVoteArrows } from "../render/picture/arrows.ts";
 import { drawCell, drawLifelines, drawRowLabel } from "../render/picture/cells.ts";
 import { drawCuts, drawPartition, findNewCuts, heightOfCuts } from "../render/picture/faults.ts";
 import type { Layout, RowPosition } from "../render/picture/layout.ts";
 import { drawCentredText, drawText, emWidth, fitText, svgElement, wrapToEmWidth } from "../render/picture/svg.ts";
+import { useSize } from "./hooks.ts";
+
+/** Older rows are omitted, to keep long animations fast. */
+const maxCells = 200;
+const minRows = 5;
+
+interface Props {
+  readonly animation: Animation;
+  readonly rowCount: number;
+  readonly messages: PageMessages;
+}
+
+export function ElectionTableView({ animation, rowCount, messages }: Props) {
+  const [scroller, size] = useSize();
+  const { columns } = animation;
+  const first = Math.max(0, rowCount - Math.max(minRows, Math.floor(maxCells / columns.length)));
+  const rows = animation.rows.slice(first, rowCount);
+  const drawing = useMemo(
+    () => size && drawElectionTable(animation, rows, size.width),
+    [animation, rowCount, size?.width],
+  );
+  useLayoutEffect(() => scroller.current?.scrollTo({ top: scroller.current.scrollHeight }), [drawing, size]);
+  return (
+    <>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll the table */}
+      <div class="election-table-scroller" ref={scroller} tabIndex={0} role="img" aria-label={messages.electionTable}>
+        {drawing &&
+          (["headings", "rows"] as const).map((part) => (
+            <svg
+              key={part}
+              class={`picture election-table-${part}`}
+              aria-hidden="true"
+              viewBox={`0 0 ${drawing.width} ${drawing[part].height}`}
+              style={{ width: `${drawing.width / 16}rem` }}
+              dangerouslySetInnerHTML={{ __html: drawing[part].markup }}
+            />
+          ))}
+      </div>
+      <div class="screen-reader-only">
+        <HtmlElectionTable
+          caption={messages.electionTable}
+          columns={columns}
+          rows={rows.map((row) => ({ label: labelWithCount(row), cells: row.cells.map(({ text }) => text) }))}
+        />
+      </div>
+    </>
+  );
+}
+
+interface Table {
+  readonly caption?: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly { readonly label: string; readonly cells: readonly string[] }[];
+}
+
+export function HtmlElectionTable({ caption, columns, rows }: Table) {
+  return (
+    <table>
+      {caption !== undefined && <caption>{caption}</caption>}
+      <thead>
+        <tr>
+          <td />
+          {columns.map((column) => (
+            <th key={column} scope="col">
+              {column}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ label, cells }, at) => (
+          <tr key={at}>
+            <th scope="row">{label}</th>
+            {columns.map((column, number) => (
+              <td key={column}>{cells[number]}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
 
 /** The headings are separate from the rows, so that they stay visible while the rows scroll. */
 export interface ElectionTableDrawing {
@@ -38,7 +122,7 @@ export function chooseCellText({ text, tight, short, shortest, shape }: Election
 }
 
 /** `rows` are the visible rows, and `available` is the width of the panel. */
-export function drawElectionTable(
+function drawElectionTable(
   animation: Animation,
   rows: readonly ElectionTableRow[],
   available: number,

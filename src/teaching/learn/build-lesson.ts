@@ -3,16 +3,12 @@ import type { Block } from "../../render/document.ts";
 import type { Style } from "../../render/style.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
-import { traceHeader } from "../../simulation/trace-header.ts";
-import { getLesson, type LessonId, type LessonQuiz, lessonIds } from "../../teaching/learn/lessons.ts";
-import { buildMythQuestion } from "../../teaching/quiz/misconception-question.ts";
-import { lessonMessagesOf } from "../../teaching/translations.ts";
-import { loadProtocol } from "../protocols/load-protocol.ts";
-import { builtin, normalize } from "../protocols/parse-scenario.ts";
-import type { QuestionDocument } from "./format-quiz.ts";
-import { createQuiz, type QuizQuestion } from "./generate-quiz.ts";
-
-export { lessonIds };
+import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
+import type { QuestionDocument } from "../quiz/format.ts";
+import { createQuiz, type QuizQuestion, simulateScenario } from "../quiz/generate.ts";
+import { buildMythQuestion } from "../quiz/question-text.ts";
+import { lessonMessagesOf } from "../translations.ts";
+import { getLesson, type LessonId, type LessonQuiz, lessonIds } from "./lessons.ts";
 
 export interface Lesson {
   /** The lesson number, starting at 1. */
@@ -22,7 +18,6 @@ export interface Lesson {
   readonly lines: readonly string[];
   /** The name of the built-in scenario that the lesson shows. */
   readonly shows: string;
-  readonly electionTable: string;
   /** A zk-elect command that the lesson suggests for learning more about its topic. */
   readonly more: string;
   readonly questions: readonly QuizQuestion[];
@@ -36,16 +31,14 @@ export function loadLessonMessages(language: Language) {
   };
 }
 
-export async function buildLesson(number: number, format: "table" | "markdown", style: Style): Promise<Lesson> {
+export function buildLesson(number: number, style: Style): Lesson {
   const id = lessonIds[number - 1];
   if (id === undefined) throw new RangeError(`no lesson ${number}`);
   const { language } = style.messages;
   const { shows, more, asks, answers } = getLesson(id);
   const { title, lines } = lessonMessagesOf(language).lessons[id];
-  const asked = await Promise.all(asks.map((ask) => questionsFor(ask, style)));
-  const questions = asked.flat().map((question, at) => placeAnswer(question, answers[at]));
-  const electionTable = await renderElectionTable(shows, format, style);
-  return { number, id, title, lines, shows, electionTable, more, questions };
+  const questions = asks.flatMap((ask) => questionsFor(ask, style)).map((one, at) => placeAnswer(one, answers[at]));
+  return { number, id, title, lines, shows, more, questions };
 }
 
 /** Moves the right choice to `letter`, if there is such a letter. */
@@ -70,25 +63,14 @@ export function buildLessonBlocks({ number, lines }: Lesson, language: Language)
   ];
 }
 
-async function questionsFor(ask: LessonQuiz, { messages, ascii }: Style): Promise<readonly QuizQuestion[]> {
-  const { language } = messages;
-  if ("myth" in ask) return [{ ...buildMythQuestion(ask.myth, language), election: undefined }];
+function questionsFor(ask: LessonQuiz, style: Style): QuizQuestion[] {
+  if ("myth" in ask) return [{ ...buildMythQuestion(ask.myth, style.messages.language), election: undefined }];
   const { election, kinds, mistake } = ask;
   const isNamed = typeof election === "string";
-  const cluster = isNamed ? builtin(election) : normalize(applyFlags(undefined, election));
-  if (!cluster) throw new Error(`no scenario ${election}`);
+  const description = isNamed ? builtinDescription(election) : applyFlags(undefined, election);
+  if (!description) throw new Error(`no scenario ${election}`);
   const words = isNamed ? [election] : flagsToArgv(election, {});
-  return (await createQuiz({ kind: "cluster", cluster }, kinds.length, { language, ascii }, words, { kinds, mistake }))
-    .questions;
-}
-
-async function renderElectionTable(name: string, format: "table" | "markdown", style: Style): Promise<string> {
-  const cluster = builtin(name);
-  if (!cluster) throw new Error(`no scenario ${name}`);
-  const system = await loadProtocol(cluster.protocol);
-  const tables = await system.tables({ format }, () => style);
-  tables.add(traceHeader(cluster));
-  return tables.add(system.simulate(cluster, (event) => tables.add(event))) ?? "";
+  return createQuiz(simulateScenario(description), kinds.length, style, words, { kinds, mistake });
 }
 
 export interface LessonsDocument {
@@ -101,7 +83,7 @@ export interface LessonsDocument {
   })[];
 }
 
-export interface LessonDocument extends Omit<Lesson, "electionTable" | "questions"> {
+export interface LessonDocument extends Omit<Lesson, "questions"> {
   readonly type: "lesson";
   readonly version: 1;
   readonly language: Language;

@@ -1,6 +1,6 @@
-import type { DecideEvent, ReceiveEvent, StateEvent, VoteEvent } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/trace-view.ts";
-import { buildChoices, type ClockQuestion, type EpochQuestion } from "./question-types.ts";
+import type { DecideEvent, ReceiveEvent, StateEvent, VoteEvent } from "../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { buildChoices, type ClockQuestion, type EpochQuestion } from "./questions.ts";
 
 const ascending = (a: number, b: number) => a - b;
 

@@ -1,21 +1,13 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { PageData } from "../render/html/page-data.ts";
-import { Stage } from "./animation-scene-view.tsx";
+import { chooseLanguage, formatAddress } from "./address.ts";
+import { addChange, type Change, findSceneAfter, findSceneBefore, formatChanges, parseChanges } from "./changes.ts";
 import type { Engine, Run } from "./engine.ts";
-import { Header } from "./header.tsx";
 import { prefersReducedMotion, useAddress } from "./hooks.ts";
 import { LessonText, Questions } from "./lesson.tsx";
-import {
-  addChange,
-  type Change,
-  findSceneAfter,
-  findSceneBefore,
-  formatChanges,
-  parseChanges,
-} from "./scenario-edits/edit-types.ts";
+import { Contents, Header, listSteps } from "./navigation.tsx";
 import { ShareDialog } from "./share-dialog.tsx";
-import { Contents, listSteps } from "./table-of-contents.tsx";
-import { chooseLanguage, formatAddress } from "./url-state.ts";
+import { Stage } from "./stage.tsx";
 
 /** A longer scenario opens with a table of contents, unless the link names a scene. */
 const maxStepsWithoutContents = 12;

@@ -1,13 +1,12 @@
 import { type Language, languages } from "../../messages/languages.ts";
-import type { Block } from "../../render/document.ts";
 import { dropShortOnlyRows } from "../../render/election-table/columns.ts";
 import type { PageLesson, PageQuestion } from "../../render/html/page-data.ts";
 import { loadPageRenderer } from "../../render/html/render-page.ts";
 import { plainStyle } from "../../render/style.ts";
 import { builtinDescription, builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
-import { QuizFormatter } from "./format-quiz.ts";
-import type { QuizQuestion } from "./generate-quiz.ts";
-import { buildLesson, type Lesson, lessonIds, loadLessonMessages } from "./lessons.ts";
+import { QuizFormatter } from "../quiz/format.ts";
+import type { QuizQuestion } from "../quiz/generate.ts";
+import { buildLesson, loadLessonMessages } from "./build-lesson.ts";
 
 /**
  * The playground is a page with the lessons and all ZooKeeper scenarios, simulated in the browser. It opens at lesson
@@ -20,8 +19,7 @@ export async function renderPlayground(language: Language, first?: number): Prom
   );
   const sortIndexOf = ({ name }: { readonly name: string }) =>
     starterScenarios.includes(name) ? starterScenarios.indexOf(name) : starterScenarios.length;
-  const lessons: Record<string, readonly PageLesson[]> = {};
-  for (const code of languages) lessons[code] = await lessonsIn(code);
+  const lessons = Object.fromEntries(languages.map((code) => [code, lessonsIn(code)]));
   return page({}, language, {
     scenarios: scenarios.sort((a, b) => sortIndexOf(a) - sortIndexOf(b)),
     lessons,
@@ -29,15 +27,9 @@ export async function renderPlayground(language: Language, first?: number): Prom
   });
 }
 
-function lessonsIn(language: Language): Promise<PageLesson[]> {
-  const { headings } = loadLessonMessages(language);
-  return Promise.all(
-    lessonIds.map(async (_, at) =>
-      pageLesson(await buildLesson(at + 1, "table", plainStyle(language)), headings[at] ?? ""),
-    ),
-  );
-
-  function pageLesson({ lines, shows, questions }: Lesson, heading: string): PageLesson {
+function lessonsIn(language: Language): PageLesson[] {
+  return loadLessonMessages(language).headings.map((heading, at) => {
+    const { lines, shows, questions } = buildLesson(at + 1, plainStyle(language));
     return {
       heading,
       // The terminal marks a changed vote with `*`, but the page uses colour.
@@ -45,7 +37,7 @@ function lessonsIn(language: Language): Promise<PageLesson[]> {
       shows,
       questions: questions.map((question) => pageQuestion(question, language)),
     };
-  }
+  });
 }
 
 function pageQuestion(question: QuizQuestion, language: Language): PageQuestion {
@@ -54,7 +46,7 @@ function pageQuestion(question: QuizQuestion, language: Language): PageQuestion 
     block.kind === "election-table" ? [dropShortOnlyRows(block.electionTable)] : [],
   )[0];
   return {
-    above: question.electionTable.flatMap(textOf),
+    above: question.electionTable.flatMap((block) => ("text" in block ? [block.text] : [])),
     ...(electionTable && {
       electionTable: {
         columns: electionTable.columns,
@@ -62,13 +54,10 @@ function pageQuestion(question: QuizQuestion, language: Language): PageQuestion 
       },
     }),
     text: question.text,
-    choices: question.choices.map(({ key, text }) => {
-      const [feedbackBlock] = texts.feedback(question, key, false);
-      return { text, isRight: key === question.answer, feedback: textOf(feedbackBlock).join("") };
-    }),
+    choices: question.choices.map(({ key, text }) => ({
+      text,
+      isRight: key === question.answer,
+      feedback: texts.verdict(question, key),
+    })),
   };
-}
-
-function textOf(block: Block | undefined): string[] {
-  return block && "text" in block ? [block.text] : [];
 }

@@ -1,12 +1,58 @@
-import { pathToLocation } from "../../errors/field-path.ts";
-import { InputError } from "../../errors/input-error.ts";
-import type { Action, Cluster, Step } from "../../scenario/model/cluster.ts";
-import { initialConditions } from "../../scenario/normalize/initial-leader.ts";
-import { normalize } from "../../scenario/normalize/normalize.ts";
-import { checkStepPreconditions } from "../../scenario/normalize/steps.ts";
-import { serializeCluster } from "../../scenario/normalize/to-json.ts";
-import { epochOf, makeZxid, parseZxid } from "../../zxid.ts";
-import type { Change, ChangedZxid, InsertedStep } from "./edit-types.ts";
+import { pathToLocation } from "../errors/field-path.ts";
+import { InputError } from "../errors/input-error.ts";
+import type { Action, Cluster, Step } from "../scenario/model/cluster.ts";
+import { initialConditions } from "../scenario/normalize/initial-leader.ts";
+import { normalize } from "../scenario/normalize/normalize.ts";
+import { checkStepPreconditions } from "../scenario/normalize/steps.ts";
+import { serializeCluster } from "../scenario/normalize/to-json.ts";
+import { traceHeader } from "../simulation/trace-header.ts";
+import { toFlowStyle } from "../text/yaml-flow-style.ts";
+import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
+import { simulate } from "../zookeeper/simulation/simulate.ts";
+import { epochOf, makeZxid, parseZxid, readZxid, shortZxid } from "../zxid.ts";
+import type { Change, ChangedZxid, InsertedStep } from "./changes.ts";
+
+interface Trace {
+  readonly header: Header;
+  readonly events: readonly TraceEvent[];
+  readonly result: ResultEvent;
+}
+
+export interface SimulatedRun {
+  readonly cluster: Cluster;
+  readonly changes: readonly Change[];
+  trace(): Trace;
+}
+
+/**
+ * Skips a change that is impossible or makes the simulation exceed a limit. Returns undefined if the scenario itself is
+ * invalid.
+ */
+export function runScenario(description: unknown, requested: readonly Change[]): SimulatedRun | undefined {
+  const original = toCluster(description);
+  if (!original) return undefined;
+  let cluster = original;
+  const changes = requested.filter((change) => {
+    const changed = applyChange(cluster, change);
+    cluster = changed ?? cluster;
+    return changed !== undefined;
+  });
+  // Without edits, the page may already contain the animation, so simulate only when the trace is needed.
+  if (changes.length === 0) return { cluster, changes, trace: () => recordTrace(original) };
+  try {
+    const trace = recordTrace(cluster);
+    return { cluster, changes, trace: () => trace };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return runScenario(description, changes.slice(0, -1));
+  }
+}
+
+function recordTrace(cluster: Cluster): Trace {
+  const events: TraceEvent[] = [];
+  const result = simulate(cluster, (event) => events.push(event));
+  return { header: traceHeader(cluster), events, result };
+}
 
 /** Returns undefined if the scenario is invalid. */
 export function toCluster(description: unknown): Cluster | undefined {
@@ -92,4 +138,28 @@ function endAfter({ action }: Step, ms: number): Step {
 function isNetworkBroken(steps: readonly Step[]): boolean {
   const last = steps.findLast(({ action }) => ["partition", "cut", "heal"].includes(action.kind));
   return last !== undefined && last.action.kind !== "heal";
+}
+
+/** Omits the most common defaults. It uses no YAML library, to keep the page small. */
+export function clusterToYaml(cluster: Cluster): string {
+  const { servers, leader, until, steps, ...others } = serializeCluster(cluster);
+  const withElectionEpochs = servers.map(({ role, ...server }) => {
+    const zxid = shortZxid(readZxid(server.zxid));
+    return { ...server, zxid: zxid.includes(":") ? zxid : Number(zxid), ...(role !== "participant" && { role }) };
+  });
+  const scenario = {
+    servers: withElectionEpochs.map(({ electionEpoch: _, ...server }) => server),
+    ...(leader !== null && { leader }),
+    ...(until !== "established" && { until }),
+    ...others,
+    ...(steps.length > 0 && { steps }),
+  };
+  const hasDefaults = toCluster(scenario)?.servers.every((one, at) => one.electionEpoch === servers[at]?.electionEpoch);
+  return Object.entries(hasDefaults ? scenario : { ...scenario, servers: withElectionEpochs })
+    .map(([key, value]) =>
+      Array.isArray(value)
+        ? `${key}:\n${value.map((item) => `  - ${toFlowStyle(item)}\n`).join("")}`
+        : `${key}: ${toFlowStyle(value)}\n`,
+    )
+    .join("");
 }

@@ -1,6 +1,6 @@
+import type { Scene } from "../render/animation.ts";
 import type { PageMessages } from "../render/html/messages.en.ts";
 import type { PageData } from "../render/html/page-data.ts";
-import type { StepEntry } from "./table-of-contents.tsx";
 
 interface Props {
   readonly data: PageData;
@@ -90,4 +90,36 @@ function titleIn(title: unknown, language: string): string | undefined {
   if (typeof title === "string") return title;
   const titles = (title ?? {}) as Readonly<Record<string, string>>;
   return titles[language] ?? titles["en"];
+}
+
+interface StepEntry {
+  readonly label: string;
+  readonly scene: number;
+}
+
+export function listSteps(scenes: readonly Scene[]): StepEntry[] {
+  return scenes.flatMap(({ begins: label }, scene) => (label === undefined ? [] : [{ label, scene }]));
+}
+
+interface ContentsProps {
+  readonly steps: readonly StepEntry[];
+  readonly messages: PageMessages;
+  readonly onOpen: (scene: number) => void;
+}
+
+export function Contents({ steps, messages, onOpen }: ContentsProps) {
+  return (
+    <main class="contents">
+      <p class="caption">{messages.contents}</p>
+      <ol>
+        {steps.map(({ label, scene }) => (
+          <li key={scene}>
+            <button type="button" class="small" onClick={() => onOpen(scene)}>
+              {label}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </main>
+  );
 }

@@ -13,7 +13,7 @@ import {
   type PlacedFlight,
   type Point,
   placeFlights,
-} from "./server-positions.ts";
+} from "./layout.ts";
 
 interface MessageStyle {
   readonly colour: Colour;

@@ -1,5 +1,5 @@
-import type { Moment, Scene } from "../../render/animation.ts";
-import type { Presence } from "../../trace/trackers/server-status.ts";
+import type { Moment, Scene } from "../render/animation.ts";
+import type { Presence } from "../trace/trackers/server-status.ts";
 
 const serverActions = ["start", "fail", "restart", "pause", "resume"] as const;
 export type ServerAction = (typeof serverActions)[number];

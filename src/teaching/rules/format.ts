@@ -3,14 +3,19 @@ import type { Language } from "../../messages/languages.ts";
 import type { Block } from "../../render/document.ts";
 import { renderBlocks } from "../../render/print.ts";
 import type { Style } from "../../render/style.ts";
-import { buildRulesData, renderRulesPage, renderTermRules } from "../../teaching/rules/election-rules-overview.ts";
-import { lookUpPage } from "../../teaching/rules/faq/look-up-answer.ts";
-import type { Counted, RelatedEntry } from "../../teaching/rules/faq/render-answer.ts";
-import type { Entry } from "../../teaching/rules/render-glossary-term.ts";
-import { listMyths, type MythEntry, renderMyths } from "../../teaching/rules/render-misconceptions.ts";
-import { mythMessagesOf, rulesMessagesOf } from "../../teaching/translations.ts";
-import { buildSourceTourData, renderSourceTour } from "../../zookeeper/source-tour/render.ts";
-import { sourceTourMessagesOf } from "../../zookeeper/source-tour/translations.ts";
+import { buildSourceTourData, renderSourceTour, sourceTourMessagesOf } from "../../zookeeper/source-tour/render.ts";
+import { mythMessagesOf, rulesMessagesOf } from "../translations.ts";
+import type { Counted, RelatedEntry } from "./faq/answer-page.ts";
+import { lookUpPage } from "./faq/look-up.ts";
+import type { Entry } from "./glossary-entries.ts";
+import {
+  buildRulesData,
+  listMyths,
+  type MythEntry,
+  renderMyths,
+  renderRulesPage,
+  renderTermRules,
+} from "./overview.ts";
 
 export type RulesSubject = { readonly term: string } | "page" | "myths" | "source";
 

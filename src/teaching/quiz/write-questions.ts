@@ -1,14 +1,14 @@
-import { majorityOf } from "../../../trace/cluster/quorum.ts";
-import type { SyncReason } from "../../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../../trace/trace-view.ts";
-import { trackLastWrites } from "../../../zookeeper/timeline/history.ts";
+import { majorityOf } from "../../trace/cluster/quorum.ts";
+import type { SyncReason } from "../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { trackLastWrites } from "../../zookeeper/timeline/history.ts";
 import {
   buildChoices,
   type DataQuestion,
   type LastWriteQuestion,
   type LearnerDataOutcome,
   type Mistake,
-} from "./question-types.ts";
+} from "./questions.ts";
 
 const outcomeOrder: readonly LearnerDataOutcome[] = ["gets", "copies", "drops", "keeps", "gives"];
 

@@ -1,0 +1,94 @@
+// The parts of `learn` and `quiz` that need the list of protocols. The rest is in teaching/.
+import { InputError } from "../errors/input-error.ts";
+import type { Source } from "../protocols/service.ts";
+import type { Style } from "../render/style.ts";
+import type { Cluster } from "../scenario/model/cluster.ts";
+import { parseChanges } from "../scenario/what-if.ts";
+import { traceHeader } from "../simulation/trace-header.ts";
+import type { Lesson } from "../teaching/learn/build-lesson.ts";
+import type { WhatIfQuestion } from "../teaching/quiz/format.ts";
+import type { TraceEvent } from "../trace/format/events.ts";
+import type { WholeTrace } from "../trace/trace-view.ts";
+import { explain } from "./explain.ts";
+import { loadProtocol } from "./protocols/load-protocol.ts";
+import { builtin } from "./protocols/parse-scenario.ts";
+import { collectTrace, toWholeTrace } from "./simulate.ts";
+
+/** @throws InputError for any protocol other than ZooKeeper's */
+export async function loadQuizTrace(source: Source): Promise<WholeTrace<TraceEvent>> {
+  const { protocol = "zookeeper" } = source.kind === "trace" ? source : source.cluster;
+  if (protocol !== "zookeeper") throw new InputError([{ path: "quiz", fault: ["notIn", protocol] }]);
+  return toWholeTrace(await collectTrace(source)) as WholeTrace<TraceEvent>;
+}
+
+/** The election table of the scenario that a lesson shows, as `simulate` prints it. */
+export async function renderLessonTable(
+  { shows }: Lesson,
+  format: "table" | "markdown",
+  style: Style,
+): Promise<string> {
+  const cluster = builtin(shows);
+  if (!cluster) throw new Error(`no scenario ${shows}`);
+  const protocol = await loadProtocol(cluster.protocol);
+  const tables = await protocol.tables({ format }, () => style);
+  tables.add(traceHeader(cluster));
+  return tables.add(protocol.simulate(cluster, (event) => tables.add(event))) ?? "";
+}
+
+export interface WhatIfAttempt {
+  readonly isRight: boolean;
+  readonly leader: number | null;
+  /** The number of changes that the user typed. */
+  readonly changes: number;
+}
+
+/** Each try needs about ten simulations. */
+const maxRivals = 3;
+const maxServers = 50;
+
+/** Tries a few servers that lost, highest sid first. Returns undefined if none wins after a single change. */
+export async function createWhatIfQuestion(
+  cluster: Cluster,
+  leader: number | null,
+  style: Style,
+): Promise<WhatIfQuestion | undefined> {
+  if (cluster.servers.length > maxServers) return undefined;
+  const rivals = cluster.servers.filter(({ sid, role }) => role === "participant" && sid !== leader);
+  for (const { sid } of rivals.reverse().slice(0, maxRivals)) {
+    const { whyNot } = (await explainAsJson(cluster, { whyNot: sid }, style)) as {
+      whyNot: { smallest: { kind: string; changes: readonly object[]; text: string } | null };
+    };
+    const { smallest } = whyNot;
+    if (smallest?.kind === "found" && smallest.changes.length === 1) {
+      const exampleSid = cluster.servers.find((server) => server.sid !== sid)?.sid ?? sid;
+      return { sid, exampleSid, smallestChange: smallest.text };
+    }
+  }
+  return undefined;
+}
+
+/** @throws InputError if the answer is not a valid change for this cluster */
+export async function tryChange(
+  cluster: Cluster,
+  { sid }: WhatIfQuestion,
+  text: string,
+  style: Style,
+): Promise<WhatIfAttempt> {
+  const changes = parseChanges(text).length;
+  const { whatIf } = (await explainAsJson(cluster, { whatIf: text }, style)) as {
+    whatIf: { after: { leader: number | null } };
+  };
+  const { leader } = whatIf.after;
+  return { isRight: leader === sid && changes === 1, leader, changes };
+}
+
+async function explainAsJson(
+  cluster: Cluster,
+  asked: { whyNot: number } | { whatIf: string },
+  style: Style,
+): Promise<unknown> {
+  const source: Source = { kind: "cluster", cluster };
+  const tools = { style: () => style, argumentsFor: () => [], reportTruncatedTrace: () => {} };
+  const { text } = await explain(source, { format: "json", ...asked }, tools);
+  return JSON.parse(text);
+}

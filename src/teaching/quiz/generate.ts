@@ -1,0 +1,179 @@
+import { electionTableMessagesOf } from "../../messages/translations.ts";
+import { type Style, symbolsFor } from "../../render/style.ts";
+import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
+import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
+import type { Description } from "../../scenario/model/description.ts";
+import { normalize } from "../../scenario/normalize/normalize.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
+import type { TraceEvent } from "../../trace/format/events.ts";
+import { TraceView, type WholeTrace, type ZooKeeperView } from "../../trace/trace-view.ts";
+import { simulate } from "../../zookeeper/simulation/simulate.ts";
+import { quizMessagesOf } from "../translations.ts";
+import { clockQuestions, epochQuestions } from "./epoch-questions.ts";
+import { decisionQuestions, leaderQuestions } from "./leader-questions.ts";
+import { type RenderedQuestion, renderQuestionTexts } from "./question-text.ts";
+import type { Mistake, Question } from "./questions.ts";
+import { voteQuestions } from "./vote-questions.ts";
+import { dataQuestions, lastWriteQuestions } from "./write-questions.ts";
+
+/** `election` holds the arguments of `simulate` that reproduce the election. */
+export interface QuizQuestion extends RenderedQuestion {
+  readonly election: readonly string[] | undefined;
+}
+
+interface QuestionFilter {
+  readonly kinds?: readonly Question["kind"][];
+  /** Only questions that test this mistake. */
+  readonly mistake?: Mistake | undefined;
+  /** What was asked so far, so that the quiz does not repeat itself. */
+  readonly asked?: QuestionCounts;
+}
+
+/** Selects the most instructive questions about an election, in chronological order. */
+export function createQuiz(
+  trace: WholeTrace<TraceEvent>,
+  maxQuestions: number,
+  { messages: { language }, ascii }: Style,
+  election: readonly string[] | undefined,
+  { kinds, mistake, asked }: QuestionFilter = {},
+): QuizQuestion[] {
+  const view = new TraceView(trace);
+  const words = {
+    quiz: quizMessagesOf(language),
+    electionTable: electionTableMessagesOf(language),
+    signs: symbolsFor(ascii),
+  };
+  const all = buildQuestions(view).filter(
+    ({ kind, choices }) =>
+      (kinds === undefined || kinds.includes(kind)) &&
+      (mistake === undefined || choices.some((choice) => choice.mistake === mistake)),
+  );
+  const rendered = renderQuestionTexts(view, selectQuestions(all, maxQuestions, asked), words);
+  return rendered.map((question) => ({ ...question, election }));
+}
+
+/** For the scenarios of the lessons and the random quiz, which use only ZooKeeper's own fields. */
+export function simulateScenario(description: Description): WholeTrace<TraceEvent> {
+  const cluster = normalize(description, {});
+  const events: TraceEvent[] = [];
+  const result = simulate(cluster, (event) => events.push(event));
+  return { header: traceHeader(cluster), events, result };
+}
+
+/** More questions about one random election would be repetitive. */
+const maxPerElection = 2;
+
+/** Endless. The same seed gives the same series. */
+export function* generateRandomQuiz(seed: number, style: Style): Generator<QuizQuestion> {
+  const asked: QuestionCounts = new Map();
+  for (let number = 0; ; number++) {
+    // With just `seed + number`, the quizzes for seeds 1 and 2 would be almost the same.
+    const flags = generateRandomElection((seed + number * 0x9e3779b1) >>> 0);
+    const trace = simulateScenario(applyFlags(undefined, flags));
+    yield* createQuiz(trace, maxPerElection, style, flagsToArgv(flags, {}), { asked });
+  }
+}
+
+/** Every possible question, in chronological order. The trace must include notifications. */
+export function buildQuestions(view: ZooKeeperView): Question[] {
+  const all: Question[] = [
+    ...leaderQuestions(view),
+    ...voteQuestions(view),
+    ...decisionQuestions(view),
+    ...clockQuestions(view),
+    ...epochQuestions(view),
+    ...lastWriteQuestions(view),
+    ...dataQuestions(view),
+  ];
+  return all.sort((a, b) => a.before - b.before);
+}
+
+/** How often each kind of question ("vote") and each mistake ("largest-sid") has been asked. */
+type QuestionCounts = Map<string, number>;
+
+/** Prefers kinds and mistakes that have not appeared yet. Updates `asked`. */
+export function selectQuestions(
+  questions: readonly Question[],
+  maxCount: number,
+  asked: QuestionCounts = new Map(),
+): Question[] {
+  const remaining = new Set(questions);
+  const chosen: Question[] = [];
+  while (chosen.length < maxCount && remaining.size > 0) {
+    const next = [...remaining].reduce((best, one) =>
+      scoreQuestion(one, asked) > scoreQuestion(best, asked) ? one : best,
+    );
+    remaining.delete(next);
+    // Skip near-duplicates: questions of the same kind that test the same misconceptions.
+    if (chosen.some((other) => signatureOf(other) === signatureOf(next))) continue;
+    for (const key of keysOf(next)) asked.set(key, (asked.get(key) ?? 0) + 1);
+    chosen.push(next);
+  }
+  return questions.filter((question) => chosen.includes(question));
+}
+
+function signatureOf({ kind, choices }: Question): string {
+  return [kind, ...choices.map(({ mistake }) => mistake ?? "")].sort().join();
+}
+
+function keysOf(question: Question): string[] {
+  return [question.kind, ...question.choices.flatMap(({ mistake }) => mistake ?? []), signatureOf(question)];
+}
+
+/** A higher weight makes a kind more likely to be selected. */
+const weights: Record<Question["kind"], number> = {
+  vote: 6,
+  leader: 5,
+  "last-write": 4,
+  decision: 4,
+  needed: 3,
+  data: 3,
+  epoch: 2,
+  clock: 2,
+};
+
+function scoreQuestion(question: Question, asked: ReadonlyMap<string, number>): number {
+  const novelty = (key: string) => 1 / (1 + (asked.get(key) ?? 0));
+  const mistakes = question.choices.flatMap(({ mistake }) => mistake ?? []);
+  return weights[question.kind] * novelty(question.kind) + mistakes.reduce((sum, mistake) => sum + novelty(mistake), 0);
+}
+
+/** Small, so that ties are common. */
+const distinctZxids = 3;
+
+/** Either a leader crash, or a start-up in which one server may be late. `seed` is 0 to 2^32-1. */
+export function generateRandomElection(seed: number): ScenarioFlags {
+  const next = createSeededRandom(seed);
+  const randomBelow = (limit: number) => Math.floor(next() * limit);
+  const pickOne = <Item>(items: readonly Item[]) => items[randomBelow(items.length)] as Item;
+  const shuffled = (sids: readonly number[]) =>
+    sids
+      .map((sid) => ({ sid, at: next() }))
+      .sort((a, b) => a.at - b.at)
+      .map(({ sid }) => sid);
+  const hasEpochs = next() < 0.2;
+  // Votes with epochs are wider, so only four fit on a line.
+  const count = hasEpochs ? pickOne([3, 4]) : pickOne([3, 4, 5, 5, 5]);
+  const sids = Array.from({ length: count }, (_, at) => at + 1);
+  const lowest = 5 + randomBelow(90);
+  const zxids = sids.map(() => lowest + randomBelow(distinctZxids));
+  const servers = String(count);
+  if (!hasEpochs && next() < 0.6) {
+    const leader = pickOne(sids);
+    // A real leader has the newest data.
+    zxids[leader - 1] = lowest + distinctZxids - 1;
+    const others = shuffled(sids.filter((sid) => sid !== leader));
+    const failed = [leader, ...others.slice(0, randomBelow(count > 3 ? 2 : 1))].sort((a, b) => a - b);
+    return {
+      ...{ servers, zxid: zxids.join(), epoch: "1", leader: String(leader) },
+      steps: [{ flag: "fail", text: failed.join() }],
+    };
+  }
+  const epoch = hasEpochs ? sids.map(() => 1 + randomBelow(2)).join() : "1";
+  const order = shuffled(sids);
+  const late = next() < 0.5 ? 1 : 0;
+  const together = order.slice(0, count - late - randomBelow(2)).sort((a, b) => a - b);
+  const text = [together.join("+"), ...order.slice(count - late)].join();
+  return { servers, zxid: zxids.join(), epoch, steps: [{ flag: "start", text }] };
+}
