@@ -24,8 +24,7 @@ export function createActorService(extension: ProtocolExtension<unknown>, loaded
     questions: [],
     simulate,
     tables: async (options, style) => createTracePrinter(presenter, options, style),
-    explain: (source, options, { style }) =>
-      explainActorProtocol({ name, presenter, simulate }, source, options, style),
+    explain: (source, options, { style }) => explainActorProtocol(presenter, simulate, source, options, style),
     decides: (language) => presenter.decides(language),
     measured: (cluster) => createMeasuredRuns(loaded, cluster, optionsOf(cluster)),
   };

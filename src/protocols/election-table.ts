@@ -8,10 +8,11 @@ import { buildElectionTableHeading, buildFailedExpectationBlocks, titleOf } from
 import { sanitize } from "../text/strip-control-characters.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../trace/format/protocol-events.ts";
 import type { Span } from "../trace/leaderships.ts";
-import { sidsOf } from "../trace/lists.ts";
+import { firstTimeTest, sidsOf } from "../trace/lists.ts";
 import { lineOf, viewOf } from "../trace/trace-view.ts";
 import { parseSidList } from "../trace/trackers/leadership-tracker.ts";
 import type { ElectionTableOptions } from "./presenter.ts";
+import { type Fact, type Part, type ShortFactMessages } from "./presenter.ts";
 import {
   buildStepRows,
   cellsAt,
@@ -76,6 +77,13 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
 }
 
 const maxRowsWithoutRepeat = 12;
+
+/** The sentences below the table. Each election rule is stated only once. */
+export function renderReasons<F extends Fact>(parts: readonly Part<F>[], reasons: ShortFactMessages<F>): Block[] {
+  const isNew = firstTimeTest();
+  const say = (fact: F) => reasons[fact.kind as F["kind"]]?.(fact as never, isNew) ?? [];
+  return parts.flatMap(({ told }) => told.flatMap(({ fact }) => say(fact))).map((text) => ({ kind: "line", text }));
+}
 
 function firstRow<E extends OwnEvent>(
   [first]: readonly StepRows<E>[],

@@ -20,13 +20,14 @@ import { firstTimeTest, sidsOf, sortUnique } from "../trace/lists.ts";
 import { viewOf } from "../trace/trace-view.ts";
 import { renderExplanationJson } from "./explain-json.ts";
 import type { ProtocolMessages } from "./messages.en.ts";
-import type {
-  Fact,
-  FactMessages,
-  ProtocolExplanation,
-  ProtocolModule,
-  ShortFactMessages,
-  Statement,
+import {
+  type Fact,
+  type FactMessages,
+  type ProtocolExplanation,
+  type ProtocolModule,
+  type ServerGroupFact,
+  type ShortFactMessages,
+  type Statement,
 } from "./presenter.ts";
 import { checkStep, type ExplainOptions, type ExplainResult, type ProtocolService, type Source } from "./service.ts";
 import { protocolMessagesOf } from "./translations.ts";
@@ -40,12 +41,9 @@ interface LocatedTrace {
   readonly cutAfter: number | undefined;
 }
 
-interface ExplainableProtocol extends Pick<ProtocolService, "name" | "simulate"> {
-  readonly presenter: ProtocolModule["presenter"];
-}
-
 export async function explainActorProtocol(
-  { presenter, simulate }: ExplainableProtocol,
+  presenter: ProtocolModule["presenter"],
+  simulate: ProtocolService["simulate"],
   source: Source,
   options: ExplainOptions,
   style: () => Style,
@@ -150,10 +148,19 @@ function inputLineMapper({ inputLines }: LocatedTrace): (line: number) => number
   return (line) => inputLines[line - 2] ?? line;
 }
 
+interface UnexpectedLeader {
+  readonly expected: number | null;
+  readonly found: number | null;
+}
+
+function findUnexpectedLeader({ header, result }: ProtocolTrace): UnexpectedLeader | undefined {
+  return result?.expect === "failed" ? { expected: expectedLeader(header), found: result.leader } : undefined;
+}
+
 function formatShortExplanation(
   { answer, parts, today }: ProtocolExplanation<Fact>,
   { all, short }: { readonly all: FactMessages<Fact>; readonly short: ShortFactMessages<Fact> },
-  { header, result }: ProtocolTrace,
+  trace: ProtocolTrace,
   step: number | undefined,
 ): Omit<ShortExplanationText, "others" | "cut"> {
   const isNew = firstTimeTest();
@@ -178,8 +185,8 @@ function formatShortExplanation(
     answer: formatFact(answer.fact).join(""),
     steps: steps.filter(({ number }) => step === undefined || number === step),
     notes: [...closingNotes.map(({ fact }) => fact), ...today].flatMap(formatFact),
-    unexpected: result?.expect === "failed" ? { expected: expectedLeader(header), found: result.leader } : undefined,
-    hasLeader: result ? result.leader !== null : true,
+    unexpected: findUnexpectedLeader(trace),
+    hasLeader: trace.result?.leader !== null,
   };
 }
 
@@ -189,7 +196,7 @@ function formatFullExplanation(
   located: LocatedTrace,
 ): FullExplanationText {
   const { answer, parts, today } = explanation;
-  const { header, result } = located.trace;
+  const { trace } = located;
   const formatFact = (fact: Fact) => {
     const word = words[fact.kind];
     if (!word) throw new Error(`no words for a fact of kind ${fact.kind}`);
@@ -208,17 +215,17 @@ function formatFullExplanation(
     })),
     today: today.map(formatFact),
     cutAfter: located.cutAfter,
-    unexpected: result?.expect === "failed" ? { expected: expectedLeader(header), found: result.leader } : undefined,
+    unexpected: findUnexpectedLeader(trace),
   };
 }
 
 interface ShortExplanationText {
   readonly answer: string;
   readonly steps: readonly { readonly number: number; readonly sentences: readonly string[] }[];
-  readonly others: readonly { readonly sids: readonly number[]; readonly text: string }[];
+  readonly others: readonly ServerGroupFact[];
   readonly notes: readonly string[];
   readonly cut: string | undefined;
-  readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
+  readonly unexpected: UnexpectedLeader | undefined;
   readonly hasLeader: boolean;
 }
 
@@ -246,7 +253,7 @@ function buildShortExplanationBlocks(
   return blocks;
 }
 
-export interface TextWithEvidence {
+interface TextWithEvidence {
   readonly text: string;
   readonly lines: readonly number[];
 }
@@ -262,7 +269,7 @@ interface FullExplanationText {
   readonly today: readonly string[];
   /** If the trace is truncated, the number of its last usable line. */
   readonly cutAfter: number | undefined;
-  readonly unexpected: { readonly expected: number | null; readonly found: number | null } | undefined;
+  readonly unexpected: UnexpectedLeader | undefined;
 }
 
 interface RenderContext {

@@ -6,6 +6,7 @@ import type { Symbols } from "../render/style.ts";
 import type { Message, Protocol, UntimedEvent } from "../simulation/protocol-runner/protocol.ts";
 import type { MessageEvent, OwnEvent, ProtocolEvent, ProtocolTrace } from "../trace/format/protocol-events.ts";
 import type { LineSchema } from "../trace/format/schema.ts";
+import { groupBy } from "../trace/lists.ts";
 import type { Segment } from "../trace/trace-view.ts";
 import { protocolMessagesOf } from "./translations.ts";
 
@@ -61,6 +62,10 @@ export type ShortFactMessages<F extends Fact> = {
 export interface ServerGroupFact {
   readonly sids: readonly number[];
   readonly text: string;
+}
+
+export function groupByReason(reasons: readonly { sid: number; text: string }[]): ServerGroupFact[] {
+  return groupBy(reasons, ({ text }) => text).map((same) => ({ sids: same.map(({ sid }) => sid), text: same[0].text }));
 }
 
 export type Section<E extends OwnEvent> = Segment<ProtocolEvent<E>>;

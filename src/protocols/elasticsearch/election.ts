@@ -88,7 +88,6 @@ export function chooseMaster(
 }
 
 /** Join requests are the votes (ZenDiscovery.joinElectedMaster, NodeJoinController). */
-
 function requestJoin(node: Node, master: number, refusals = 0): ZenStep {
   return {
     state: { ...node, role: { kind: "joining", master, refusals } },

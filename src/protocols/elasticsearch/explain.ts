@@ -27,8 +27,8 @@ export function countEligibleNodes({ header }: ZenTrace): number {
 }
 
 export function minimumMasterNodesOf(trace: ZenTrace): number {
-  const { event } = listZenEvents(trace).findLast(({ event: { type } }) => type === "pinged") ?? {};
-  if (event?.type === "pinged") return event.need;
+  const round = viewOf(trace).ofType("pinged").at(-1);
+  if (round) return round.event.need;
   // Without a `pinged` event, only the scenario in the header has the value.
   const options = trace.header.cluster["elasticsearch"];
   const given = typeof options === "object" && options && "minimumMasterNodes" in options && options.minimumMasterNodes;
@@ -36,16 +36,15 @@ export function minimumMasterNodesOf(trace: ZenTrace): number {
 }
 
 function electionOf(trace: ZenTrace, master: number) {
-  const own = listZenEvents(trace).filter(({ event }) => "sid" in event && event.sid === master);
-  const won = own.findLastIndex(({ event }) => event.type === "state" && event.reason === "elected");
-  if (won < 0) return undefined;
-  const before = own.slice(0, won);
-  const round = before.findLast(({ event }) => event.type === "pinged");
-  const joins = before.findLast(({ event }) => event.type === "joins");
-  if (round?.event.type !== "pinged") return undefined;
-  const have = joins?.event.type === "joins" ? joins.event.have : 1;
-  const lines = [round, joins, own[won]].flatMap((one) => (one ? [one.line] : []));
-  return { round: round.event, have, lines };
+  const view = viewOf(trace);
+  const won = view.ofType("state").findLast(({ event }) => event.sid === master && event.reason === "elected");
+  if (!won) return undefined;
+  const before = { from: 0, to: won.index };
+  const round = view.ofType("pinged", before).findLast(({ event }) => event.sid === master);
+  const joins = view.ofType("joins", before).findLast(({ event }) => event.sid === master);
+  if (!round) return undefined;
+  const lines = [round, joins, won].flatMap((one) => (one ? [one.line] : []));
+  return { round: round.event, have: joins?.event.have ?? 1, lines };
 }
 
 function answerOf(trace: ZenTrace): ZenStatement {

@@ -3,9 +3,8 @@ import type { ArrowLabel } from "../../render/mermaid.ts";
 import { count, sid, sids, time as t } from "../../trace/format/common-field-schemas.ts";
 import type { MessageEvent } from "../../trace/format/protocol-events.ts";
 import { stateEventSchema } from "../../trace/format/schema.ts";
-import { groupBy } from "../../trace/lists.ts";
 import { buildCsvColumns } from "../csv.ts";
-import { defineProtocolModule, type Presenter, type ServerGroupFact } from "../presenter.ts";
+import { defineProtocolModule, groupByReason, type Presenter, type ServerGroupFact } from "../presenter.ts";
 import type { ZenEvent } from "./events.ts";
 import { explain, summarize } from "./explain.ts";
 import type { ZenFact } from "./facts.ts";
@@ -115,8 +114,7 @@ const shortExplanation: NonNullable<Presenter<ZenEvent & { readonly t: number },
     const reasons = statements.flatMap(({ fact }) => {
       return fact.kind === "not" ? [{ sid: fact.sid, text: fullMessagesOf(language).say(fact) }] : [];
     });
-    const groups = groupBy(reasons, ({ text }) => text);
-    return groups.map((same) => ({ sids: same.map(({ sid }) => sid), text: same[0].text }));
+    return groupByReason(reasons);
   },
 };
 

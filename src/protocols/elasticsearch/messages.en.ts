@@ -189,16 +189,6 @@ const words = {
   },
 };
 
-const lostMasterReasons: Record<
-  Extract<ZenFact, { kind: "lost" }>["why"],
-  (tries: number, sids: readonly number[]) => string
-> = {
-  "master-crashed": () => "the connection to the master broke",
-  "master-silent": (tries) => `the master did not answer ${tries === 1 ? "a ping" : `${tries} pings in a row`}`,
-  "no-longer-master": () => "the former master reports that it is no longer master",
-  "not-in-cluster": (_, sids) => `the master had removed ${shortServers(sids)} from its cluster`,
-};
-
 const steppedDownReasons = {
   "not-enough-nodes": (have: number, need: number) =>
     `a master needs ${need} master-eligible nodes in its cluster, including itself, but only ${have} ${pluralForm(have, "is", "are")} left`,
@@ -229,7 +219,7 @@ const electionTable = {
     lost: ({ sids, master, why, afterMs, tries }) =>
       why === "no-longer-master"
         ? undefined
-        : `${shortServers(sids)} ${pluralForm(sids, "stops", "stop")} following master S${master}${afterMs === 0 ? "" : ` after ${duration(afterMs)}`}: ${lostMasterReasons[why](tries, sids)}.`,
+        : `${shortServers(sids)} ${pluralForm(sids, "stops", "stop")} following master S${master}${afterMs === 0 ? "" : ` after ${duration(afterMs)}`}: ${lost[why](tries, sids)}.`,
     "stepped-down"({ sid, why, have, need }, isNew) {
       if (why === "not-enough-nodes") isNew("too few");
       return `S${sid} is no longer master: ${steppedDownReasons[why](have, need)}.`;

@@ -121,7 +121,7 @@ export type Role =
   | { readonly kind: "master"; readonly unanswered: MissedPings; readonly pings: number };
 
 /** Number of consecutive unanswered pings, by sid. Responsive nodes have no entry. */
-export type MissedPings = Readonly<Record<number, number>>;
+type MissedPings = Readonly<Record<number, number>>;
 
 /** A node knows which other nodes exist, but not which are running. */
 export interface Node {

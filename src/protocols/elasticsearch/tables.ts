@@ -4,9 +4,9 @@ import type { Block, Cell, CellLine } from "../../render/document.ts";
 import type { ElectionTableCell } from "../../render/election-table/table.ts";
 import type { Symbols } from "../../render/style.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
-import { firstTimeTest, groupBy } from "../../trace/lists.ts";
+import { groupBy } from "../../trace/lists.ts";
 import { type Range, viewOf } from "../../trace/trace-view.ts";
-import { renderProtocolElectionTable } from "../election-table.ts";
+import { renderProtocolElectionTable, renderReasons } from "../election-table.ts";
 import type { ElectionTableOptions, Section } from "../presenter.ts";
 import type { ProtocolRow } from "../step-rows.ts";
 import type { PingRoundEvent, ZenEvent } from "./events.ts";
@@ -120,16 +120,12 @@ export function renderZenElectionTable(trace: ZenTrace, options: ElectionTableOp
       return own && sides.length > 1 ? { text: words.followsWhom(own.master) } : { text: words.follows };
     },
     rows: (segment) => buildAttemptRows(trace, segment, eligible, words, options.signs.check),
-    below: (segments) => renderReasons(trace, new Set(segments.map(({ number }) => number)), words),
+    below(segments) {
+      const shown = new Set(segments.map(({ number }) => number));
+      const parts = explain(trace).parts.filter((_, at) => at >= view.steps.length || shown.has(at + 1));
+      return renderReasons(parts, words.reasons);
+    },
   });
-}
-
-function renderReasons(trace: ZenTrace, shownSteps: ReadonlySet<number>, { reasons: say }: Texts): Block[] {
-  const isNew = firstTimeTest();
-  const { steps } = viewOf(trace);
-  const parts = explain(trace).parts.filter((_, at) => at >= steps.length || shownSteps.has(at + 1));
-  const texts = parts.flatMap((part) => part.told.flatMap(({ fact }) => say[fact.kind]?.(fact as never, isNew) ?? []));
-  return texts.map((text): Block => ({ kind: "line", text }));
 }
 
 /** Each node chooses on its own timer. Choices that are less than this far apart count as one attempt. */
@@ -140,10 +136,9 @@ type Ping = Occurrence<PingRoundEvent & { readonly t: number }>;
 /** One row per attempt. Consecutive identical attempts share a row. */
 function buildAttemptRows(trace: ZenTrace, range: Range, eligible: number, words: Texts, check: string): ProtocolRow[] {
   const attempts: Ping[][] = [];
-  for (const one of listZenEvents(trace, range)) {
+  for (const ping of viewOf(trace).ofType("pinged", range)) {
     // Joining an existing master is not an election attempt.
-    if (one.event.type !== "pinged" || one.event.why === "named") continue;
-    const ping = one as Ping;
+    if (ping.event.why === "named") continue;
     const last = attempts.at(-1);
     const isSame =
       last &&

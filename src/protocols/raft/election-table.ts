@@ -1,11 +1,11 @@
 import type { Block } from "../../render/document.ts";
 import type { ElectionTableCell } from "../../render/election-table/table.ts";
-import { firstTimeTest, maxOf, minOf } from "../../trace/lists.ts";
+import { maxOf, minOf } from "../../trace/lists.ts";
 import { viewOf } from "../../trace/trace-view.ts";
 import type { ServerStatus } from "../../trace/trackers/server-status.ts";
-import { renderProtocolElectionTable } from "../election-table.ts";
+import { renderProtocolElectionTable, renderReasons } from "../election-table.ts";
 import { defaultLeaderTitle, type ElectionTableOptions } from "../presenter.ts";
-import type { ElectionTableExtension, ProtocolRow } from "../step-rows.ts";
+import type { ProtocolRow } from "../step-rows.ts";
 import { explain } from "./explain.ts";
 import type { Messages } from "./messages.en.ts";
 import {
@@ -17,7 +17,6 @@ import {
   type Round,
   roundsOf,
   type Step,
-  type TimedRaftEvent,
   votesOf,
 } from "./run.ts";
 import { messagesOf } from "./translations.ts";
@@ -25,18 +24,8 @@ import { messagesOf } from "./translations.ts";
 type Texts = Messages["electionTable"];
 
 export function renderRaftElectionTable(trace: RaftTrace, options: ElectionTableOptions): Block[] {
-  return renderProtocolElectionTable(
-    trace,
-    options,
-    createElectionTableExtension(trace, messagesOf(options.language).electionTable, options),
-  );
-}
-
-function createElectionTableExtension(
-  trace: RaftTrace,
-  words: Texts,
-  { language, signs }: ElectionTableOptions,
-): ElectionTableExtension<TimedRaftEvent> {
+  const { language, signs } = options;
+  const words = messagesOf(language).electionTable;
   const run = analyzeRun(trace);
   const view = viewOf(trace);
   const before = initialMembers(trace);
@@ -45,10 +34,10 @@ function createElectionTableExtension(
   });
   const reachesLeader = ({ reaches }: ServerStatus, index: number) =>
     view.leadersAt(index).some(({ sid }) => !reaches || reaches.includes(sid));
-  const usesPreVote = run.steps.some(({ candidacies }) => candidacies.some(({ event }) => event.pre));
+  const usesPreVote = view.ofType("candidate").some(({ event }) => event.pre);
   const [first] = view.leaderships;
   const firstTerm = first?.term ?? before.get(first?.sid ?? 0)?.term ?? 1;
-  return {
+  return renderProtocolElectionTable(trace, options, {
     leaderTitle: defaultLeaderTitle(language),
     above: [
       words.needed(run.voters.length, run.majority, firstTerm),
@@ -66,15 +55,12 @@ function createElectionTableExtension(
       const step = run.steps.find((one) => one.from === from);
       return step ? buildTermRows(step, { run, words, check: signs.check }) : [];
     },
-    below: (segments) => renderReasons(trace, new Set(segments.map(({ number }) => number)), words),
-  };
-}
-
-function renderReasons(trace: RaftTrace, steps: ReadonlySet<number>, { reasons: say }: Texts): Block[] {
-  const isNew = firstTimeTest();
-  const parts = explain(trace).parts.filter((_, at) => steps.has(at + 1));
-  const texts = parts.flatMap((part) => part.told.flatMap(({ fact }) => say[fact.kind]?.(fact as never, isNew) ?? []));
-  return texts.map((text): Block => ({ kind: "line", text }));
+    below(segments) {
+      const shown = new Set(segments.map(({ number }) => number));
+      const parts = explain(trace).parts.filter((_, at) => shown.has(at + 1));
+      return renderReasons(parts, words.reasons);
+    },
+  });
 }
 
 interface Context {
@@ -143,7 +129,7 @@ function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: Texts
   const cells = new Map<number, ElectionTableCell>();
   for (const candidacy of candidacies) addAnswerCells(candidacy, cells, words);
   for (const { event } of candidacies) cells.set(event.sid, { text: event.pre ? words.asks : words.stands });
-  const maxVotes = maxOf(candidacies.map((one) => (one.won?.event.votes ?? votesOf(one)).length));
+  const maxVotes = maxOf(candidacies.map((one) => votesOf(one).length));
   return {
     cells,
     most: maxVotes,

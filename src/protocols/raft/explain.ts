@@ -14,6 +14,7 @@ import {
   type RaftRun,
   type RaftTrace,
   type Step,
+  votersUpAfter,
 } from "./run.ts";
 import { buildElectionFacts, buildLateWinFacts, findLateRequests, findLateWins, type VoteFact } from "./vote-facts.ts";
 
@@ -176,7 +177,7 @@ function answerOf({ header, events, result }: RaftTrace, run: RaftRun): RaftStat
   }
   const of = run.voters.length;
   const need = run.majority;
-  const up = run.voters.filter((sid) => (last.after.get(sid)?.state ?? "DOWN") !== "DOWN").length;
+  const up = votersUpAfter(last, run).length;
   const rounds = new Set(last.candidacies.filter(({ event }) => !event.pre).map(({ event }) => event.term));
   const lines = [...last.candidacies.map(({ line }) => line), ...resultLine];
   if (up < need) return { fact: { kind: "too-few", up, of, need, terms: rounds.size }, lines };
@@ -276,11 +277,11 @@ function explainStep(step: Step, number: number, of: number, run: RaftRun): Part
   return { heading: { kind: "step", number, of, action }, at: step.t, told: statements };
 }
 
-function leaderLossFacts(step: Step, { voters }: RaftRun): RaftStatement[] {
+function leaderLossFacts(step: Step, run: RaftRun): RaftStatement[] {
   return step.events.flatMap(({ event, line }): RaftStatement[] => {
     if (event.type !== "state" || event.from !== "LEADING" || event.to !== "DOWN") return [];
     const term = step.before.get(event.sid)?.term ?? 0;
-    const alone = voters.every((sid) => (step.after.get(sid)?.state ?? "DOWN") === "DOWN");
+    const alone = votersUpAfter(step, run).length === 0;
     return [{ fact: { kind: "leader-gone", leader: event.sid, term, alone }, lines: [line] }];
   });
 }
@@ -408,7 +409,7 @@ function explainLoss(
   }
   const endBefore = (one: number) => endOf(step.before.get(one)?.log ?? []);
   const end = endBefore(sid);
-  const up = run.voters.filter((one) => (step.after.get(one)?.state ?? "DOWN") !== "DOWN");
+  const up = votersUpAfter(step, run);
   const newer = up.filter((one) => !isUpToDate(end, endBefore(one)));
   const asked = step.candidacies.filter(({ event }) => event.sid === sid);
   const lines = asked.flatMap(({ line, ballots }) => [line, ...ballots.map((ballot) => ballot.line)]);

@@ -2,12 +2,12 @@ import * as v from "valibot";
 import type { ArrowLabel } from "../../render/mermaid.ts";
 import { nonNegativeInteger, sid, time as t } from "../../trace/format/common-field-schemas.ts";
 import type { MessageEvent } from "../../trace/format/protocol-events.ts";
-import { groupBy } from "../../trace/lists.ts";
 import { buildCsvColumns } from "../csv.ts";
 import {
   defaultLeaderTitle,
   defineProtocolModule,
   type FactMessages,
+  groupByReason,
   type Presenter,
   type ServerGroupFact,
 } from "../presenter.ts";
@@ -103,8 +103,7 @@ const shortExplanation: NonNullable<Presenter<TimedRaftEvent, RaftFact>["short"]
     const reasons = explainLosses(trace, analyzeRun(trace)).map(({ label, fact }) => {
       return { sid: Number(label), text: say[fact.kind](fact as never) };
     });
-    const groups = groupBy(reasons, ({ text }) => text);
-    return groups.map((same) => ({ sids: same.map(({ sid }) => sid), text: same[0].text }));
+    return groupByReason(reasons);
   },
 };
 

@@ -68,9 +68,10 @@ function zxidBeforeLog([first = 1n]: readonly bigint[]): bigint {
 }
 
 /** An entry counts as committed if a majority has it and no future leader could overwrite it (§5.4.2). */
-export function initialCommitIndex({ disks, voters, majority }: Config, leader: number): number {
-  const logs = voters.map((sid) => disks.get(sid)?.log ?? emptyLog);
-  const leaderLog = disks.get(leader)?.log ?? emptyLog;
+export function initialCommitIndex(config: Config, leader: number): number {
+  const { voters, majority } = config;
+  const logs = voters.map((sid) => diskLogOf(config, sid));
+  const leaderLog = diskLogOf(config, leader);
   const shared = logs.map((log) => commonPrefixLength(log, leaderLog)).sort((a, b) => b - a);
   const electable = logs.filter((log) => {
     return logs.filter((other) => isUpToDate(endOf(log), endOf(other))).length >= majority;
@@ -82,8 +83,9 @@ export function initialCommitIndex({ disks, voters, majority }: Config, leader: 
  * The highest term among the running servers. If another server has entries from that term that the leader lacks, the
  * term had a different leader, so the next term is used (§5.2).
  */
-export function initialTerm({ disks }: Config, leader: number, up: readonly number[]): number {
-  const leaderLog = disks.get(leader)?.log ?? emptyLog;
+export function initialTerm(config: Config, leader: number, up: readonly number[]): number {
+  const { disks } = config;
+  const leaderLog = diskLogOf(config, leader);
   const term = Math.max(...up.map((sid) => disks.get(sid)?.term ?? 0));
   const others = [...disks.values()].filter(({ log }) => endOf(log).term === term);
   return Math.max(1, others.every(({ log }) => commonPrefixLength(log, leaderLog) === lengthOf(log)) ? term : term + 1);

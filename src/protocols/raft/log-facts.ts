@@ -1,4 +1,4 @@
-import { sortUnique } from "../../trace/lists.ts";
+import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { Statement } from "../presenter.ts";
 import { commonPrefixLength, type End, endOf, entriesAfter, isUpToDate, type Log, lengthOf, termAt } from "./log.ts";
@@ -128,26 +128,21 @@ function findLaterCommitStep(step: Step, { index, term }: End, { steps }: RaftRu
 
 function discardFacts(step: Step, run: RaftRun): Statement<LogFact>[] {
   const wiped = wipedBefore(step, run);
-  const groups = new Map<string, { sids: number[]; lines: number[]; event: (typeof all)[number]["event"] }>();
-  const all = eventsOfType(step, "discard");
-  for (const { event, line } of all) {
-    const key = `${event.leader} ${event.first} ${event.last} ${event.entries[0]?.term}`;
-    const group = groups.get(key) ?? { sids: [], lines: [], event };
-    group.sids.push(event.sid);
-    group.lines.push(line);
-    groups.set(key, group);
-  }
-  return [...groups.values()].map(({ sids, lines, event }): Statement<LogFact> => {
-    const { first, last, leader, entries } = event;
+  const groups = groupBy(
+    eventsOfType(step, "discard"),
+    ({ event }) => `${event.leader} ${event.first} ${event.last} ${event.entries[0]?.term}`,
+  );
+  return groups.map((same) => {
+    const { first, last, leader, entries } = same[0].event;
     return {
       fact: {
         kind: "discards",
-        sids: sids.sort((a, b) => a - b),
+        sids: same.map(({ event }) => event.sid).sort((a, b) => a - b),
         entries: { first, last, term: entries[0]?.term ?? 0 },
         leader,
         ...(wiped.length > 0 && { wiped }),
       },
-      lines,
+      lines: same.map(({ line }) => line),
     };
   });
 }

@@ -6,7 +6,7 @@ import type { FactMessages, ShortFactMessages } from "../presenter.ts";
 import type { RaftFact } from "./explain.ts";
 import type { End } from "./log.ts";
 import type { Entries } from "./log-facts.ts";
-import type { Answer, LateFact, WonLateFact } from "./vote-facts.ts";
+import type { Answer } from "./vote-facts.ts";
 
 function range({ first, last }: Entries): string {
   return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
@@ -220,10 +220,6 @@ const tables = {
   amount: (have: number, total: number) => `${have} of ${total}`,
   leads: "leads",
   majority: "majority",
-  likewise: (pre: boolean, first: number, last: number, sids: readonly number[], unanswered: boolean, need: number) =>
-    words.likewise({ kind: "likewise", pre, first, last, candidates: sids, unanswered, need }),
-  late: (fact: LateFact) => words.late(fact),
-  wonLate: (fact: WonLateFact) => words["won-late"](fact),
   replication: "Replication",
   under: (sid: number, term: number) => `leader S${sid}, term ${term}`,
   logColumns: {

@@ -173,10 +173,6 @@ const tables: Messages["tables"] = {
   amount: (have, of) => `${have}/${of}`,
   leads: "当选",
   majority: "过半",
-  likewise: (pre, first, last, candidates, unanswered, need) =>
-    words.likewise({ kind: "likewise", pre, first, last, candidates, unanswered, need }),
-  late: (fact) => words.late(fact),
-  wonLate: (fact) => words["won-late"](fact),
   replication: "复制",
   under: (sid, term) => `Leader S${sid}，term ${term}`,
   logColumns: { server: "服务器", had: "原有", discards: "丢弃", appends: "追加", has: "现有", committed: "已提交" },

@@ -75,7 +75,7 @@ export interface Progress {
 }
 
 /** The leader's entries after `index` go only to the servers in `reach`, until the next scenario step. */
-export interface HeldEntries {
+interface HeldEntries {
   readonly index: number;
   readonly reach: readonly number[];
 }
@@ -218,7 +218,7 @@ export class EffectCollector {
   }
 }
 
-export type TimerName = "election" | "heartbeat" | "lease" | "answers";
+type TimerName = "election" | "heartbeat" | "lease" | "answers";
 
 /** A server that sees a higher term adopts it and becomes a follower (§5.1). */
 export function learnTerm(

@@ -1,4 +1,4 @@
-/** The leader's side of log replication (Raft paper §5.3, §5.4.2 and §8). */
+/** Log replication (Raft paper §5.3, §5.4.2 and §8): first the leader's side, then the follower's. */
 
 import {
   append,
@@ -159,8 +159,7 @@ function setProgress(collector: EffectCollector, sid: number, progress: Progress
   collector.set({ progress: new Map(collector.server.progress).set(sid, progress) });
 }
 
-/** The follower's side: AppendEntries as in figure 2 of the Raft paper (§5.3). */
-
+/** The follower's side, as in figure 2 of the paper. */
 export function onAppendEntries(collector: EffectCollector, from: number, message: AppendEntries): void {
   learnTerm(collector, from, message);
   const { currentTerm, role } = collector.server;

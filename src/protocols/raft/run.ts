@@ -179,6 +179,10 @@ export function memberChangeOf(event: TimedRaftEvent | RoleEvent, { log, term }:
   }
 }
 
+export function votersUpAfter({ after }: Step, { voters }: RaftRun): number[] {
+  return voters.filter((sid) => (after.get(sid)?.state ?? "DOWN") !== "DOWN");
+}
+
 export function eventsOfType<T extends RaftEvent["type"]>(step: Step, type: T): Occurrence<RaftEventOf<T>>[] {
   return step.events.filter((one): one is Occurrence<RaftEventOf<T>> => one.event.type === type);
 }
@@ -267,9 +271,16 @@ function isWon({ candidacies, pre }: Round): boolean {
   return !pre && candidacies.some(({ won }) => won);
 }
 
-export function votesOf({ event, ballots }: Candidacy): number[] {
+/** Includes the candidate's own vote. For a winner, only the votes that had arrived when it won. */
+export function votesOf({ event, ballots, won }: Candidacy): readonly number[] {
+  if (won) return won.event.votes;
   const yes = ballots.filter((ballot) => ballot.event.granted).map((ballot) => ballot.event.sid);
   return sortUnique([event.sid, ...yes]);
+}
+
+export function silentVoters({ event, ballots }: Candidacy, { voters }: RaftRun): number[] {
+  const answered = new Set(ballots.map((ballot) => ballot.event.sid));
+  return voters.filter((sid) => sid !== event.sid && !answered.has(sid));
 }
 
 export function sortBySid<E extends AnyEvent & { readonly sid: number }>(

@@ -20,8 +20,10 @@ import {
   type Round,
   roundsOf,
   type Step,
+  silentVoters,
   sortBySid,
   type TimedRaftEvent,
+  votersUpAfter,
   votesOf,
 } from "./run.ts";
 import { messagesOf } from "./translations.ts";
@@ -33,6 +35,7 @@ interface Context {
   readonly step: Step;
   readonly run: RaftRun;
   readonly texts: Texts;
+  readonly words: Messages["words"];
   readonly signs: Symbols;
 }
 
@@ -42,9 +45,10 @@ export function renderSection(
   language: Language,
   signs: Symbols,
 ): Block[] {
+  const { tables, words } = messagesOf(language);
   const run = analyzeRun(trace);
   const step = run.steps.find((one) => one.from === from);
-  return step ? stepBlocks({ step, run, texts: messagesOf(language).tables, signs }) : [];
+  return step ? stepBlocks({ step, run, texts: tables, words, signs }) : [];
 }
 
 function stepBlocks(context: Context): Block[] {
@@ -103,11 +107,10 @@ function noteOf({ candidacies }: Round, { step, texts }: Context): string {
 function candidacyRow(candidacy: Candidacy, context: Context): Cell[] {
   const { run, texts, signs } = context;
   const { event, end, ballots, won } = candidacy;
-  const answered = new Set(ballots.map((ballot) => ballot.event.sid));
-  const silent = run.voters.filter((sid) => sid !== event.sid && !answered.has(sid));
+  const silent = silentVoters(candidacy, run);
   const lines = answerLines(sortBySid(ballots), texts);
   if (silent.length > 0) lines.push({ text: texts.said(serverCell(silent), texts.silent) });
-  const votes = won?.event.votes ?? votesOf(candidacy);
+  const votes = votesOf(candidacy);
   const amount = `${serverCell(votes)} ${signs.arrow} ${texts.amount(votes.length, run.voters.length)}`;
   const verdict = won ? texts.leads : event.pre && votes.length >= run.majority ? texts.majority : undefined;
   const voteCount: CellLine = verdict
@@ -146,15 +149,16 @@ function answerText(ballot: RaftEventOf<"ballot">, isPlural: boolean, texts: Tex
 
 function repeatedTermsBlock(
   { pre, first, last, candidates, unanswered }: RepeatedFailedTerms,
-  { texts, run }: Context,
+  { words, run }: Context,
 ): Block {
-  return { kind: "line", text: texts.likewise(pre, first, last, candidates, unanswered, run.majority) };
+  const text = words.likewise({ kind: "likewise", pre, first, last, candidates, unanswered, need: run.majority });
+  return { kind: "line", text };
 }
 
-function lateLines({ step, run, texts }: Context): PositionedBlocks[] {
+function lateLines({ step, run, words }: Context): PositionedBlocks[] {
   const sentences = [
-    ...findLateRequests(step).map(({ fact, lines }) => ({ text: texts.late(fact), lines })),
-    ...buildLateWinFacts(step, run).map(({ fact, lines }) => ({ text: texts.wonLate(fact), lines })),
+    ...findLateRequests(step).map(({ fact, lines }) => ({ text: words.late(fact), lines })),
+    ...buildLateWinFacts(step, run).map(({ fact, lines }) => ({ text: words["won-late"](fact), lines })),
   ];
   return sentences.map(({ text, lines }) => ({ line: lines[0] ?? 0, blocks: [{ kind: "line", text }] }));
 }
@@ -235,7 +239,7 @@ function stepDownLines({ step, texts }: Context): PositionedBlocks[] {
 function endBlocks({ step, run, texts }: Context): Block[] {
   const sentences: string[] = [];
   const [leader, ...stale] = step.leaders;
-  const up = run.voters.filter((sid) => (step.after.get(sid)?.state ?? "DOWN") !== "DOWN");
+  const up = votersUpAfter(step, run);
   const settled = step.events.findLast(({ event }) => event.type === "settled")?.event;
   const leading = settled?.type === "settled" ? settled.leader : leader?.sid;
   if (leader && leading === leader.sid) {

@@ -1,5 +1,5 @@
 import type { Occurrence } from "../../trace/leaderships.ts";
-import { maxOf, minOf } from "../../trace/lists.ts";
+import { groupBy, maxOf, minOf } from "../../trace/lists.ts";
 import type { Statement } from "../presenter.ts";
 import type { BallotReason } from "./events.ts";
 import type { End } from "./log.ts";
@@ -11,6 +11,7 @@ import {
   type RepeatedFailedTerms,
   roundsOf,
   type Step,
+  silentVoters,
   sortBySid,
   votesOf,
 } from "./run.ts";
@@ -80,8 +81,8 @@ export type VoteFact =
       readonly of: number;
     };
 
-export type LateFact = Extract<VoteFact, { kind: "late" }>;
-export type WonLateFact = Extract<VoteFact, { kind: "won-late" }>;
+type LateFact = Extract<VoteFact, { kind: "late" }>;
+type WonLateFact = Extract<VoteFact, { kind: "won-late" }>;
 
 export function buildElectionFacts(step: Step, run: RaftRun): Statement<VoteFact>[] {
   const { shown, likewise, rest } = roundsOf(step, run);
@@ -93,10 +94,8 @@ export function buildElectionFacts(step: Step, run: RaftRun): Statement<VoteFact
 function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: Step, run: RaftRun): Statement<VoteFact> {
   const { event, end, ballots, won, line } = candidacy;
   const { sid, term, pre, cause, t } = event;
-  const answered = new Set(ballots.map((ballot) => ballot.event.sid));
   const yes = sortBySid(ballots).filter((ballot) => ballot.event.granted);
   const no = sortBySid(ballots).filter((ballot) => !ballot.event.granted);
-  const votes = won?.event.votes ?? votesOf(candidacy);
   return {
     fact: {
       kind: "candidacy",
@@ -108,8 +107,8 @@ function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: St
       end,
       yes: yes.map((ballot) => ballot.event.sid),
       no: groupRefusals(no.map((ballot) => ballot.event)),
-      silent: run.voters.filter((voter) => voter !== sid && !answered.has(voter)),
-      votes: votes.length,
+      silent: silentVoters(candidacy, run),
+      votes: votesOf(candidacy).length,
       need: run.majority,
       of: run.voters.length,
       won: won !== undefined,
@@ -121,37 +120,35 @@ function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: St
 }
 
 function groupRefusals(ballots: readonly RaftEventOf<"ballot">[]): Answer[] {
-  const answers: Answer[] = [];
-  for (const ballot of ballots) {
-    const { sid, why, lastLogTerm, lastLogIndex, voterTerm: term, votedFor, leader } = ballot;
-    const { candidateLogTerm, candidateLogIndex } = ballot;
-    const candidate = { term: candidateLogTerm, index: candidateLogIndex };
+  return groupBy(ballots, refusalKey).map((same) => {
+    const [{ why, lastLogTerm, lastLogIndex, candidateLogTerm, candidateLogIndex, voterTerm, votedFor, leader }] = same;
     const end = { term: lastLogTerm, index: lastLogIndex };
-    const answer = { sids: [sid], why, end, candidate, term, votedFor, leader };
-    const at = answers.findIndex((other) => isAlike(other, answer));
-    const before = answers[at];
-    if (before) answers[at] = { ...before, sids: [...before.sids, sid] };
-    else answers.push(answer);
-  }
-  return answers;
+    const candidate = { term: candidateLogTerm, index: candidateLogIndex };
+    return { sids: same.map(({ sid }) => sid), why, end, candidate, term: voterTerm, votedFor, leader };
+  });
 }
 
-function isAlike(one: Answer, other: Answer): boolean {
-  const keyOf = ({ why, end, term, votedFor, leader, sids: [sid] }: Answer) => {
-    switch (why) {
-      case "granted":
-        return why;
-      case "log-behind":
-        return `${why} ${end.term} ${end.index}`;
-      case "older-term":
-        return `${why} ${term}`;
-      case "already-voted":
-        return `${why} ${votedFor === sid ? "itself" : votedFor}`;
-      case "leader-alive":
-        return `${why} ${leader === sid ? "itself" : leader}`;
-    }
-  };
-  return keyOf(one) === keyOf(other);
+function refusalKey({
+  sid,
+  why,
+  lastLogTerm,
+  lastLogIndex,
+  voterTerm,
+  votedFor,
+  leader,
+}: RaftEventOf<"ballot">): string {
+  switch (why) {
+    case "granted":
+      return why;
+    case "log-behind":
+      return `${why} ${lastLogTerm} ${lastLogIndex}`;
+    case "older-term":
+      return `${why} ${voterTerm}`;
+    case "already-voted":
+      return `${why} ${votedFor === sid ? "itself" : votedFor}`;
+    case "leader-alive":
+      return `${why} ${leader === sid ? "itself" : leader}`;
+  }
 }
 
 function repeatedTermsFact(
@@ -165,11 +162,9 @@ function repeatedTermsFact(
 export function findLateRequests(step: Step): Statement<LateFact>[] {
   const currentBallotLines = new Set(step.candidacies.flatMap(({ ballots }) => ballots.map(({ line }) => line)));
   const ballots = eventsOfType(step, "ballot").filter(({ line }) => !currentBallotLines.has(line));
-  const requestKeys = new Set(ballots.map(({ event }) => `${event.candidate} ${event.pre}`));
-  return [...requestKeys].map((key): Statement<LateFact> => {
-    const requestBallots = ballots.filter(({ event }) => `${event.candidate} ${event.pre}` === key);
+  return groupBy(ballots, ({ event }) => `${event.candidate} ${event.pre}`).map((requestBallots) => {
+    const { candidate, pre } = requestBallots[0].event;
     const terms = requestBallots.map(({ event }) => event.term);
-    const { candidate = 0, pre = false } = requestBallots[0]?.event ?? {};
     const last = maxOf(terms);
     const newest = new Map(
       requestBallots.filter(({ event }) => event.term === last).map(({ event }) => [event.sid, event]),
