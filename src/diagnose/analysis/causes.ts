@@ -37,7 +37,7 @@ export function disagreeOnOwnAddress(sids: readonly number[], other: Finding): b
   return sids.length > 0 && sids.every((sid) => other.ids.includes(sid) && other.sids.includes(sid));
 }
 
-export function isSilentAcrossPartition(
+export function isAcrossPartition(
   { sids, peers }: { readonly sids: readonly number[]; readonly peers: readonly number[] },
   { groups }: FindingOf<"partition">,
 ): boolean {

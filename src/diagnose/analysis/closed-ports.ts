@@ -9,59 +9,54 @@ import {
   serversOnHost,
   unidentifiedHosts,
 } from "../facts/hosts.ts";
-import type { Evidence, Finding } from "../model/finding.ts";
+import type { Finding } from "../model/finding.ts";
 import { ipv4Of, loopbackListener } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 
 export function checkListeningPorts(facts: Facts): Finding[] {
-  const { listings } = facts.machines;
-  const isSeveral = facts.members.sids.length > 1 || new Set(listings.map(({ host }) => host)).size > 1;
-  const reported = listings.flatMap((listing): Finding[] => {
-    const { host, listeners, coversPort, evidence } = listing;
-    const sids = serversOnHost(host, facts);
-    const hosts = unidentifiedHosts([{ host, sids }]);
-    // Skip hosts on which ZooKeeper works, and those that zoo.cfg does not list.
-    if (
-      isHostServing(host, sids, facts) ||
-      (sids.length === 0 && facts.configs.some(({ servers }) => servers.size > 0))
-    )
-      return [];
+  const hasServerList = facts.configs.some(({ servers }) => servers.size > 0);
+  return facts.machines.listings.flatMap((listing) => {
+    const sids = serversOnHost(listing.host, facts);
+    if (isHostServing(listing.host, sids, facts) || (sids.length === 0 && hasServerList)) return [];
     const elections = electionPorts(sids, facts);
-    const electionListeners = listeners.filter(({ port }) => elections.includes(port));
-    const local = electionListeners.filter(({ address }) => loopbackListener.test(address));
-    if (
-      local.length > 0 &&
-      local.length === electionListeners.length &&
-      !isOneHost(facts) &&
-      !hostsSeveralServers(listing, elections)
-    ) {
-      const addresses = local.map(({ address, port }) => `${address}:${port}`);
-      return [
-        findingFromFiles(
-          "error",
-          sids,
-          local.map((one) => one.evidence),
-          { kind: "loopback", addresses },
-        ),
-      ];
-    }
-    const expectedAddresses =
-      electionListeners.length > 0 ? findExternalAddresses(listing, electionListeners, sids, facts) : [];
-    if (expectedAddresses.length > 0) {
-      const addresses = electionListeners.map(({ address, port }) => `${address}:${port}`);
-      const lines = electionListeners.map((one) => one.evidence);
-      return [findingFromFiles("error", sids, lines, { kind: "loopback", addresses, reached: expectedAddresses })];
-    }
-    const clients = clientPorts(sids, facts);
-    const isUp = listeners.some(({ port }) => clients.includes(port));
-    const closedPorts = (isUp ? elections : clients).filter(
-      (port) => coversPort(port) && !listeners.some((one) => one.port === port),
-    );
-    if (electionListeners.length > 0 || closedPorts.length === 0 || (isUp && !isSeveral)) return [];
-    const lines = isUp ? rowsAt(listing, clients) : [evidence];
-    return [findingFromFiles("error", sids, lines, { kind: "not-listening", hosts, ports: closedPorts, isUp })];
+    const listeners = listing.listeners.filter(({ port }) => elections.includes(port));
+    return listeners.length > 0
+      ? checkElectionAddresses(listing, listeners, sids, facts)
+      : findClosedPorts(listing, sids, facts);
   });
-  return reported;
+}
+
+function checkElectionAddresses(
+  listing: PortListing,
+  listeners: PortListing["listeners"],
+  sids: readonly number[],
+  facts: Facts,
+): Finding[] {
+  const addresses = listeners.map(({ address, port }) => `${address}:${port}`);
+  const lines = listeners.map(({ evidence }) => evidence);
+  const isLocal = listeners.every(({ address }) => loopbackListener.test(address));
+  if (isLocal && !isOneHost(facts) && !hostsSeveralServers(listing, electionPorts(sids, facts)))
+    return [findingFromFiles("error", sids, lines, { kind: "loopback", addresses })];
+  const reached = findExternalAddresses(listing, listeners, sids, facts);
+  return reached.length > 0 ? [findingFromFiles("error", sids, lines, { kind: "loopback", addresses, reached })] : [];
+}
+
+function findClosedPorts(
+  { host, listeners, coversPort, evidence }: PortListing,
+  sids: readonly number[],
+  facts: Facts,
+): Finding[] {
+  const clients = clientPorts(sids, facts);
+  const clientListeners = listeners.filter(({ port }) => clients.includes(port));
+  const isUp = clientListeners.length > 0;
+  const isSeveral = facts.members.sids.length > 1 || facts.machines.listings.some((one) => one.host !== host);
+  const ports = (isUp ? electionPorts(sids, facts) : clients).filter(
+    (port) => coversPort(port) && !listeners.some((one) => one.port === port),
+  );
+  if (ports.length === 0 || (isUp && !isSeveral)) return [];
+  const lines = isUp ? clientListeners.map((one) => one.evidence) : [evidence];
+  const hosts = unidentifiedHosts([{ host, sids }]);
+  return [findingFromFiles("error", sids, lines, { kind: "not-listening", hosts, ports, isUp })];
 }
 
 const anyAddress = /^(?:0\.0\.0\.0|\*|\[?::\]?)$/;
@@ -98,10 +93,6 @@ function findExternalAddresses(
 function hostsSeveralServers({ listeners }: PortListing, [first = 0]: readonly number[]): boolean {
   const isNear = (port: number) => port !== first && (Math.abs(port - first) < 10 || port % 10_000 === first % 10_000);
   return listeners.some(({ port, address }) => isNear(port) && loopbackListener.test(address));
-}
-
-function rowsAt({ listeners }: PortListing, ports: readonly number[]): Evidence[] {
-  return listeners.filter(({ port }) => ports.includes(port)).map(({ evidence }) => evidence);
 }
 
 /** Only a leader listens on the quorum port. Returns its host, or null if the `netstat` outputs leave it unclear. */

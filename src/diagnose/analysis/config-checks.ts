@@ -20,11 +20,8 @@ export function findPeerTypeMismatches(facts: Facts): Finding[] {
     const votes = tally.args["listed"] === "PARTICIPANT";
     // The warning no longer applies if the observer has since become a voter.
     if (!votes && facts.lists.roleOf(tally.sid) === "participant") return [];
-    return [
-      findingFromLogs(votes ? "error" : "note", [tally.sid], [tally], {
-        kind: votes ? "observer-votes" : "observer-untold",
-      }),
-    ];
+    const kind = votes ? "observer-votes" : "observer-untold";
+    return [findingFromLogs(votes ? "error" : "note", [tally.sid], [tally], { kind })];
   });
   return [...logged, ...checkEachConfig(facts, (config, [owner]) => checkPeerType(config, owner))];
 }

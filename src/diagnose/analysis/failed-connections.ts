@@ -9,8 +9,7 @@ import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts
 import { determineLeadership } from "../facts/leadership.ts";
 import { lastLogs } from "../facts/logs.ts";
 import { currentResponses } from "../facts/responses.ts";
-import type { Finding } from "../model/finding.ts";
-import { type FindingOf, includesAll } from "../model/finding.ts";
+import { type Detail, type Finding, type FindingOf, includesAll } from "../model/finding.ts";
 import { hostNameOf, resolvedAddress } from "../parse/addresses.ts";
 import { classifyTlsError, isKeyStoreError, mayBeRefused } from "../parse/java-errors.ts";
 import { describeKeyStoreError, findCertificateRefusals } from "./handshake-failures.ts";
@@ -22,7 +21,7 @@ export function connectionFindings(facts: Facts): Finding[] {
   return groupByCause(findLastingFailures(facts), facts).map((group) => toConnectionFinding(group, facts));
 }
 
-export function findLastingFailures(facts: Facts): FailedConnection[] {
+function findLastingFailures(facts: Facts): FailedConnection[] {
   const missing = new Set(
     findingsOf("no-quorum", findStalledElections, facts).flatMap((election) => election.missing.map(({ sid }) => sid)),
   );
@@ -61,7 +60,7 @@ export function firewallHints(
 function findMismatchedPort(
   peer: number,
   triedAddress: string,
-  facts: Pick<Facts, "tallies">,
+  facts: Facts,
 ): { readonly port: number; readonly seen: FailureCount } | undefined {
   const seen = lastListenLine(peer, facts);
   const [, name, address, port] = resolvedAddress.exec(seen?.args["address"] ?? "") ?? [];
@@ -71,7 +70,7 @@ function findMismatchedPort(
   return seen && isSameHost && port !== calledPort ? { port: Number(port), seen } : undefined;
 }
 
-function findListenLine(peer: number, triedAddress: string, facts: Pick<Facts, "tallies">): FailureCount | undefined {
+function findListenLine(peer: number, triedAddress: string, facts: Facts): FailureCount | undefined {
   const seen = lastListenLine(peer, facts);
   return resolvedAddress.test(triedAddress) && seen?.args["address"] === triedAddress ? seen : undefined;
 }
@@ -90,12 +89,14 @@ interface FailedConnection extends FailedConnections {
   readonly peer: number;
 }
 
+type Failures = readonly [FailedConnection, ...FailedConnection[]];
+
 /** Such failures are reported separately. */
 function isCertificateRefusal({ log, peer, cause }: FailedConnection): boolean {
   return cause === "tls" && findCertificateRefusals(log).some(({ to }) => to === peer);
 }
 
-function groupByCause(failed: readonly FailedConnection[], facts: Facts): [FailedConnection, ...FailedConnection[]][] {
+function groupByCause(failed: readonly FailedConnection[], facts: Facts): Failures[] {
   const failureKey = ({ log, peer, cause, address, seen }: FailedConnection) =>
     `${isKeyStoreError(seen.first.text) ? "store" : cause} ${cause !== "tls" && isPeerRunning(log, peer, facts)} ${findChangedAddress(peer, address, facts)}`;
   const connectingSids = (peer: number) => sidsOf(failed.filter((one) => one.peer === peer).map(({ log }) => log));
@@ -166,68 +167,50 @@ function isPeerRunning({ unreachable }: ServerLog, peer: number, facts: Facts): 
 /** glibc's message for a DNS server that does not answer (EAI_AGAIN), as opposed to an unknown name. */
 const dnsTimeout = /Temporary failure in name resolution/;
 
-function toConnectionFinding(group: readonly [FailedConnection, ...FailedConnection[]], facts: Facts): Finding {
+function toConnectionFinding(group: Failures, facts: Facts): Finding {
   const [{ peer, cause, address, log }] = group;
   const sids = group.map((one) => one.log.sid);
   const seen = group.map((one) => one.seen);
   const peers = sortUnique(group.map((one) => one.peer));
   const standing = facts.members.standing(peers);
+  const report = (detail: Detail) => findingFromLogs("error", sids, seen, detail);
+
   if (cause === "unresolved") {
     const hosts = [...new Set(group.map((one) => hostNameOf(one.address)))];
     // Not for names such as `zk1` or `*.svc`: Docker and Kubernetes give the same error for a stopped container.
     const unanswered =
       hosts.every((host) => /\./.test(host) && !/\.svc\b/.test(host)) &&
       seen.every(({ last }) => dnsTimeout.test(last.text));
-    const detail = { peer, host: hostNameOf(address), peers, hosts, unanswered, standing };
-    return findingFromLogs("error", sids, seen, { kind: "unresolved", ...detail });
+    return report({ kind: "unresolved", peer, host: hostNameOf(address), peers, hosts, unanswered, standing });
   }
   if (cause === "tls") {
     const errorText = seen.map(({ first }) => first.text).join(" ");
     const reason = describeKeyStoreError(errorText, log.stream, facts);
-    if (reason !== null) return findingFromLogs("error", sids, seen, { kind: "key-store", reason });
+    if (reason !== null) return report({ kind: "key-store", reason });
     const problem = classifyTlsError(errorText);
-    return findingFromLogs("error", sids, seen, {
-      kind: "tls",
-      peer,
-      peers,
-      address,
-      problem,
-      certificate: null,
-      standing,
-    });
+    return report({ kind: "tls", peer, peers, address, problem, certificate: null, standing });
   }
-  const runs = isPeerRunning(log, peer, facts);
+
+  const peerRuns = isPeerRunning(log, peer, facts);
   const { have, need, guessed } = standing.support;
+  // A few seconds of refused connections are only a warning, because the peer may still be starting.
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
     mayBeRefused(cause) && !log.roles.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
-  // A few seconds of refused connections are only a warning, because the peer may still be starting.
-  const severity = (have < need && !guessed && !group.every(isShortRefusal)) || runs ? "error" : "warning";
-  const moved = findChangedAddress(peer, address, facts);
-  const detail = {
-    kind: "unreachable",
-    peer,
-    peers,
-    address,
-    cause,
-    peerRuns: runs,
-    movedTo: moved,
-    standing,
-  } as const;
-  const listenLine = cause === "refused" && runs ? findListenLine(peer, address, facts) : undefined;
-  if (listenLine) {
-    const finding = findingFromLogs(severity, sids, seen, { ...detail, fronted: true });
-    return { ...finding, evidence: [...finding.evidence.slice(0, 3), listenLine.last] };
-  }
-  const mismatchedPort =
-    mayBeRefused(cause) && peers.length === 1 ? findMismatchedPort(peer, address, facts) : undefined;
-  if (!mismatchedPort) return findingFromLogs(severity, sids, seen, detail);
-  const finding = findingFromLogs(severity, sids, seen, { ...detail, port: mismatchedPort.port });
-  return { ...finding, evidence: [...finding.evidence.slice(0, 3), mismatchedPort.seen.last] };
+  const severity = (have < need && !guessed && !group.every(isShortRefusal)) || peerRuns ? "error" : "warning";
+  const movedTo = findChangedAddress(peer, address, facts);
+  const detail = { kind: "unreachable", peer, peers, address, cause, peerRuns, movedTo, standing } as const;
+  const finding = findingFromLogs(severity, sids, seen, detail);
+  const quoting = ({ last }: FailureCount) => ({ ...finding, evidence: [...finding.evidence.slice(0, 3), last] });
+  const listenLine = cause === "refused" && peerRuns && findListenLine(peer, address, facts);
+  if (listenLine) return { ...quoting(listenLine), fronted: true };
+  const mismatch = mayBeRefused(cause) && peers.length === 1 && findMismatchedPort(peer, address, facts);
+  return mismatch ? { ...quoting(mismatch.seen), port: mismatch.port } : finding;
 }
 
 /** Uses the warning that ZooKeeper 3.4 to 3.6 logs for an unresolved name. An occasional one is ignored. */
-export function findUnresolvedHosts(facts: Facts, reported: readonly FailedConnection[]): FindingOf<"unresolved">[] {
+export function findUnresolvedHosts(facts: Facts): FindingOf<"unresolved">[] {
   const { tallies, members, logs } = facts;
+  const reported = findLastingFailures(facts);
   const known = new Set(
     reported.filter(({ cause }) => cause === "unresolved").map(({ address }) => hostNameOf(address)),
   );

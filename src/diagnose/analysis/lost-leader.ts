@@ -16,51 +16,47 @@ export function quorumSize({ members }: Facts): number {
 /** The findings have the kinds `partition`, `leader-silent` and `quorum-lost`. */
 export function findLeaderLosses(facts: Facts): Finding[] {
   const need = quorumSize(facts);
-  const { logs, members } = facts;
+  const { logs } = facts;
   const lost = logs.flatMap(({ sid, roles }) => (roles.quorumLost ? [{ sid, ...roles.quorumLost }] : []));
   const silent = logs.flatMap(({ sid, roles }): SilentLeader[] =>
     roles.leaderTimeouts ? [inferLeader({ sid, ...roles.leaderTimeouts }, lost)] : [],
   );
-  const partitions = lost.flatMap((one) => {
-    const syncedSids = parseSyncedSids(one.reason) ?? [];
-    const lostFollowers = silent.filter(({ leader }) => leader === one.sid);
-    const isNear = lostFollowers.every(
-      ({ first }) => Math.abs((first.ms ?? 0) - (one.first.ms ?? 0)) < partitionWindowMs,
-    );
-    // If the leader lost all its followers, the cause may be a pause of its process, not the network.
-    const isPartition =
-      isKnownSid(one.sid) && syncedSids.some((sid) => sid !== one.sid) && lostFollowers.length > 0 && isNear;
-    return isPartition && lostFollowers.every(({ sid }) => !syncedSids.includes(sid))
-      ? [{ one, kept: syncedSids, left: lostFollowers }]
-      : [];
-  });
-  const inPartitions = new Set<unknown>(partitions.flatMap(({ one, left: lostFollowers }) => [one, ...lostFollowers]));
+  const partitions = lost.flatMap((leader) => findPartition(leader, silent) ?? []);
+  const inPartitions = new Set<unknown>(partitions.flatMap(({ leader, left }) => [leader, ...left]));
+  const otherTimeouts = silent.filter((one) => !inPartitions.has(one));
+  const otherLosses = lost.filter((one) => !inPartitions.has(one));
   return [
-    ...partitions.map(({ one, kept: syncedSids, left: lostFollowers }) => {
-      const others = sidsOf(lostFollowers);
-      const groups = [syncedSids, others];
-      const halved = groups.map((group) => members.supportOf(group)).every(lacksQuorum);
-      const isLasting = halved && determineLeadership(facts).leader === null;
-      const detail = { kind: "partition", leader: one.sid, groups, halved } as const;
-      return findingFromLogs(
-        isLasting ? "error" : "warning",
-        [...syncedSids, ...others],
-        [one, ...lostFollowers],
-        detail,
-      );
+    ...partitions.map((partition) => toPartitionFinding(partition, facts)),
+    ...toLeaderSilentFinding(otherTimeouts, lost, facts),
+    ...otherLosses.map((one) => {
+      const detail = { kind: "quorum-lost", synced: parseSyncedSids(one.reason), need, late: one.late } as const;
+      return findingFromLogs("warning", [one.sid], [one], detail);
     }),
-    ...toLeaderSilentFinding(
-      silent.filter((one) => !inPartitions.has(one)),
-      lost,
-      facts,
-    ),
-    ...lost
-      .filter((one) => !inPartitions.has(one))
-      .map((one) => {
-        const detail = { kind: "quorum-lost", synced: parseSyncedSids(one.reason), need, late: one.late } as const;
-        return findingFromLogs("warning", [one.sid], [one], detail);
-      }),
   ];
+}
+
+interface Partition {
+  readonly leader: LostQuorum;
+  readonly kept: readonly number[];
+  readonly left: readonly SilentLeader[];
+}
+
+function findPartition(leader: LostQuorum, silent: readonly SilentLeader[]): Partition | undefined {
+  const kept = parseSyncedSids(leader.reason) ?? [];
+  // If the leader lost all its followers, the cause may be a pause of its process, not the network.
+  if (!isKnownSid(leader.sid) || kept.every((sid) => sid === leader.sid)) return undefined;
+  const left = silent.filter((one) => one.leader === leader.sid);
+  const isCutOff = ({ sid, first }: SilentLeader) =>
+    !kept.includes(sid) && Math.abs((first.ms ?? 0) - (leader.first.ms ?? 0)) < partitionWindowMs;
+  return left.length > 0 && left.every(isCutOff) ? { leader, kept, left } : undefined;
+}
+
+function toPartitionFinding({ leader, kept, left }: Partition, facts: Facts): Finding {
+  const groups = [kept, sidsOf(left)];
+  const halved = groups.every((group) => lacksQuorum(facts.members.supportOf(group)));
+  const severity = halved && determineLeadership(facts).leader === null ? "error" : "warning";
+  const detail = { kind: "partition", leader: leader.sid, groups, halved } as const;
+  return findingFromLogs(severity, groups.flat(), [leader, ...left], detail);
 }
 
 function lacksQuorum({ have, need, guessed }: Support): boolean {

@@ -8,44 +8,42 @@ import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
 import { evidenceAt } from "../model/occurrence.ts";
 
-type Unnamed = FindingOf<"pods-unnamed">;
-
 export function checkStatefulSets({ objects, configs }: Facts): Finding[] {
   const servers = configs.flatMap((config) => [...config.servers.values()]);
-  const services = objects.flatMap((of) => of.services.map((service) => ({ service, of })));
-  return objects.flatMap((of) =>
-    of.sets.flatMap((set): Finding[] => {
-      const named = servers.filter((server) => serviceNameIn(server, set) !== undefined);
-      const own = lineAt(of, set.line);
-      const unlistedIdFindings = findUnlistedPodIds(set, servers, of);
-      if (unlistedIdFindings.length > 0) return unlistedIdFindings;
-      const [first, ...others] = named.filter((server) => serviceNameIn(server, set) !== set.service);
-      if (first && set.service !== "") {
-        const detail = { why: "service", wanted: serviceNameIn(first, set) ?? "", has: set.service } as const;
-        return [toUnnamedFinding(set, [first, ...others], [first.evidence, own], detail)];
-      }
-      const given = services.find(({ service }) => belongsTo(service, set));
-      const labels = Object.entries(given?.service.selector?.all ?? {});
-      const [key, value] = labels.find(([key, value]) => set.labels.all[key] !== value) ?? [];
-      if (given?.service.selector && key !== undefined) {
-        const lines = [
-          findLabelLine(given.of, key, given.service.selector.line),
-          findLabelLine(of, key, set.labels.line),
-        ];
-        const pods = set.labels.all[key];
-        const has = pods === undefined ? "" : `${key}: ${pods}`;
-        return [toUnnamedFinding(set, named, lines, { why: "selector", wanted: `${key}: ${value}`, has })];
-      }
-      if (!given || given.service.isHeadless || named.length === 0) return [];
-      return [
-        toUnnamedFinding(set, named, [lineAt(given.of, given.service.line), own], {
-          why: "address",
-          wanted: "",
-          has: "",
-        }),
-      ];
+  return objects.flatMap((manifest) =>
+    manifest.sets.flatMap((set) => {
+      const unlisted = findUnlistedPodIds(set, servers, manifest);
+      return unlisted.length > 0 ? unlisted : (checkService(set, servers, manifest, objects) ?? []);
     }),
   );
+}
+
+function checkService(
+  set: StatefulSet,
+  servers: readonly ConfigServer[],
+  manifest: ManifestFile,
+  all: readonly ManifestFile[],
+): Finding | undefined {
+  const named = servers.filter((server) => serviceNameIn(server, set) !== undefined);
+  const own = lineAt(manifest, set.line);
+  const misnamed = named.filter((server) => serviceNameIn(server, set) !== set.service);
+  if (misnamed[0] && set.service !== "") {
+    const wanted = serviceNameIn(misnamed[0], set) ?? "";
+    return toUnnamedFinding(set, misnamed, [misnamed[0].evidence, own], { why: "service", wanted, has: set.service });
+  }
+
+  const file = all.find(({ services }) => services.some((one) => belongsTo(one, set)));
+  const service = file?.services.find((one) => belongsTo(one, set));
+  if (!file || !service) return undefined;
+  const [key, value] =
+    Object.entries(service.selector?.all ?? {}).find(([key, value]) => set.labels.all[key] !== value) ?? [];
+  if (service.selector && key !== undefined) {
+    const lines = [findLabelLine(file, key, service.selector.line), findLabelLine(manifest, key, set.labels.line)];
+    const has = set.labels.all[key] === undefined ? "" : `${key}: ${set.labels.all[key]}`;
+    return toUnnamedFinding(set, named, lines, { why: "selector", wanted: `${key}: ${value}`, has });
+  }
+  if (service.isHeadless || named.length === 0) return undefined;
+  return toUnnamedFinding(set, named, [lineAt(file, service.line), own], { why: "address", wanted: "", has: "" });
 }
 
 const maxPods = 100;
@@ -85,7 +83,7 @@ function toUnnamedFinding(
   { name, service }: StatefulSet,
   servers: readonly ConfigServer[],
   lines: readonly Evidence[],
-  detail: Pick<Unnamed, "why" | "wanted" | "has">,
+  detail: Pick<FindingOf<"pods-unnamed">, "why" | "wanted" | "has">,
 ): Finding {
   const ids = sortUnique(new Set(servers.map(({ id }) => id)));
   const hosts = [...new Set(servers.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];

@@ -1,9 +1,8 @@
 /** Says why a server process exited. Repeated exits with the same error share one finding. */
 
-import type { ProcessEnd, ProcessStart, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
+import type { ProcessEnd, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
-import type { Evidence, Finding } from "../model/finding.ts";
-import type { ExitCause } from "../model/finding-types/process-problems.ts";
+import type { Detail, Finding } from "../model/finding.ts";
 import { unknownSid } from "../model/member.ts";
 import {
   classifyBindError,
@@ -17,228 +16,164 @@ import { classifyAbort, classifySettingError } from "../parse/startup-errors.ts"
 import { fullTextOf, notInPeerList } from "./startup-failures.ts";
 import { findDetachedDiskError, toDatabaseFinding, toDiskFinding } from "./storage-failures.ts";
 
+type Server = Pick<ProcessTracker, "sid" | "stream">;
+
+export const minExits = 3;
+/** A server that crashes on startup is restarted within seconds. Longer gaps suggest a liveness probe. */
+const minProbeIntervalMs = 20_000;
+const minSurvivalMs = 3000;
+
 /** Exceptions that any program might throw, not only a ZooKeeper server. */
-const unrelatedExceptions =
+const unrelatedException =
   /\b(?:Connect|Socket\w*|NoRouteToHost|EOF|Keeper|Interrupted|ClosedChannel)Exception\b|KeeperErrorCode|^(?!javax?\.|sun\.|org\.apache\.(?:zookeeper|jute)\.|org\.eclipse\.jetty\.|io\.(?:netty|prometheus)\.)/;
+const bugException =
+  /\b(?:NullPointer|BufferUnderflow|BufferOverflow|(?:Array|String)?IndexOutOfBounds|ClassCast|ConcurrentModification|NegativeArraySize)Exception\b|\bAssertionError\b/;
+const outOfMemory = /OutOfMemoryError|insufficient memory|Could not reserve enough space|pthread_create failed/;
+const keyStoreError = /key ?store|trust ?store|KeyManager|TrustManager|SSLContext/i;
+const bindError =
+  /BindException|Failed to bind|already allocated|Ports are not available|Could not start ZK at requested port/;
+const mainThreadDied = /^Thread Thread\[(?:#\d+,)?main,/;
+/** As in `grep: conf/zoo.cfg: No such file or directory`. */
+const missingConfig = /(?<![^\s'"‘])([^\s'"‘]+\.(?:cfg|properties))['"’]?: No such file or directory$/;
+
+export function classifyExits(facts: Facts): Finding[] {
+  const startupFailures = [
+    ...facts.tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally))),
+    ...facts.tallies.of("myid-missing", "myid-not-number", "database", "not-in-list", "cannot-listen"),
+  ];
+  const isReportedElsewhere = ({ stream }: Server, { signature }: ProcessEnd) =>
+    ["database", "not-in-list", "listener-left"].includes(signature) ||
+    (["invalid-config", "aborted", ""].includes(signature) && startupFailures.some((one) => one.stream === stream));
+
+  return facts.lives.flatMap((server) =>
+    [...server.ends.values()].flatMap((end) => {
+      if (isReportedElsewhere(server, end)) return [];
+      const finding = { ...classifyExit(server, end, facts), count: end.seen.count };
+      if (end.seen.count >= minExits) return finding;
+      if (end.isSurvived && finding.kind === "ended") return { ...finding, thread: true, severity: "note", past: true };
+      return end.isResolved ? { ...finding, severity: "warning" } : finding;
+    }),
+  );
+}
 
 /** Reads a stack trace that was pasted without its log as the reason why a server failed to start. */
 export function classifyStackTraces(facts: Facts): Finding[] {
   const isDown = facts.kills.length > 0 || facts.answers.some(({ mode }) => mode === "not-serving");
-  return facts.thrown
-    .filter(
-      ({ from, evidence }) =>
-        from === "start" || (from === "untold" && isDown && !unrelatedExceptions.test(evidence.text)),
-    )
-    .map(({ evidence }) => exitFindingFromException(evidence, evidence.text, facts));
-}
-
-function streamsWithStartupFinding({ tallies }: Facts): Set<number> {
-  const byMain = tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally)));
-  const known = tallies.of("myid-missing", "myid-not-number", "database", "not-in-list", "cannot-listen");
-  return new Set([...byMain, ...known].map(({ stream }) => stream));
-}
-
-/** A server that crashes on startup is restarted within seconds. Longer gaps suggest a liveness probe. */
-const minProbeIntervalMs = 20_000;
-
-export const minExits = 3;
-
-const installationProblems = ["jars", "old-java"] as const;
-
-const bugExceptions =
-  /\b(?:NullPointer|BufferUnderflow|BufferOverflow|(?:Array|String)?IndexOutOfBounds|ClassCast|ConcurrentModification|NegativeArraySize)Exception\b|\bAssertionError\b/;
-
-/** As in `grep: conf/zoo.cfg: No such file or directory`. */
-const missingConfig = /(?<![^\s'"‘])([^\s'"‘]+\.(?:cfg|properties))['"’]?: No such file or directory$/;
-
-const missingConfigExits: ReadonlySet<string> = new Set(["script-failed", "invalid-config"]);
-
-const exitsReportedElsewhere: ReadonlySet<string> = new Set(["database", "not-in-list", "listener-left"]);
-
-const genericExits: ReadonlySet<string> = new Set(["invalid-config", "aborted", ""]);
-
-const exitsWithoutReason: ReadonlySet<string> = new Set(["cannot-go-on", "aborted"]);
-
-export function classifyExits(facts: Facts): Finding[] {
-  const diagnosed = streamsWithStartupFinding(facts);
-  const isReported = ({ signature }: ProcessEnd, stream: number) =>
-    exitsReportedElsewhere.has(signature) || (diagnosed.has(stream) && genericExits.has(signature));
-  return facts.lives.flatMap((lives) =>
-    [...lives.ends.values()].flatMap((end) =>
-      isReported(end, lives.stream) ? [] : [toExitFinding(lives, end, facts)],
-    ),
-  );
-}
-
-function toExitFinding(lives: ProcessTracker, end: ProcessEnd, facts: Facts): Finding {
-  const finding = { ...classifyExit(lives, end, facts), count: end.seen.count };
-  if (end.isSurvived && finding.kind === "ended" && end.seen.count < minExits)
-    return { ...finding, thread: true, severity: "note", past: true };
-  return end.isResolved && end.seen.count < minExits ? { ...finding, severity: "warning" } : finding;
-}
-
-function exitFindingFromException(said: Evidence, reason: string, facts: Facts): Finding {
-  const end = {
-    seen: singleOccurrence(said),
-    signature: "aborted",
-    errorLine: said,
-    reason,
-    code: null,
-    isResolved: false,
-  };
-  return classifyExit({ sid: unknownSid, stream: unknownSid }, end, facts);
-}
-
-const mainThread = /^Thread Thread\[(?:#\d+,)?main,/;
-
-function classifyExit(lives: Pick<ProcessTracker, "sid" | "stream">, end: ProcessEnd, facts: Facts): Finding {
-  const isStart = end.signature === "thread-died" && mainThread.test(end.errorLine?.text ?? "");
-  return classifyExitCause(lives, isStart ? { ...end, signature: "aborted" } : end, facts);
-}
-
-function classifyExitCause(lives: Pick<ProcessTracker, "sid" | "stream">, end: ProcessEnd, facts: Facts): Finding {
-  const { sid } = lives;
-  const lastError = end.errorLine
-    ? {
-        errorLine: end.errorLine,
-        reason: end.reason ?? (exitsWithoutReason.has(end.signature) ? findDetachedDiskError(end.seen, facts) : null),
-      }
-    : lastErrorOf(lives, facts);
-  const said = lastError.errorLine?.text ?? "";
-  const reason = lastError.reason ?? said;
-  const seen = end.errorLine || !lastError.errorLine ? [end.seen] : [singleOccurrence(lastError.errorLine), end.seen];
-  const text = exceptionMessageOf(reason);
-  // The JVM could not open the port of a Java agent, such as JMX, so ZooKeeper never started.
-  if (end.signature === "no-jvm" && /BindException|Port already in use/.test(reason)) {
-    return findingFromLogs("error", [sid], seen, { kind: "aborted", reason: text, problem: "agent-port" });
-  }
-  if (isOutOfMemory(reason)) return findingFromLogs("error", [sid], seen, { kind: "out-of-memory", reason: text });
-  const problem = end.signature === "invalid-config" ? undefined : classifyDiskError(reason);
-  if (problem) {
-    const isUnreadable = end.signature === "aborted" && isUnreadableDataError(reason);
-    return toDiskFinding([sid], seen, reason, isUnreadable ? "unreadable" : problem, survivesThread(lives, end, facts));
-  }
-  if (/key ?store|trust ?store|KeyManager|TrustManager|SSLContext/i.test(`${said} ${reason}`)) {
-    return findingFromLogs("error", [sid], seen, { kind: "key-store", reason: text });
-  }
-  if (
-    /AdminServer/.test(said) ||
-    /BindException|Failed to bind|already allocated|Ports are not available|Could not start ZK at requested port/.test(
-      reason,
-    ) ||
-    (isPortError(reason) && classifyBindError(reason) === "denied")
-  ) {
-    const port = /AdminServer/.test(said) ? "admin" : /MetricsProvider/.test(said) ? "metrics" : "client";
-    const detail = bindDetail(port, `${reason} ${said}`);
-    const address = detail.address || (port === "client" ? clientAddressOf(lives, facts) : "");
-    return findingFromLogs("error", [sid], seen, { ...detail, address });
-  }
-  const missingFile = missingConfigExits.has(end.signature) ? missingConfig.exec(reason)?.[1] : undefined;
-  if (missingFile) {
-    return findingFromLogs("error", [sid], seen, {
-      ...{ kind: "invalid-config", reason: `${missingFile} file is missing`, problem: "no-file" },
-    });
-  }
-  if (end.signature === "invalid-config") {
-    return findingFromLogs("error", [sid], seen, {
-      kind: "invalid-config",
-      reason: text,
-      problem: classifySettingError(text),
-    });
-  }
-  // A standalone server that cannot load its data logs only the exception (ZooKeeperServer.loadData). A follower exits
-  // with a "packet-error" if it cannot truncate its transaction log.
-  const isStartupError = end.signature === "aborted" || end.signature === "packet-error";
-  if (isStartupError && isDataError(`${said} ${reason}`))
-    return toDatabaseFinding(lives, seen, { said: `${said} ${reason}`, reason }, facts);
-  if (end.signature === "aborted" || end.signature === "no-jvm" || end.signature === "script-failed") {
-    const program = findPidOwner(reason, facts);
-    const problem = classifyAbort(reason);
-    const unfit = facts.unfitImages.find(({ file }) => seen.some(({ first }) => first.file === file));
-    const detail = {
-      kind: "aborted",
-      reason: text,
-      problem,
-      ...(problem === "sources" && unfit && { unfit: { image: unfit.image, path: unfit.path } }),
-      ...(program && { program }),
-    } as const;
-    return findingFromLogs("error", [sid], seen, detail);
-  }
-  const thread = end.signature === "thread-died" && end.code === null;
-  const why = lastError.reason === null ? null : text;
-  return findingFromLogs("error", [sid], seen, {
-    ...{
-      kind: "ended",
-      code: end.code,
-      said: lastError.errorLine?.text ?? null,
-      reason: why,
-      thread,
-      flaw: classifyKnownCause(reason),
-    },
+  return facts.thrown.flatMap(({ from, evidence }) => {
+    const isFatal = from === "start" || (from === "untold" && isDown && !unrelatedException.test(evidence.text));
+    if (!isFatal) return [];
+    const error = { seen: singleOccurrence(evidence), errorLine: evidence, reason: evidence.text };
+    const end = { ...error, signature: "aborted", code: null, isResolved: false };
+    return classifyExit({ sid: unknownSid, stream: unknownSid }, end, facts);
   });
 }
 
-/** For "already running as process N" from `zkServer.sh`, returns the name of process N unless it is ZooKeeper. */
-function findPidOwner(reason: string, { programs }: Facts): string | undefined {
-  const pid = /already running as process (\d+)/.exec(reason)?.[1];
+export function isRepeatedlyStopped({ restarts }: ProcessTracker): boolean {
+  const times = restarts.map(({ evidence }) => evidence.ms ?? 0);
+  return times.filter((ms, at) => ms - (times[at - 1] ?? ms) >= minProbeIntervalMs).length >= minExits;
+}
+
+/** Tries the known causes in order, from the most specific to the most general. */
+function classifyExit(server: Server, end: ProcessEnd, facts: Facts): Finding {
+  const neverStarted = end.signature === "thread-died" && mainThreadDied.test(end.errorLine?.text ?? "");
+  const signature = neverStarted ? "aborted" : end.signature;
+  const exitedBy = (...signatures: string[]) => signatures.includes(signature);
+  const { errorLine, reason: exception } = lastErrorOf(server, { ...end, signature }, facts);
+  const said = errorLine?.text ?? "";
+  const cause = exception ?? said;
+  const reason = exceptionMessageOf(cause);
+  const seen = errorLine && !end.errorLine ? [singleOccurrence(errorLine), end.seen] : [end.seen];
+  const report = (detail: Detail) => findingFromLogs("error", [server.sid], seen, detail);
+
+  // The JVM could not open the port of a Java agent, such as JMX.
+  if (exitedBy("no-jvm") && /BindException|Port already in use/.test(cause))
+    return report({ kind: "aborted", reason, problem: "agent-port" });
+  if (outOfMemory.test(cause)) return report({ kind: "out-of-memory", reason });
+
+  const diskProblem = !exitedBy("invalid-config") && classifyDiskError(cause);
+  if (diskProblem) {
+    const problem = exitedBy("aborted") && isUnreadableDataError(cause) ? "unreadable" : diskProblem;
+    return toDiskFinding([server.sid], seen, cause, problem, keptRunning(server, end, facts));
+  }
+  if (keyStoreError.test(`${said} ${cause}`)) return report({ kind: "key-store", reason });
+
+  const isPortDenied = isPortError(cause) && classifyBindError(cause) === "denied";
+  if (/AdminServer/.test(said) || bindError.test(cause) || isPortDenied)
+    return report(describeBindError(server, said, cause, facts));
+
+  const missingFile = exitedBy("script-failed", "invalid-config") && missingConfig.exec(cause)?.[1];
+  if (missingFile)
+    return report({ kind: "invalid-config", reason: `${missingFile} file is missing`, problem: "no-file" });
+  if (exitedBy("invalid-config"))
+    return report({ kind: "invalid-config", reason, problem: classifySettingError(reason) });
+
+  // A standalone server that cannot load its data logs only the exception (ZooKeeperServer.loadData).
+  // A follower that cannot truncate its log exits with a packet error.
+  if (exitedBy("aborted", "packet-error") && isDataError(`${said} ${cause}`))
+    return toDatabaseFinding(server, seen, { said: `${said} ${cause}`, reason: cause }, facts);
+
+  if (exitedBy("aborted", "no-jvm", "script-failed")) {
+    const problem = classifyAbort(cause);
+    const unfit =
+      problem === "sources" && facts.unfitImages.find(({ file }) => seen.some((one) => one.first.file === file));
+    const program = otherProgramWithPid(cause, facts);
+    const hints = { ...(unfit && { unfit: { image: unfit.image, path: unfit.path } }), ...(program && { program }) };
+    return report({ kind: "aborted", reason, problem, ...hints });
+  }
+  return report({
+    kind: "ended",
+    code: end.code,
+    said: errorLine?.text ?? null,
+    reason: exception === null ? null : reason,
+    thread: exitedBy("thread-died") && end.code === null,
+    flaw: knownFlaw(cause),
+  });
+}
+
+/** Falls back on the errors at the end of the log if the exit names none. */
+function lastErrorOf({ stream }: Server, { errorLine, reason, signature, seen }: ProcessEnd, facts: Facts) {
+  if (!errorLine) return facts.logs.find((log) => log.stream === stream)?.lastErrors[0] ?? { errorLine, reason: null };
+  const isReasonBelow = signature === "cannot-go-on" || signature === "aborted";
+  return { errorLine, reason: reason ?? (isReasonBelow ? findDetachedDiskError(seen, facts) : null) };
+}
+
+function describeBindError({ stream }: Server, said: string, cause: string, { tallies }: Facts): Detail {
+  const port = /AdminServer/.test(said) ? "admin" : /MetricsProvider/.test(said) ? "metrics" : "client";
+  const text = `${cause} ${said}`;
+  const why = classifyBindError(text);
+  const named =
+    /AdminServer on address .*?port (\d+)/.exec(text) ??
+    /(?:Failed to bind to|address|Bind for|listen tcp) (\/?[\w.:[\]-]*:\d+)/.exec(text);
+  // "listen tcp" comes from Docker, so that address is not from ZooKeeper's configuration.
+  const isDockers = why === "denied" && /listen tcp/.test(text);
+  const lastBinding = tallies.of("client-port").findLast((one) => one.stream === stream)?.last.text ?? "";
+  const logged = port === "client" ? /binding to port (\S+)/.exec(lastBinding) : null;
+  const address = (isDockers ? logged : (named ?? logged))?.[1] ?? "";
+  return { kind: "cannot-bind", port, address, inUse: why === "in-use", why };
+}
+
+/** `zkServer.sh` also says "already running" if another program has the pid in a stale pid file. */
+function otherProgramWithPid(cause: string, { programs }: Facts): string | undefined {
+  const pid = /already running as process (\d+)/.exec(cause)?.[1];
   const name = programs.findLast((one) => one.pid === pid)?.name;
-  return name === undefined || /^(?:QuorumPeerMain|ZooKeeperServerMain)$/.test(name) ? undefined : name;
+  return name === "QuorumPeerMain" || name === "ZooKeeperServerMain" ? undefined : name;
 }
 
-function classifyKnownCause(reason: string): ExitCause | null {
-  if (/ but next pending txn /.test(reason)) return "out-of-step";
-  return (
-    installationProblems.find((one) => one === classifyAbort(reason)) ?? (bugExceptions.test(reason) ? "bug" : null)
-  );
+function knownFlaw(cause: string) {
+  if (/ but next pending txn /.test(cause)) return "out-of-step";
+  const problem = classifyAbort(cause);
+  if (problem === "jars" || problem === "old-java") return problem;
+  return bugException.test(cause) ? "bug" : null;
 }
 
-const minSurvivalMs = 3000;
-
-function survivesThread({ stream }: Pick<ProcessTracker, "stream">, { seen }: ProcessEnd, { logs }: Facts): boolean {
-  const endMs = seen.last.ms ?? 0;
+function keptRunning({ stream }: Server, { seen }: ProcessEnd, { logs }: Facts): boolean {
+  const failedMs = seen.last.ms ?? 0;
   return logs.some(
     (log) =>
       log.stream === stream &&
       log.state !== undefined &&
       !log.exit &&
-      log.until - endMs > minSurvivalMs &&
-      (log.start?.ms ?? 0) < endMs,
+      log.until - failedMs > minSurvivalMs &&
+      (log.start?.ms ?? 0) < failedMs,
   );
-}
-
-function clientAddressOf({ stream }: Pick<ProcessTracker, "stream">, { tallies }: Facts): string {
-  const last = tallies.of("client-port").findLast((one) => one.stream === stream)?.last.text ?? "";
-  return /binding to port (\S+)/.exec(last)?.[1] ?? "";
-}
-
-function bindDetail(port: "admin" | "metrics" | "client", reason: string) {
-  const [, adminPort] = /AdminServer on address .*?port (\d+)/.exec(reason) ?? [];
-  const address =
-    adminPort ?? /(?:Failed to bind to|address|Bind for|listen tcp) (\/?[\w.:[\]-]*:\d+)/.exec(reason)?.[1] ?? "";
-  const why = classifyBindError(reason);
-  // "listen tcp" comes from Docker, so the address is not from ZooKeeper's configuration.
-  if (why === "denied" && /listen tcp/.test(reason))
-    return { kind: "cannot-bind", port, address: "", inUse: false, why } as const;
-  return { kind: "cannot-bind", port, address, inUse: why === "in-use", why } as const;
-}
-
-function isOutOfMemory(reason: string): boolean {
-  return /OutOfMemoryError|insufficient memory|Could not reserve enough space|pthread_create failed/.test(reason);
-}
-
-/** For an exit that names no cause. If several errors were logged together, returns the first. */
-function lastErrorOf(
-  { stream }: Pick<ProcessTracker, "stream">,
-  { logs }: Facts,
-): { errorLine: Evidence | null; reason: string | null } {
-  const own = logs.find((log) => log.stream === stream);
-  return own?.lastErrors[0] ?? { errorLine: null, reason: null };
-}
-
-export function isRepeatedlyStopped({ restarts }: ProcessTracker): boolean {
-  return startIntervals(restarts).filter((gap) => gap >= minProbeIntervalMs).length >= minExits;
-}
-
-function startIntervals(starts: readonly ProcessStart[]): number[] {
-  return starts.slice(1).map(({ evidence }, at) => (evidence.ms ?? 0) - (starts[at]?.evidence.ms ?? 0));
 }

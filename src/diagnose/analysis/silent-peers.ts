@@ -77,19 +77,15 @@ function findSilentPairs(facts: Facts): Silence[] {
     const mutual = pairs.some((other) => other.log.sid === peer && other.peer === log.sid);
     if (mutual && reported.has(`${peer} ${log.sid}`)) return [];
     reported.add(`${log.sid} ${peer}`);
-    const seen = looking.timeouts ?? singleOccurrence(looking.since);
+    if (isKnownBlocked(peer, log.sid, facts)) return [];
     const dropped = looking.droppedConnections.get(peer);
-    if (isDroppedRepeatedly(dropped) && !isKnownBlocked(peer, log.sid, facts)) {
+    if (isDroppedRepeatedly(dropped)) {
       const own = findWildcardLines(log.sid, facts);
       const detail = { kind: "wildcard-address", peer, peers: [peer], proven: own.length > 0 } as const;
-      return [
-        {
-          ...findingFromLogs("error", [log.sid], [dropped, ...own.map(singleOccurrence)], detail),
-          count: dropped.count,
-        },
-      ];
+      const finding = findingFromLogs("error", [log.sid], [dropped, ...own.map(singleOccurrence)], detail);
+      return [{ ...finding, count: dropped.count }];
     }
-    if (isKnownBlocked(peer, log.sid, facts)) return [];
+    const seen = looking.timeouts ?? singleOccurrence(looking.since);
     const sids = mutual ? [log.sid, peer] : [log.sid];
     const detail = {
       kind: "one-way",

@@ -11,19 +11,11 @@ import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/l
 import { lastLogs } from "../facts/logs.ts";
 import { responsesOfServingPeers } from "../facts/responses.ts";
 import type { Finding, FindingOf } from "../model/finding.ts";
-import type { ConnectCause } from "../model/finding-types/connection-problems.ts";
 import type { LeftOutCause, MissingCause } from "../model/finding-types/replication-problems.ts";
 import { isKnownSid } from "../model/member.ts";
 import { evidenceOf, type Occurrence } from "../model/occurrence.ts";
 import { loopbackPattern } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
-
-function findUnreachableCause(
-  peer: number,
-  looking: readonly ServerLog[],
-): ConnectCause | "unresolved" | "tls" | undefined {
-  return looking.flatMap(({ unreachable }) => unreachable.get(peer)?.cause ?? [])[0];
-}
 
 /** A healthy election takes less than this. */
 const electionMs = 1000;
@@ -211,10 +203,8 @@ function isRefusedAtLoopback(sid: number, looking: readonly ServerLog[]): boolea
 function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): MissingCause {
   if (logs.some((log) => log.sid === sid && log.exit)) return "exited";
   const isMute = looking.some(({ looking: own }) => own?.droppedConnections.has(sid));
-  return (
-    findUnreachableCause(sid, looking) ??
-    (isMute ? "mute" : hearsLookingServers(sid, looking, logs) ? "unheard" : "silent")
-  );
+  const [cause] = looking.flatMap(({ unreachable }) => unreachable.get(sid)?.cause ?? []);
+  return cause ?? (isMute ? "mute" : hearsLookingServers(sid, looking, logs) ? "unheard" : "silent");
 }
 
 /** Votes reach server `sid`, but its replies seem to get lost: the sender is still LOOKING `graceMs` later. */
@@ -306,11 +296,8 @@ function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): 
   const up = current.filter(
     (log) => !log.exit && !isServerGone(log.sid, facts) && members.participants.includes(log.sid),
   );
-  if (
-    up.some(({ roles, isAtLeast36 }) => roles.isSynchronised || isAtLeast36) ||
-    !up.some((log) => isStuck(log, facts))
-  )
-    return [];
+  if (up.some(({ roles, isAtLeast36 }) => roles.isSynchronised || isAtLeast36)) return [];
+  if (!up.some((log) => isStuck(log, facts))) return [];
   const silent = members.participants.filter((sid) =>
     up.some(({ unreachable }) => {
       const calls = unreachable.get(sid);

@@ -2,7 +2,37 @@ import { type Facts, findingFromLogs } from "../facts/facts.ts";
 import type { Finding, FindingOf } from "../model/finding.ts";
 import type { DiskProblem } from "../model/finding-types/replication-problems.ts";
 import type { Occurrence } from "../model/occurrence.ts";
-import { classifyDatabaseError, exceptionMessageOf } from "../parse/java-errors.ts";
+import {
+  classifyDatabaseError,
+  classifyDiskError,
+  exceptionMessageOf,
+  isUnreadableDataError,
+} from "../parse/java-errors.ts";
+
+export function findLoadFailures(facts: Facts): Finding[] {
+  const { tallies } = facts;
+  // If a gap in the transaction log made the server exit, report only the exit.
+  const reported = new Set(tallies.of("database", "aborted", "cannot-go-on").map(({ stream }) => stream));
+  const gaps = tallies.of("log-gap").filter(({ stream }) => !reported.has(stream));
+  return [...tallies.of("database"), ...gaps].map((tally) => {
+    const { sid } = tally;
+    // "Unable to load database" may not say what is damaged, but other messages in the same log do.
+    const damaged = tallies.of("log-damaged", "snapshot-damaged").filter(({ stream }) => stream === tally.stream);
+    // If a user retyped the log by hand, the exception may be on the same line as the message.
+    const inlineException = /(?:[a-z]\w*\.)+[A-Z]\w*Exception: .*/.exec(tally.first.text)?.[0];
+    const cause =
+      tally.cause || (inlineException ?? findDetachedDiskError(tally, facts) ?? damaged[0]?.first.text ?? "");
+    if (tally.signature === "log-gap") {
+      const said = tally.first.text;
+      return toDatabaseFinding(tally, [tally], { said, reason: said }, facts);
+    }
+    const disk = classifyDiskError(cause);
+    if (disk) {
+      return toDiskFinding([sid], [tally], cause, isUnreadableDataError(cause) ? "unreadable" : disk, false);
+    }
+    return toDatabaseFinding(tally, [...damaged, tally], { said: cause, reason: cause }, facts);
+  });
+}
 
 /** `said` is the full error text, and `reason` is the exception to show to the user. */
 export function toDatabaseFinding(

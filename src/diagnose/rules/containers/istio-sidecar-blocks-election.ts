@@ -58,15 +58,8 @@ function findSidecars(facts: Facts): FindingOf<"sidecar">[] {
   );
   const isLeaderless =
     answers.some(({ mode }) => mode === "not-serving" || mode === "unready") || logs.some(({ looking }) => looking);
-  if (
-    seen.length === 0 ||
-    ensembleConfigs.length === 0 ||
-    isBypassed ||
-    listensOnAllIps ||
-    !isLeaderless ||
-    determineLeadership(facts).isSeen
-  )
-    return [];
+  if (seen.length === 0 || ensembleConfigs.length === 0 || isBypassed || listensOnAllIps) return [];
+  if (!isLeaderless || determineLeadership(facts).isSeen) return [];
   const distinct = [...new Map(seen.map((one) => [`${one.file}:${one.line}`, one])).values()];
   return [findingFromFiles("error", [], distinct, { kind: "sidecar" })];
 }

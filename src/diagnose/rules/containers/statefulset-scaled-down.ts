@@ -1,7 +1,8 @@
 import { sortUnique } from "../../../trace/lists.ts";
-import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
+import { connectionFindings, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { cached, type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { findingsOf } from "../../facts/shared-results.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";
 
 export const scaledDownRule: Rule<"scaled-down"> = {
@@ -10,11 +11,7 @@ export const scaledDownRule: Rule<"scaled-down"> = {
   severities: ["error", "warning"],
   needs: ["containers"],
   basis: "observed",
-  check: (facts) =>
-    findMissingPods(facts, [
-      ...cached(connectionFindings, facts),
-      ...findUnresolvedHosts(facts, findLastingFailures(facts)),
-    ]),
+  check: findMissingPods,
   servers: { absent: ({ missing }) => missing },
   explains: [
     {
@@ -36,16 +33,14 @@ export const scaledDownRule: Rule<"scaled-down"> = {
   ],
 };
 
-/** The findings about failed connections, `found`, reveal the host names even if there is no zoo.cfg. */
-function findMissingPods(facts: Facts, found: readonly Finding[]): FindingOf<"scaled-down">[] {
+function findMissingPods(facts: Facts): FindingOf<"scaled-down">[] {
   const listed = facts.configs.flatMap(({ servers }) =>
     [...servers.values()].flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
   );
-  const unresolvedHosts = found.flatMap((one) =>
-    one.kind === "unresolved" && one.peers.length === one.hosts.length
-      ? one.peers.map((id, at) => ({ id, host: one.hosts[at] ?? "" }))
-      : [],
-  );
+  // Failed lookups reveal the host names even if there is no zoo.cfg.
+  const unresolvedHosts = [...findingsOf("unresolved", connectionFindings, facts), ...findUnresolvedHosts(facts)]
+    .filter(({ peers, hosts }) => peers.length === hosts.length)
+    .flatMap(({ peers, hosts }) => peers.map((id, at) => ({ id, host: hosts[at] ?? "" })));
   const hosts = [...listed, ...unresolvedHosts];
   const sets = [...new Map(facts.replicas.map((one) => [`${one.namespace}/${one.set}`, one])).values()];
   return sets.flatMap(({ set, namespace, count, evidence }): FindingOf<"scaled-down">[] => {

@@ -24,18 +24,8 @@ function findUntruncatedData({ data }: Facts): FindingOf<"diverged">[] {
   return [...data].flatMap(([sid, { remnant }]): FindingOf<"diverged">[] => {
     if (!remnant) return [];
     const { snapshot, truncatedTo } = remnant;
-    const detail = {
-      kind: "diverged",
-      snapshot: hexZxid(snapshot.zxid),
-      truncated: hexZxid(truncatedTo.zxid),
-    } as const;
-    return [
-      findingFromLogs(
-        "error",
-        [sid],
-        [singleOccurrence(snapshot.evidence), singleOccurrence(truncatedTo.evidence)],
-        detail,
-      ),
-    ];
+    const seen = [snapshot.evidence, truncatedTo.evidence].map(singleOccurrence);
+    const zxids = { snapshot: hexZxid(snapshot.zxid), truncated: hexZxid(truncatedTo.zxid) };
+    return [findingFromLogs("error", [sid], seen, { kind: "diverged", ...zxids })];
   });
 }

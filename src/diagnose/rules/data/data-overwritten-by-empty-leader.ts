@@ -24,12 +24,8 @@ function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] 
     if (!one) return [];
     const { lostZxid, leader, leaderZxid, wasTruncated } = one;
     const detail = { had: hexZxid(lostZxid.zxid), leader, taken: hexZxid(leaderZxid.zxid), isCut: wasTruncated };
-    return [
-      findingFromLogs("error", [sid], [singleOccurrence(lostZxid.evidence), singleOccurrence(leaderZxid.evidence)], {
-        kind: "overwritten",
-        ...detail,
-      }),
-    ];
+    const seen = [lostZxid.evidence, leaderZxid.evidence].map(singleOccurrence);
+    return [findingFromLogs("error", [sid], seen, { kind: "overwritten", ...detail })];
   });
 }
 

@@ -33,14 +33,8 @@ export const twoLeadersRule: Rule<"two-leaders"> = {
 function findTwoLeadersByStatus(facts: Facts): FindingOf<"two-leaders">[] {
   const leading = responsesInMode("leader", facts);
   if (new Set(leading.map(({ host, sid }) => sid ?? host)).size < 2) return [];
-  return [
-    findingFromResponses("error", leading, {
-      kind: "two-leaders",
-      leaders: respondingSids(leading),
-      hosts: unidentifiedResponders(leading),
-      both: [],
-    }),
-  ];
+  const who = { leaders: respondingSids(leading), hosts: unidentifiedResponders(leading) };
+  return [findingFromResponses("error", leading, { kind: "two-leaders", ...who, both: [] })];
 }
 
 /** Two servers can lead at once if their configurations list different members. Adds those files to the finding. */
@@ -77,14 +71,8 @@ function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
   const leaders = sidsOf(rivals.map(({ log }) => log));
   const all = rivals.flatMap(({ sids }) => [...new Set(sids)]);
   const both = sortUnique(all.filter((sid, index) => all.indexOf(sid) !== index));
-  return [
-    findingFromLogs(
-      "error",
-      leaders,
-      rivals.map(({ from }) => singleOccurrence(from)),
-      { kind: "two-leaders", leaders, hosts: [], both },
-    ),
-  ];
+  const seen = rivals.map(({ from }) => singleOccurrence(from));
+  return [findingFromLogs("error", leaders, seen, { kind: "two-leaders", leaders, hosts: [], both })];
 }
 
 /** One leader's log continues after the other got its quorum. A timestamp without ms can be up to 1 s too early. */

@@ -49,12 +49,6 @@ function findSeparatePeriods(facts: Facts): FindingOf<"other-times">[] {
   if (apart.length === 0) return [];
   const spans = apart.map(({ sid, first, last }) => ({ sid, from: first.at ?? "", to: last.at ?? "" }));
   const seen = apart.map(({ first }) => singleOccurrence(first));
-  return [
-    findingFromLogs(
-      "note",
-      apart.map(({ sid }) => sid),
-      seen,
-      { kind: "other-times", spans },
-    ),
-  ];
+  const sids = apart.map(({ sid }) => sid);
+  return [findingFromLogs("note", sids, seen, { kind: "other-times", spans })];
 }

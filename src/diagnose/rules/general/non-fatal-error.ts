@@ -17,7 +17,7 @@ export const mishapRule: Rule<"mishap"> = {
   severities: ["warning", "note"],
   needs: ["server logs", "host output"],
   basis: ({ what }) => (what === "answer-misread" ? "inferred" : "observed"),
-  check: findRecoverableErrors,
+  check: (facts) => [...findLoggedErrors(facts), ...findUnreadSettings(facts), ...findOutdatedClients(facts)],
   causedBy: [
     {
       anyOf: "all",
@@ -40,10 +40,6 @@ function isNote(what: RecoverableError, group: readonly FailureCount[]): boolean
   if (what === "learner-strange") return true;
   if (what === "quota-exceeded") return group.every(({ args }) => args["hard"] === undefined);
   return commonErrors.has(what) && group.reduce((sum, { count }) => sum + count, 0) < minRepeatsForWarning;
-}
-
-function findRecoverableErrors(facts: Facts): FindingOf<"mishap">[] {
-  return [...findLoggedErrors(facts), ...findUnreadSettings(facts), ...findOutdatedClients(facts)];
 }
 
 /** The longest average time between the connections of a client that is in a reconnect loop. */

@@ -4,7 +4,7 @@ import type { EarlierFindings, Rule } from "../../engine/rule.ts";
 import { isZooKeeperLine, type LastError } from "../../evidence/server-log/log-end.ts";
 import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import { areAllNotes, type FindingOf } from "../../model/finding.ts";
+import { areAllNotes, type FindingOf, type Severity } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";
 
@@ -64,15 +64,9 @@ function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[]
       : lastErrors.find((error) => isUnknown(error) && !isFailedLeaderConnection(error));
     return first ? [{ sid, ...first }] : [];
   });
-  return groupBy(last, ({ errorLine, reason }) => `${errorLine.text} ${reason}`).map((group) => {
-    const [{ errorLine, reason }] = group;
-    const seen = group.map((one) => singleOccurrence(one.errorLine));
-    return findingFromLogs("warning", sidsOf(group), seen, {
-      kind: "unknown-error",
-      said: errorLine.text,
-      reason: reason && exceptionMessageOf(reason),
-    });
-  });
+  return groupBy(last, ({ errorLine, reason }) => `${errorLine.text} ${reason}`).map((group) =>
+    toFinding("warning", sidsOf(group), group),
+  );
 }
 
 /** Further errors probably have the same cause. */
@@ -100,15 +94,8 @@ function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-er
       .flatMap((group) => group.map((one) => ({ sid, ...one })));
   });
   return groupBy(seen, messageKey).map((group) => {
-    const [{ errorLine, reason }] = group;
-    const detail = {
-      kind: "unknown-error",
-      said: errorLine.text,
-      reason: reason && exceptionMessageOf(reason),
-      serves: true,
-    } as const;
-    const lines = group.map((one) => singleOccurrence(one.errorLine));
-    return findingFromLogs(requestErrors.test(errorLine.text) ? "note" : "warning", sidsOf(group), lines, detail);
+    const severity = requestErrors.test(group[0].errorLine.text) ? "note" : "warning";
+    return { ...toFinding(severity, sidsOf(group), group), serves: true };
   });
 }
 
@@ -127,14 +114,7 @@ export function errorsInLogsWithoutElections(logs: readonly LogTail[]): FindingO
       errorLevel.test(line) && isZooKeeperLine(line) ? [errorAt(at, lines, file)] : [],
     );
     const first = errors.find(isUnknown);
-    if (!first) return [];
-    const { errorLine, reason } = first;
-    const detail = {
-      kind: "unknown-error",
-      said: errorLine.text,
-      reason: reason && exceptionMessageOf(reason),
-    } as const;
-    return [findingFromLogs("warning", sid === undefined ? [] : [sid], [singleOccurrence(errorLine)], detail)];
+    return first ? [toFinding("warning", sid === undefined ? [] : [sid], [first])] : [];
   });
 }
 
@@ -155,4 +135,11 @@ function isUnknown({ errorLine, reason, isFromZooKeeper }: LastError): boolean {
   )
     return false;
   return !failurePatterns.some((one) => one !== persistentErrorPattern && one.parse(errorLine.text, "") !== undefined);
+}
+
+function toFinding(severity: Severity, sids: readonly number[], errors: readonly [LastError, ...LastError[]]) {
+  const [{ errorLine, reason }] = errors;
+  const seen = errors.map((one) => singleOccurrence(one.errorLine));
+  const detail = { kind: "unknown-error", said: errorLine.text, reason: reason && exceptionMessageOf(reason) } as const;
+  return findingFromLogs(severity, sids, seen, detail);
 }

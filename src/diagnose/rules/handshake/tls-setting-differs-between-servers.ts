@@ -20,17 +20,9 @@ function findMixedTls(facts: Facts): FindingOf<"tls-differs">[] {
   const secure = completeConfigs.filter((config) => isOn(config, "sslQuorum"));
   const plain = completeConfigs.filter((config) => !isOn(config, "sslQuorum"));
   if (secure.length === 0 || plain.length === 0 || secure.every((config) => isOn(config, "portUnification"))) return [];
-  const sidsOfConfigs = (configs: readonly ConfigFile[]) =>
-    ownersOf(
-      configs.map(({ file }) => file),
-      facts,
-    );
+  const filesOf = (configs: readonly ConfigFile[]) => configs.map(({ file }) => file);
+  const sids = ownersOf(filesOf(secure), facts);
+  const without = ownersOf(filesOf(plain), facts);
   const evidence = secure.flatMap(({ settings }) => settings.get("sslQuorum")?.evidence ?? []);
-  return [
-    findingFromFiles("error", sidsOfConfigs(secure), evidence, {
-      kind: "tls-differs",
-      with: sidsOfConfigs(secure),
-      without: sidsOfConfigs(plain),
-    }),
-  ];
+  return [findingFromFiles("error", sids, evidence, { kind: "tls-differs", with: sids, without })];
 }

@@ -36,55 +36,54 @@ export const duplicateSidRule: Rule<"duplicate-sid"> = {
   ],
 };
 
-function findDuplicateIds(facts: Facts): FindingOf<"duplicate-sid">[] {
-  const { logs, tallies, myids, misnamed } = facts;
+type Duplicate = FindingOf<"duplicate-sid">;
+
+function findDuplicateIds(facts: Facts): Duplicate[] {
+  const inLogs = [...findInSeparateLogs(facts), ...findInSharedLogs(facts)];
+  const known = new Set(inLogs.flatMap(({ sids }) => sids));
+  const inFiles = findInMyidFiles(facts, known);
+  return [...inLogs, ...inFiles, ...(known.size + inFiles.length > 0 ? [] : findOwnIdConnections(facts))];
+}
+
+function findInSeparateLogs({ logs, tallies, misnamed }: Facts): Duplicate[] {
   const confirmedPairs = findDuplicateServerLogs(logs).filter(([{ sid }]) => !misnamed.has(sid));
-  const inLogs = groupBy(confirmedPairs, ([{ sid }]) => String(sid)).map((pairs) => {
+  return groupBy(confirmedPairs, ([{ sid }]) => String(sid)).map((pairs) => {
     const twins = [...new Set(pairs.flat())];
     const failed = tallies.of("cannot-listen").filter(({ stream }) => twins.some((log) => log.stream === stream));
     const starts = twins.map((log) => singleOccurrence(log.start ?? log.first));
-    // The file name alone then does not identify a server.
     const shareOneFile = new Set(twins.map(({ first }) => first.file)).size < twins.length;
-    const files = twins.map(({ name }, at) => {
-      const { file = "", line = 0 } = starts[at]?.first ?? {};
+    const files = twins.map(({ name, start, first }) => {
+      const { file, line } = start ?? first;
       return shareOneFile ? (name ?? `${file}:${line}`) : file;
     });
-    return findingFromLogs("error", sidsOf(twins), [...starts, ...failed], {
-      kind: "duplicate-sid",
-      how: "logs",
-      files,
-      free: [],
-    });
+    const detail = { kind: "duplicate-sid", how: "logs", files, free: [] } as const;
+    return findingFromLogs("error", sidsOf(twins), [...starts, ...failed], detail);
   });
-  const inSharedLog = findLogsWithTwoProcesses(facts).map(({ sid, stream, overlappingStarts }) => {
-    const failed = tallies.of("cannot-listen").filter((tally) => tally.stream === stream);
+}
+
+function findInSharedLogs(facts: Facts): Duplicate[] {
+  return findLogsWithTwoProcesses(facts).map(({ sid, stream, overlappingStarts }) => {
+    const failed = facts.tallies.of("cannot-listen").filter((tally) => tally.stream === stream);
     const files = overlappingStarts.map(({ file, line }) => `${file}:${line}`);
-    return findingFromLogs("error", [sid], [...overlappingStarts.map(singleOccurrence), ...failed], {
-      kind: "duplicate-sid",
-      how: "logs",
-      files,
-      free: [],
-    });
+    const seen = [...overlappingStarts.map(singleOccurrence), ...failed];
+    return findingFromLogs("error", [sid], seen, { kind: "duplicate-sid", how: "logs", files, free: [] });
   });
-  const known = new Set([...inLogs, ...inSharedLog].flatMap(({ sids }) => sids));
-  const duplicateMyids = groupBy(
-    myids.filter((one) => one.id !== undefined && !belongsToContainer(one, myids)),
-    ({ id }) => String(id),
-  ).filter((group) => group.length > 1 && !known.has(group[0].id ?? -1));
-  const inFiles = duplicateMyids.length === 0 ? [] : [toDuplicateFilesFinding(duplicateMyids.flat(), facts)];
+}
+
+function findInMyidFiles(facts: Facts, known: ReadonlySet<number>): Duplicate[] {
+  const given = facts.myids.filter((one) => one.id !== undefined && !belongsToContainer(one, facts.myids));
+  const twins = groupBy(given, ({ id }) => String(id)).filter(
+    (group) => group.length > 1 && !known.has(group[0].id ?? -1),
+  );
+  return twins.length === 0 ? [] : [toDuplicateFilesFinding(twins.flat(), facts)];
+}
+
+function findOwnIdConnections({ logs, tallies }: Facts): Duplicate[] {
   // A server that meets its own id may be connecting to itself through 0.0.0.0.
-  const hasOtherExplanation =
-    known.size + inFiles.length > 0 ||
-    logs.some(({ longestLooking, looking }) => hasRepeatedDrops(longestLooking, looking));
-  const ownIdConnections = hasOtherExplanation ? [] : groupBy(tallies.of("own-id"), ({ sid }) => String(sid));
-  return [
-    ...inLogs,
-    ...inSharedLog,
-    ...inFiles,
-    ...ownIdConnections.map((group) =>
-      findingFromLogs("error", sidsOf(group), group, { kind: "duplicate-sid", how: "connection", files: [], free: [] }),
-    ),
-  ];
+  if (logs.some(({ longestLooking, looking }) => hasRepeatedDrops(longestLooking, looking))) return [];
+  return groupBy(tallies.of("own-id"), ({ sid }) => String(sid)).map((group) =>
+    findingFromLogs("error", sidsOf(group), group, { kind: "duplicate-sid", how: "connection", files: [], free: [] }),
+  );
 }
 
 /** A container's definition and the output of `cat myid` in one file are one server seen twice. */
@@ -92,7 +91,7 @@ function belongsToContainer({ id, host, evidence }: MyidFile, all: readonly Myid
   return host === "" && all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);
 }
 
-function toDuplicateFilesFinding(twins: readonly MyidFile[], facts: Facts): FindingOf<"duplicate-sid"> {
+function toDuplicateFilesFinding(twins: readonly MyidFile[], facts: Facts): Duplicate {
   const ids = sortUnique(new Set(twins.flatMap(({ id }) => id ?? [])));
   const all = facts.myids.flatMap(({ id }) => id ?? []);
   const count = facts.myids.length;

@@ -1,6 +1,10 @@
-import { checkMyids } from "../../analysis/startup-failures.ts";
+import { idVariableOf } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/facts.ts";
+import { showsMissingMyid } from "../../evidence/pasted-text/myid-file-contents.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/read-finding-fields.ts";
+import { evidenceAt } from "../../model/repeated-log-message.ts";
+import { decodeAsLatin1 } from "../../parse/java-properties-quirks.ts";
 
 export const myidNotNumberRule: Rule<"myid-not-number"> = {
   kind: "myid-not-number",
@@ -10,11 +14,41 @@ export const myidNotNumberRule: Rule<"myid-not-number"> = {
   basis: "observed",
   tags: ["process-down"],
   recovery: ["restarted", "later-status", "closing-status"],
-  check: (facts) => findingsOf("myid-not-number", checkMyids, facts),
+  check: (facts) => [...findInManifests(facts), ...findInLogs(facts), ...findInFiles(facts)],
   isSameFault: (logged, inFile) => withoutNumber(logged.found) === withoutNumber(inFile.found),
 };
 
 /** Makes the pods of one StatefulSet compare as equal. */
 function withoutNumber(found: string): string {
   return found.trim().replace(/(?<=\D)\d+$/, "");
+}
+
+function findInManifests({ objects }: Facts): FindingOf<"myid-not-number">[] {
+  return objects.flatMap(({ file, lines, sets }) =>
+    sets.flatMap(({ wrongId, idVariable }) => {
+      if (!wrongId) return [];
+      const line = evidenceAt(file, wrongId.line - 1, lines[wrongId.line - 1]);
+      const detail = { found: wrongId.text, field: wrongId.field, variable: idVariable ?? "" };
+      return [findingFromFiles("error", [], [line], { kind: "myid-not-number", ...detail })];
+    }),
+  );
+}
+
+function findInLogs(facts: Facts): FindingOf<"myid-not-number">[] {
+  return facts.tallies.of("myid-not-number").map((tally) => {
+    const logged = String(tally.args["id"]);
+    // If ZooKeeper rejected a valid number, the file must start with a byte order mark. Make the mark visible.
+    const id = /^\ufeff?\d{1,18}$/.test(logged) ? decodeAsLatin1(`\ufeff${logged.replace("\ufeff", "")}`) : logged;
+    // If the myid file is empty, ZooKeeper logs "serverid null is not a number".
+    const detail = { found: id === "null" ? "" : id, ...idVariableOf(tally.sid, facts) };
+    return findingFromLogs("error", [tally.sid], [tally], { kind: "myid-not-number", ...detail });
+  });
+}
+
+function findInFiles({ myids }: Facts): FindingOf<"myid-not-number">[] {
+  return myids
+    .filter(({ id, text }) => id === undefined && !showsMissingMyid(text))
+    .map(({ text, evidence }) =>
+      findingFromFiles("error", [], [evidence], { kind: "myid-not-number", found: decodeAsLatin1(text) }),
+    );
 }

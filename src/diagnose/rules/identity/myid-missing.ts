@@ -1,7 +1,8 @@
 import { isSameServer } from "../../analysis/causes.ts";
-import { checkMyids } from "../../analysis/startup-failures.ts";
+import { fullTextOf, idVariableOf } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/facts.ts";
+import { showsMissingMyid } from "../../evidence/pasted-text/myid-file-contents.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
 
@@ -13,7 +14,7 @@ export const myidMissingRule: Rule<"myid-missing"> = {
   basis: "observed",
   tags: ["process-down", "ensemble-wide", "startup-complaint"],
   recovery: ["restarted", "later-status", "closing-status"],
-  check: (facts) => findingsOf("myid-missing", checkMyids, facts),
+  check: (facts) => [...findInLogs(facts), ...findInShellErrors(facts)],
   isSameFault: () => true,
   causedBy: [
     {
@@ -31,4 +32,36 @@ export const myidMissingRule: Rule<"myid-missing"> = {
 
 function wasDeletedWithTmp(one: FindingOf<"myid-missing">, other: FindingOf<"disk-failed">): boolean {
   return one.swept === true && !one.sids.some(isKnownSid) && other.problem === "gone" && other.reason.includes("/tmp/");
+}
+
+/** Java treats a backslash in zoo.cfg as an escape character, so `C:\data\zk` becomes `C:datazk`. */
+const pathWithoutBackslashes = /(?:^|[\s"])[A-Z]:(?![\\/]).*myid file is missing/i;
+
+/** Where the official, Bitnami and Confluent images write the myid file. */
+const imageDataDirs = /^(?:\/data|\/bitnami\/zookeeper\/data|\/var\/lib\/zookeeper\/data)\/$/;
+
+function findInLogs(facts: Facts): FindingOf<"myid-missing">[] {
+  return facts.tallies.of("myid-missing").map((tally) => {
+    const path = tally.args["path"] ?? "";
+    return findingFromLogs("error", [tally.sid], [tally], {
+      kind: "myid-missing",
+      cut: pathWithoutBackslashes.test(fullTextOf(tally)),
+      ...(/^(?:\/var)?\/tmp\//.test(path) && { swept: true }),
+      // An image writes myid to its standard folder. If ZooKeeper looks elsewhere, setting the variable cannot help.
+      ...(path !== "" && !imageDataDirs.test(path) && idVariableOf(tally.sid, facts)),
+    });
+  });
+}
+
+function findInShellErrors({ myids, configs }: Facts): FindingOf<"myid-missing">[] {
+  return myids
+    .filter(({ text }) => showsMissingMyid(text) && isOfDataDir(text, configs))
+    .map(({ evidence }) => findingFromFiles("error", [], [evidence], { kind: "myid-missing", cut: false }));
+}
+
+/** For a shell error such as `cat: /data/myid: No such file`. Also true if either folder is unknown. */
+function isOfDataDir(text: string, configs: Facts["configs"]): boolean {
+  const folder = /(\/[^\s'"‘“]*)\/myid/.exec(text)?.[1];
+  const folders = configs.flatMap(({ settings }) => settings.get("dataDir")?.value.replace(/\/+$/, "") ?? []);
+  return folder === undefined || folders.length === 0 || folders.includes(folder);
 }

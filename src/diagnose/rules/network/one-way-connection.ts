@@ -1,9 +1,9 @@
 import {
   disagreeOnOwnAddress,
   hasLostVoteThread,
+  isAcrossPartition,
   isLeftOut,
   isReportedWithElection,
-  isSilentAcrossPartition,
   sharesServer,
 } from "../../analysis/causes.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
@@ -61,7 +61,7 @@ export const oneWayRule: Rule<"one-way"> = {
     {
       kind: "partition",
       because: "The peers are on the other side of the partition.",
-      when: (effect, cause) => isSilentAcrossPartition(effect, cause),
+      when: (effect, cause) => isAcrossPartition(effect, cause),
     },
     {
       kind: "left-out",

@@ -43,14 +43,11 @@ function findClosedConnections({ logs, members }: Facts): FindingOf<"ends-at-onc
   const lost = logs
     .flatMap((log) => closedAtOnce(log).map(([peer, seen]) => ({ log, peer, seen })))
     .filter(({ peer }) => members.has(peer));
-  return groupBy(lost, ({ log }) => String(log.sid)).map((group) =>
-    findingFromLogs(
-      "error",
-      [group[0].log.sid],
-      group.map(({ seen }) => seen),
-      { kind: "ends-at-once", peers: sortUnique(group.map(({ peer }) => peer)) },
-    ),
-  );
+  return groupBy(lost, ({ log }) => String(log.sid)).map((group) => {
+    const seen = group.map((one) => one.seen);
+    const peers = sortUnique(group.map(({ peer }) => peer));
+    return findingFromLogs("error", [group[0].log.sid], seen, { kind: "ends-at-once", peers });
+  });
 }
 
 function closedAtOnce(log: ServerLog): [number, Occurrence][] {

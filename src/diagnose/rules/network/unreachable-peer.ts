@@ -1,5 +1,10 @@
 import { sortUnique } from "../../../trace/lists.ts";
-import { disagreeOnOwnAddress, hasWrongAddressFor, isSuspectedWildcard } from "../../analysis/causes.ts";
+import {
+  disagreeOnOwnAddress,
+  hasWrongAddressFor,
+  isAcrossPartition,
+  isSuspectedWildcard,
+} from "../../analysis/causes.ts";
 import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf, graceMs } from "../../facts/facts.ts";
@@ -73,7 +78,7 @@ export const unreachableRule: Rule<"unreachable"> = {
     {
       kind: "partition",
       because: "The peers are on the other side of the partition.",
-      when: (effect, cause) => isUnreachableAcrossPartition(effect, cause),
+      when: (effect, cause) => (effect.first?.ms ?? 0) >= (cause.first?.ms ?? 0) && isAcrossPartition(effect, cause),
     },
     {
       anyOf: ["process-down"],
@@ -100,17 +105,6 @@ function findPeersNotConnectingBack(
   const by = sortUnique(missed.flatMap(({ peers }) => peers));
   const lines = missed.flatMap(({ evidence }) => evidence.slice(0, 1));
   return { evidence: [...finding.evidence, ...lines].slice(0, 4), uncalled: { sids, by } };
-}
-
-function isUnreachableAcrossPartition(
-  { sids, peers, first }: FindingOf<"unreachable">,
-  partition: FindingOf<"partition">,
-): boolean {
-  const own = partition.groups.find((group) => group.includes(sids[0] ?? -1));
-  const isAfter = (first?.ms ?? 0) >= (partition.first?.ms ?? 0);
-  return (
-    isAfter && own !== undefined && peers.every((peer) => !own.includes(peer) && partition.groups.flat().includes(peer))
-  );
 }
 
 function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"unreachable">): boolean {

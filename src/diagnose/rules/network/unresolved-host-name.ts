@@ -1,5 +1,5 @@
 import { isSameServer, sharesServer } from "../../analysis/causes.ts";
-import { connectionFindings, findLastingFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
+import { connectionFindings, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
@@ -14,10 +14,7 @@ export const unresolvedRule: Rule<"unresolved"> = {
   rank: "link",
   tags: ["link-broken", "symptom-only", "names-first-server"],
   recovery: ["closing-status"],
-  check: (facts) => [
-    ...findingsOf("unresolved", connectionFindings, facts),
-    ...findUnresolvedHosts(facts, findLastingFailures(facts)),
-  ],
+  check: (facts) => [...findingsOf("unresolved", connectionFindings, facts), ...findUnresolvedHosts(facts)],
   servers: { involved: sidsAndPeers, absent: peersOf },
   causedBy: [
     {

@@ -1,8 +1,6 @@
 import type { Rule } from "../../engine/rule.ts";
-import type { LineContext } from "../../evidence/pasted-text/split-into-lines.ts";
 import type { SupervisorReport } from "../../evidence/processes/process-supervisor-logs.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 
 export const supervisedRule: Rule<"supervised"> = {
   kind: "supervised",
@@ -12,7 +10,21 @@ export const supervisedRule: Rule<"supervised"> = {
   severities: ["error"],
   needs: ["host output"],
   basis: "observed",
-  check: checkSupervisorLogs,
+  check({ supervised }) {
+    const found = findLocalList(supervised) ?? findQuorumGap(supervised) ?? findDownServers(supervised);
+    if (!found || !supervised[0]) return [];
+    const { seen, ...problem } = found;
+    const lines = seen.map(({ evidence }) => evidence);
+    const defaults = {
+      kind: "supervised",
+      by: supervised[0].by,
+      servers: seen.length,
+      list: "",
+      from: "",
+      to: "",
+    } as const;
+    return [findingFromFiles("error", [], lines, { ...defaults, ...problem })];
+  },
   causedBy: [
     {
       anyOf: "all",
@@ -26,74 +38,45 @@ export const supervisedRule: Rule<"supervised"> = {
 /** An entry of Exhibitor's server list that other hosts cannot use, such as `S:1:localhost`. */
 const localName = /^(?:[A-Z]:)?\d+:(?:unavailable|localhost|127\.[\d.]+)$/;
 
-function checkSupervisorLogs({ supervised }: Facts): FindingOf<"supervised">[] {
-  const [first] = supervised;
-  if (!first) return [];
-  const { by } = first;
-  const toFinding = (
-    seen: readonly SupervisorReport[],
-    more: Partial<Pick<Supervised, "list" | "from" | "to">> & Pick<Supervised, "problem">,
-  ) =>
-    findingFromFiles(
-      "error",
-      [],
-      seen.map(({ evidence }) => evidence),
-      { kind: "supervised", by, servers: seen.length, list: "", from: "", to: "", ...more },
-    );
-  const list = supervised.find(
-    (one) => one.event === "list" && one.list.split(",").every((each) => localName.test(each)),
+function findLocalList(reports: readonly SupervisorReport[]) {
+  const report = reports.find(
+    ({ event, list }) => event === "list" && list.split(",").every((one) => localName.test(one)),
   );
-  if (list) return [toFinding([list], { problem: "nameless", list: list.list })];
-  const logs = [...new Set(supervised.map(({ log }) => log))].map((log) => linesOldestFirst(supervised, log));
-  const stops = logs.flatMap((log) => lastStop(log) ?? []);
-  const gap = logs.length > 2 ? findQuorumGap(stops, logs.length) : undefined;
-  if (gap) {
-    const [from, to] = gap.map(({ evidence }) => evidence.at ?? "");
-    return [
-      toFinding(sortByTime(stops.map(({ stop }) => stop)), { problem: "together", from: from ?? "", to: to ?? "" }),
-    ];
-  }
-  const down = logs.flatMap((log) => {
-    const last = log.findLast(({ event }) => event === "down" || event === "serves");
-    return last?.event === "down" ? [last] : [];
+  return report && ({ seen: [report], problem: "nameless", list: report.list } as const);
+}
+
+/** Finds the first period in which the supervisor had stopped too many servers for a quorum. */
+function findQuorumGap(reports: readonly SupervisorReport[]) {
+  const logs = splitIntoLogs(reports);
+  if (logs.length < 3) return undefined;
+  const outages = logs.flatMap((log) => {
+    const stop = log.findLast(({ event }) => event === "stops");
+    const back = stop && log.slice(log.indexOf(stop)).find(({ event }) => event === "serves");
+    return stop && back ? { stop, back } : [];
   });
-  return down.length === 0 ? [] : [toFinding(down, { problem: "down" })];
-}
-
-type Supervised = FindingOf<"supervised">;
-
-function linesOldestFirst(all: readonly SupervisorReport[], log: LineContext): SupervisorReport[] {
-  const own = all.filter((one) => one.log === log);
-  const isReverse = (own[0]?.evidence.ms ?? 0) > (own.at(-1)?.evidence.ms ?? 0);
-  return isReverse ? own.toReversed() : own;
-}
-
-function sortByTime(all: readonly SupervisorReport[]): SupervisorReport[] {
-  return [...all].sort((a, b) => (a.evidence.ms ?? 0) - (b.evidence.ms ?? 0));
-}
-
-interface Stop {
-  readonly stop: SupervisorReport;
-  readonly serves: SupervisorReport;
-}
-
-function findQuorumGap(
-  stops: readonly Stop[],
-  servers: number,
-): readonly [SupervisorReport, SupervisorReport] | undefined {
-  const msOf = ({ evidence }: SupervisorReport) => evidence.ms ?? 0;
   const hasQuorumAt = (ms: number) =>
-    stops.filter(({ stop, serves }) => msOf(stop) <= ms && ms < msOf(serves)).length * 2 < servers;
-  const from = sortByTime(stops.map(({ stop }) => stop)).find((one) => !hasQuorumAt(msOf(one)));
-  const back = sortByTime(stops.map(({ serves }) => serves)).find(
-    (one) => from && one.evidence.ms && msOf(one) > msOf(from) && hasQuorumAt(msOf(one)),
-  );
-  return from && back && [from, back];
+    outages.filter(({ stop, back }) => msOf(stop) <= ms && ms < msOf(back)).length * 2 < logs.length;
+  const stops = outages.map(({ stop }) => stop).sort(byTime);
+  const returns = outages.map(({ back }) => back).sort(byTime);
+  const from = stops.find((one) => !hasQuorumAt(msOf(one)));
+  const to = from && returns.find((one) => msOf(one) > msOf(from) && hasQuorumAt(msOf(one)));
+  return to && ({ seen: stops, problem: "together", from: from.evidence.at ?? "", to: to.evidence.at ?? "" } as const);
 }
 
-function lastStop(log: readonly SupervisorReport[]): Stop | undefined {
-  const at = log.findLastIndex(({ event }) => event === "stops");
-  const serves = log.slice(at).find(({ event }) => event === "serves");
-  const stop = log[at];
-  return stop && serves && { stop, serves };
+function findDownServers(reports: readonly SupervisorReport[]) {
+  const seen = splitIntoLogs(reports)
+    .flatMap((log) => log.findLast(({ event }) => event === "down" || event === "serves") ?? [])
+    .filter(({ event }) => event === "down");
+  return seen.length > 0 ? ({ seen, problem: "down" } as const) : undefined;
 }
+
+/** Returns each log with its oldest line first. Exhibitor prints the newest line first. */
+function splitIntoLogs(reports: readonly SupervisorReport[]): SupervisorReport[][] {
+  return [...new Set(reports.map(({ log }) => log))].map((log) => {
+    const lines = reports.filter((one) => one.log === log);
+    return msOf(lines[0]) > msOf(lines.at(-1)) ? lines.reverse() : lines;
+  });
+}
+
+const msOf = (report: SupervisorReport | undefined) => report?.evidence.ms ?? 0;
+const byTime = (a: SupervisorReport, b: SupervisorReport) => msOf(a) - msOf(b);

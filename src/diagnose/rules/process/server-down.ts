@@ -18,7 +18,15 @@ export const serverDownRule: Rule<"server-down"> = {
   stage: "dependent",
   rank: "symptom",
   tags: ["symptom-only"],
-  check: (facts, earlier) => findMissingServers(facts, findServersReportedAbsent(earlier)),
+  check(facts, earlier) {
+    const reported = findServersReportedAbsent(earlier);
+    const absences = facts.members.participants.flatMap((sid) => {
+      const found = reported.has(sid) ? undefined : findServerAbsence(sid, facts);
+      return found ? [{ sid, ...found }] : [];
+    });
+    const gone = absences.filter(({ until }) => !until);
+    return [...reportUnsureAbsences(absences, facts), ...reportGoneServers(gone, facts, reported)];
+  },
   servers: { absent: ({ until, sids }) => (until === null ? sids : []) },
   causedBy: [
     {
@@ -32,35 +40,18 @@ export const serverDownRule: Rule<"server-down"> = {
 
 const minDownMs = 60_000;
 
-function findMissingServers(facts: Facts, reported: ReadonlySet<number>): FindingOf<"server-down">[] {
-  const gone = facts.members.participants.flatMap((sid) => {
-    const found = reported.has(sid) ? undefined : findServerAbsence(sid, facts);
-    return found ? [{ sid, ...found }] : [];
-  });
-  const unsure = gone.flatMap(({ sid, since, until, seen }): FindingOf<"server-down">[] => {
+type Absence = ServerAbsence & { readonly sid: number };
+
+function reportUnsureAbsences(absences: readonly Absence[], { members }: Facts): FindingOf<"server-down">[] {
+  return absences.flatMap(({ sid, since, until, seen }) => {
     if (!until) return [];
-    const standing = facts.members.standing([]);
-    return [
-      findingFromLogs("note", [sid], seen, {
-        kind: "server-down",
-        since: since?.at ?? null,
-        until: until.at,
-        standing,
-      }),
-    ];
+    const detail = { since: since?.at ?? null, until: until.at, standing: members.standing([]) };
+    return [findingFromLogs("note", [sid], seen, { kind: "server-down", ...detail })];
   });
-  return [
-    ...unsure,
-    ...reportGoneServers(
-      gone.filter(({ until }) => !until),
-      facts,
-      reported,
-    ),
-  ];
 }
 
 function reportGoneServers(
-  gone: readonly (ServerAbsence & { readonly sid: number })[],
+  gone: readonly Absence[],
   facts: Facts,
   reported: ReadonlySet<number>,
 ): FindingOf<"server-down">[] {
@@ -93,9 +84,7 @@ function reportGoneServers(
   );
 }
 
-function groupByDeparture(
-  gone: readonly (ServerAbsence & { readonly sid: number })[],
-): (ServerAbsence & { readonly sids: readonly number[] })[] {
+function groupByDeparture(gone: readonly Absence[]): (ServerAbsence & { readonly sids: readonly number[] })[] {
   const inOrder = gone.toSorted((a, b) => (a.since?.ms ?? 0) - (b.since?.ms ?? 0));
   const groups: (ServerAbsence & { sids: number[] })[] = [];
   for (const { sid, ...one } of inOrder) {

@@ -1,5 +1,5 @@
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
-import { hasWrongAddressFor, isSilentAcrossPartition, leaderLossErrors } from "../../analysis/causes.ts";
+import { hasWrongAddressFor, isAcrossPartition, leaderLossErrors } from "../../analysis/causes.ts";
 import { commonLeaderOf } from "../../analysis/lost-leader.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findOwnServerLine, isOwnWildcard } from "../../evidence/config/zoo-cfg.ts";
@@ -49,7 +49,7 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
       because: "The leader is on the other side of the partition.",
       when: (effect, cause) =>
         leaderLossErrors.has(effect.cause) &&
-        isSilentAcrossPartition({ sids: effect.sids, peers: [effect.leader ?? -1] }, cause),
+        isAcrossPartition({ sids: effect.sids, peers: [effect.leader ?? -1] }, cause),
     },
     {
       kind: "members-differ",
@@ -169,7 +169,9 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const { logs, data, configs, myids, tallies } = facts;
   const failed = logs.flatMap((log) => [
     ...[...log.roles.failedFollows].map(([cause, one]) => ({
-      ...{ sid: log.sid, cause, ...one },
+      sid: log.sid,
+      cause,
+      ...one,
       // Otherwise a follower must fail twice, because one error may just mean that the leader stopped.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
@@ -195,7 +197,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
     const other = cause === "unreachable" ? findAlternativeAddress(address, sids, facts) : undefined;
     const finding = findingFromLogs("error", sids, other ? [...seen, singleOccurrence(other.evidence)] : seen, {
       kind: "cannot-follow",
-      ...{ leader, address },
+      leader,
+      address,
       ...(other && { elsewhere: { name: other.name, address: other.address } }),
       cause,
       newer: sids.some((sid) => hasNewerDataThanLeader(sid, leader, data)),

@@ -13,7 +13,7 @@ export const followerReturnsRule: Rule<"follower-returns"> = {
   needs: ["server logs"],
   basis: "observed",
   rank: "symptom",
-  check: ({ logs }) => findRejoiningFollowers(logs),
+  check: ({ logs }) => [...logs.flatMap(findInFollowerLog), ...findInLeaderLogs(logs)],
   causedBy: [
     {
       anyOf: "all",
@@ -30,27 +30,14 @@ export const followerReturnsRule: Rule<"follower-returns"> = {
 
 const minRejoins = 3;
 
-function findRejoiningFollowers(logs: readonly ServerLog[]): FindingOf<"follower-returns">[] {
-  return [...logs.flatMap(findInFollowerLog), ...findInLeaderLogs(logs)];
-}
-
-function findInFollowerLog({
-  sid,
-  state,
-  leaderFoundMs,
-  until,
-  roles: { briefFollows },
-}: ServerLog): FindingOf<"follower-returns">[] {
+function findInFollowerLog(log: ServerLog): FindingOf<"follower-returns">[] {
+  const { sid, state, leaderFoundMs, until } = log;
+  const { briefFollows } = log.roles;
   const stays = state !== undefined && state !== "LOOKING" && until - leaderFoundMs > partitionWindowMs;
   if (!briefFollows || briefFollows.seen.count < minRejoins || stays) return [];
   const reason = /^Exception when /.test(briefFollows.reason) ? "" : exceptionMessageOf(briefFollows.reason);
-  return [
-    findingFromLogs("error", [briefFollows.leader], [briefFollows.seen], {
-      kind: "follower-returns",
-      follower: sid,
-      reason,
-    }),
-  ];
+  const { leader, seen } = briefFollows;
+  return [findingFromLogs("error", [leader], [seen], { kind: "follower-returns", follower: sid, reason })];
 }
 
 function findInLeaderLogs(logs: readonly ServerLog[]): FindingOf<"follower-returns">[] {

@@ -99,13 +99,13 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
     const causes = group.map(({ cause }) => classifyBindError(cause));
     const why = group.some(isUnresolved) ? "unresolved" : (causes.find((one) => one !== "other") ?? "other");
     const detail = { kind: "cannot-bind", port: portOf(group[0]), address, inUse: why === "in-use", why } as const;
-    const swapped = why === "foreign" && isSwapped(group, logs);
+    const finding = findingFromLogs("error", sidsOf(group), group, detail);
+    if (why !== "foreign") return finding;
     const { setup } = containerSetup(facts, []);
-    if (why === "foreign" && setup && !setup.isIdSet)
-      return findingFromLogs("error", sidsOf(group), group, { ...detail, unset: setup.id });
-    const remedy = why === "foreign" ? findBindRemedy(facts) : undefined;
-    if (remedy) return findingFromLogs("error", sidsOf(group), group, { ...detail, ...remedy });
-    return findingFromLogs("error", sidsOf(group), group, swapped ? { ...detail, swapped } : detail);
+    if (setup && !setup.isIdSet) return { ...finding, unset: setup.id };
+    const remedy = findBindRemedy(facts);
+    if (remedy) return { ...finding, ...remedy };
+    return isSwapped(group, logs) ? { ...finding, swapped: true } : finding;
   });
 }
 

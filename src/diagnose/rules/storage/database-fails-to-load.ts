@@ -1,7 +1,7 @@
 import { groupBy } from "../../../trace/lists.ts";
 import { epochOf, hexZxid } from "../../../zxid.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
-import { findLoadFailures } from "../../analysis/startup-failures.ts";
+import { findLoadFailures } from "../../analysis/storage-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { DataFile } from "../../evidence/data-dir/data-files.ts";
 import type { EpochFile } from "../../evidence/data-dir/epoch-files.ts";

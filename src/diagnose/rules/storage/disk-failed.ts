@@ -1,8 +1,7 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { isSameServer } from "../../analysis/causes.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
-import { findLoadFailures } from "../../analysis/startup-failures.ts";
-import { toDiskFinding } from "../../analysis/storage-failures.ts";
+import { findLoadFailures, toDiskFinding } from "../../analysis/storage-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { Facts } from "../../facts/facts.ts";
 import { findingsOf } from "../../facts/facts.ts";

@@ -61,42 +61,31 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
     }),
   );
   const all = [...uses, ...(config.neighbours ? [] : ownClientPort(config, owner, uses))];
-  const usesByHostAndPort = new Map<string, AssignedPort[]>();
-  for (const use of all)
-    usesByHostAndPort.set(`${use.host} ${use.port}`, [
-      ...(usesByHostAndPort.get(`${use.host} ${use.port}`) ?? []),
-      use,
-    ]);
   const sids = owner === undefined ? [] : [owner];
-  const collisions = [...usesByHostAndPort.values()].filter(
-    (group) => new Set(group.map(({ id, what }) => `${id} ${what}`)).size > 1,
-  );
+  const collisions = groupBy(all, hostAndPortOf).filter((group) => new Set(group.map(purposeOf)).size > 1);
   // A mistake such as `host:2888:2888` is usually repeated in every line, so report it only once.
-  const isWithinOneLine = (group: readonly AssignedPort[]) =>
-    group.map(({ id, what }) => `${id} ${what}`).join() === peerPortsKey(group[0]);
-  return groupBy(collisions, (group) => (isWithinOneLine(group) ? String(group[0]?.port) : hostAndPortOf(group))).map(
-    (groups) => {
-      const all = groups.flat();
-      const [{ host = "", port = 0 } = {}] = all;
-      const detail = {
-        kind: "port-collision",
-        host: host.replace(/ .*$/, ""),
-        port,
-        uses: all.map(({ id, what }) => ({ id, what })),
-        ...(isWithinOneLine(groups[0]) && { lines: groups.flatMap(([one]) => one?.id ?? []) }),
-      } as const;
-      const evidence = all.map((one) => one.evidence);
-      return findingFromFiles("error", sids, evidence, detail);
-    },
-  );
+  const keyOf = (group: PortUses) => (isWithinOneLine(group) ? String(group[0].port) : hostAndPortOf(group[0]));
+  return groupBy(collisions, keyOf).map((groups) => {
+    const [[{ host, port }]] = groups;
+    const evidence = groups.flat().map((one) => one.evidence);
+    return findingFromFiles("error", sids, evidence, {
+      kind: "port-collision",
+      host: host.replace(/ .*$/, ""),
+      port,
+      uses: groups.flat().map(({ id, what }) => ({ id, what })),
+      ...(isWithinOneLine(groups[0]) && { lines: groups.flatMap(([{ id }]) => id ?? []) }),
+    });
+  });
 }
 
-function peerPortsKey(use: AssignedPort | undefined): string {
-  return `${use?.id} quorum,${use?.id} election`;
-}
+type PortUses = readonly [AssignedPort, ...AssignedPort[]];
 
-function hostAndPortOf([first]: readonly AssignedPort[]): string {
-  return `${first?.host} ${first?.port}`;
+const hostAndPortOf = ({ host, port }: AssignedPort) => `${host} ${port}`;
+const purposeOf = ({ id, what }: AssignedPort) => `${id} ${what}`;
+
+function isWithinOneLine(group: PortUses): boolean {
+  const [{ id }] = group;
+  return group.map(purposeOf).join() === `${id} quorum,${id} election`;
 }
 
 /** Returns [] if the port or the server is unknown, or if the server's line has its own client port. */
@@ -128,14 +117,8 @@ function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
     const [{ host, port }] = group;
     if (owners.length < 2) return [];
     const uses = owners.map((id) => ({ id, what: "client" }) as const);
-    return [
-      findingFromFiles(
-        "error",
-        owners,
-        group.map(({ evidence }) => evidence),
-        { kind: "port-collision", host, port, uses },
-      ),
-    ];
+    const lines = group.map(({ evidence }) => evidence);
+    return [findingFromFiles("error", owners, lines, { kind: "port-collision", host, port, uses })];
   });
 }
 
