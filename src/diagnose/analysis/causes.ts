@@ -102,7 +102,7 @@ export const leaderLossCauses: readonly Cause<FindingOf<"leader-silent" | "leade
   {
     kind: "repeated-elections",
     because: "It is one of many elections that are reported together.",
-    when: (effect, cause, context) => isPartOfRepeatedElections(effect, cause, context),
+    when: isPartOfRepeatedElections,
   },
   {
     anyOf: ["paused", "slow-disk", "out-of-memory", "disk-failed"],

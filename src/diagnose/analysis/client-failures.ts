@@ -23,7 +23,7 @@ type ClientLogFinding = FindingOf<"client-log">;
 
 export function loggedClientPorts({ tallies }: Facts): number[] {
   const ports = tallies.of("client-port").map(({ args }) => Number(/\d+$/.exec(args["address"] ?? "")?.[0]));
-  return sortUnique(new Set(ports));
+  return sortUnique(ports);
 }
 
 function neverConnected({ trouble, hadSession, evidence }: ClientLogFinding, { tallies }: Facts): boolean {

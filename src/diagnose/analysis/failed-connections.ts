@@ -226,7 +226,7 @@ export function findUnresolvedHosts(facts: Facts): FindingOf<"unresolved">[] {
   return groupBy(byHost, (group) => String(sidsOf(group))).map((groups) => {
     const hosts = groups.map(([{ args }]) => String(args["host"]));
     const listed = hosts.map((host) => serversListedOnHost(host, facts));
-    const peers = listed.every(({ length }) => length === 1) ? sortUnique(new Set(listed.flat())) : [];
+    const peers = listed.every(({ length }) => length === 1) ? sortUnique(listed.flat()) : [];
     return findingFromLogs("error", sidsOf(groups[0]), groups.flat(), {
       kind: "unresolved",
       peer: peers[0] ?? null,

@@ -59,7 +59,7 @@ function findUnlistedPodIds(
   });
   const [wanted, ...others] = new Set(own.map(({ from }) => from));
   if (!numbered || wanted === undefined || others.length > 0) return [];
-  const listed = sortUnique(new Set(own.map(({ server }) => server.id)));
+  const listed = sortUnique(own.map(({ server }) => server.id));
   const all = Array.from({ length: Math.min(pods.count, maxPods) }, (_, at) => at + pods.start + numbered.from);
   const ids = all.filter((id) => !listed.includes(id));
   const [id] = ids;
@@ -85,7 +85,7 @@ function toUnnamedFinding(
   lines: readonly Evidence[],
   detail: Pick<FindingOf<"pods-unnamed">, "why" | "wanted" | "has">,
 ): Finding {
-  const ids = sortUnique(new Set(servers.map(({ id }) => id)));
+  const ids = sortUnique(servers.map(({ id }) => id));
   const hosts = [...new Set(servers.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
   return findingFromFiles("error", [], lines, { kind: "pods-unnamed", set: name, service, ids, hosts, ...detail });
 }

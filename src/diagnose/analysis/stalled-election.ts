@@ -118,7 +118,7 @@ function toNoQuorumFinding(
 ): NoQuorum {
   const { members } = facts;
   const sids = findPresentVoters(voters, facts);
-  const looking = sids.length === 0 ? sortUnique(sidsOf(voters)) : sids;
+  const looking = sids.length === 0 ? sidsOf(voters) : sids;
   const missing = members.participants
     .filter((sid) => !sids.includes(sid))
     // If some servers exchange votes, all may really run on one host. So blame `localhost` only for a lone server.
@@ -139,7 +139,7 @@ function toNoQuorumFinding(
     missing.map(({ sid }) => sid),
     facts,
   );
-  const nonMembers = sortUnique(sidsOf(current.filter((log) => !log.exit && isVoteless(log.sid, facts))));
+  const nonMembers = sidsOf(current.filter((log) => !log.exit && isVoteless(log.sid, facts)));
   const unlisted = facts.lists.outsiders.filter(({ sid }) => nonMembers.includes(sid));
   const isStatic = unlisted.some(({ version }) => version === 0n);
   const voteless = nonMembers.length === 0 ? {} : { voteless: { sids: nonMembers, isStatic } };
@@ -226,7 +226,7 @@ function toLeftOutFinding(log: ServerLog, leader: number | null, facts: Facts): 
   const seen = lines.flatMap((line) => (line ? [singleOccurrence(line)] : []));
   const why: LeftOutCause | undefined =
     removed.length > 0
-      ? { is: "old-list", removed: sortUnique(sidsOf(removed)) }
+      ? { is: "old-list", removed: sidsOf(removed) }
       : (explainByVotes(log, leader, facts) ?? explainByWait(log, leader, facts));
   const ms = log.looking ? lookingDurationMs(log.looking) : 0;
   return findingFromLogs("error", [log.sid], seen, { kind: "left-out", leader, ms, why: why ?? null });

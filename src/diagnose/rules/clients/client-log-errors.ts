@@ -28,7 +28,7 @@ export const clientLogRule: Rule<"client-log"> = {
     {
       anyOf: "all",
       because: "The servers report the fault that the client sees from outside.",
-      when: (effect, cause, context) => isReportedByServer(effect, cause, context),
+      when: isReportedByServer,
     },
   ],
 };

@@ -1,7 +1,6 @@
 import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
 
 export const tooManyConnectionsRule: Rule<"too-many-connections"> = {
   kind: "too-many-connections",
@@ -9,17 +8,15 @@ export const tooManyConnectionsRule: Rule<"too-many-connections"> = {
   severities: ["warning"],
   needs: ["server logs"],
   basis: "observed",
-  check: findExceededLimits,
-};
-
-function findExceededLimits({ tallies }: Facts): FindingOf<"too-many-connections">[] {
-  return groupBy(tallies.of("too-many-connections"), ({ args }) => String(args["limit"])).map((group) => {
-    const sids = group.map(({ sid }) => sid);
-    const clients = [...new Set(group.map(({ args }) => String(args["client"])))];
-    return findingFromLogs("warning", sids, group, {
-      kind: "too-many-connections",
-      clients,
-      limit: Number(group[0].args["limit"]),
+  check({ tallies }) {
+    return groupBy(tallies.of("too-many-connections"), ({ args }) => String(args["limit"])).map((group) => {
+      const sids = group.map(({ sid }) => sid);
+      const clients = [...new Set(group.map(({ args }) => String(args["client"])))];
+      return findingFromLogs("warning", sids, group, {
+        kind: "too-many-connections",
+        clients,
+        limit: Number(group[0].args["limit"]),
+      });
     });
-  });
-}
+  },
+};

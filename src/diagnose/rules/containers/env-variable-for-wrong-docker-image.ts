@@ -1,8 +1,7 @@
 import { findProfileByIdVariable } from "../../../formats/containers/find-image.ts";
 import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 
 export const ignoredVariableRule: Rule<"ignored-variable"> = {
   kind: "ignored-variable",
@@ -13,25 +12,23 @@ export const ignoredVariableRule: Rule<"ignored-variable"> = {
   severities: ["error"],
   needs: ["containers"],
   basis: "observed",
-  check: findIgnoredVariables,
-};
-
-function findIgnoredVariables({ configs }: Facts): FindingOf<"ignored-variable">[] {
-  const all = configs.flatMap(({ ignored = [] }) => ignored);
-  return groupBy(all, ({ name, wanted, server }) => `${server?.id ?? name} ${wanted}`).map((group) => {
-    const [{ name, wanted, server }] = group;
-    const evidence = group.map((one) => one.evidence);
-    const servers = server && {
-      id: server.id,
-      names: [...new Set(group.map((one) => one.name))],
-      places: [...new Set(group.flatMap((one) => one.server?.place ?? []))],
-    };
-    return findingFromFiles("error", [], evidence, {
-      kind: "ignored-variable",
-      name,
-      wanted,
-      ...(servers && { servers }),
-      ...(findProfileByIdVariable(wanted)?.requiresIdAndPort && { isRequired: true }),
+  check({ configs }) {
+    const all = configs.flatMap(({ ignored = [] }) => ignored);
+    return groupBy(all, ({ name, wanted, server }) => `${server?.id ?? name} ${wanted}`).map((group) => {
+      const [{ name, wanted, server }] = group;
+      const evidence = group.map((one) => one.evidence);
+      const servers = server && {
+        id: server.id,
+        names: [...new Set(group.map((one) => one.name))],
+        places: [...new Set(group.flatMap((one) => one.server?.place ?? []))],
+      };
+      return findingFromFiles("error", [], evidence, {
+        kind: "ignored-variable",
+        name,
+        wanted,
+        ...(servers && { servers }),
+        ...(findProfileByIdVariable(wanted)?.requiresIdAndPort && { isRequired: true }),
+      });
     });
-  });
-}
+  },
+};

@@ -1,9 +1,9 @@
 import type { Rule } from "../../engine/rule.ts";
 import { bypassesSidecar, readSidecars } from "../../evidence/kubernetes/istio-sidecars.ts";
 import { Document } from "../../evidence/pasted-text/split-into-lines.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { FindingOf, Kind } from "../../model/finding.ts";
+import type { Kind } from "../../model/finding.ts";
 
 const symptoms: readonly Kind[] = [
   "not-serving",
@@ -26,7 +26,22 @@ export const sidecarRule: Rule<"sidecar"> = {
   severities: ["error"],
   needs: ["containers"],
   basis: "inferred",
-  check: findSidecars,
+  check(facts) {
+    const { answers, configs, logs, objects } = facts;
+    const texts = objects.map(({ file, lines }) => ({ file, text: lines.join("\n") }));
+    const isBypassed = texts.some(({ text }) => bypassesSidecar(text));
+    const seen = [...texts.flatMap(({ file, text }) => readSidecars(new Document(file, text))), ...facts.sidecars];
+    const ensembleConfigs = configs.filter(({ servers }) => servers.size > 1);
+    const listensOnAllIps = ensembleConfigs.some(
+      ({ settings }) => settings.get("quorumListenOnAllIPs")?.value === "true",
+    );
+    const isLeaderless =
+      answers.some(({ mode }) => mode === "not-serving" || mode === "unready") || logs.some(({ looking }) => looking);
+    if (seen.length === 0 || ensembleConfigs.length === 0 || isBypassed || listensOnAllIps) return [];
+    if (!isLeaderless || determineLeadership(facts).isSeen) return [];
+    const distinct = [...new Map(seen.map((one) => [`${one.file}:${one.line}`, one])).values()];
+    return [findingFromFiles("error", [], distinct, { kind: "sidecar" })];
+  },
   causedBy: [
     {
       anyOf: "all",
@@ -46,20 +61,3 @@ export const sidecarRule: Rule<"sidecar"> = {
     },
   ],
 };
-
-function findSidecars(facts: Facts): FindingOf<"sidecar">[] {
-  const { answers, configs, logs, objects } = facts;
-  const texts = objects.map(({ file, lines }) => ({ file, text: lines.join("\n") }));
-  const isBypassed = texts.some(({ text }) => bypassesSidecar(text));
-  const seen = [...texts.flatMap(({ file, text }) => readSidecars(new Document(file, text))), ...facts.sidecars];
-  const ensembleConfigs = configs.filter(({ servers }) => servers.size > 1);
-  const listensOnAllIps = ensembleConfigs.some(
-    ({ settings }) => settings.get("quorumListenOnAllIPs")?.value === "true",
-  );
-  const isLeaderless =
-    answers.some(({ mode }) => mode === "not-serving" || mode === "unready") || logs.some(({ looking }) => looking);
-  if (seen.length === 0 || ensembleConfigs.length === 0 || isBypassed || listensOnAllIps) return [];
-  if (!isLeaderless || determineLeadership(facts).isSeen) return [];
-  const distinct = [...new Map(seen.map((one) => [`${one.file}:${one.line}`, one])).values()];
-  return [findingFromFiles("error", [], distinct, { kind: "sidecar" })];
-}

@@ -1,7 +1,6 @@
 import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 
 export const badVariableRule: Rule<"bad-variable"> = {
   kind: "bad-variable",
@@ -12,7 +11,24 @@ export const badVariableRule: Rule<"bad-variable"> = {
   basis: "observed",
   tags: ["config-error", "config-line"],
   recovery: ["later-status"],
-  check: findBadVariables,
+  check({ containers }) {
+    const all = containers.flatMap(({ name, setup, badVariables }) =>
+      badVariables.map((one) => ({ ...one, container: name, id: setup?.id ?? "" })),
+    );
+    return groupBy(all, ({ name, problem, id }) => `${name} ${problem} ${id}`).map((group) => {
+      const [{ name, problem, id, addresses }] = group;
+      const evidence = group.map((one) => one.evidence);
+      const names = group.map(({ container }) => container).filter(Boolean);
+      return findingFromFiles("error", [], evidence, {
+        kind: "bad-variable",
+        name,
+        problem,
+        id,
+        containers: names,
+        addresses,
+      });
+    });
+  },
   explains: [
     {
       kinds: ["no-client-port"],
@@ -31,22 +47,3 @@ export const badVariableRule: Rule<"bad-variable"> = {
     },
   ],
 };
-
-function findBadVariables({ containers }: Facts): FindingOf<"bad-variable">[] {
-  const all = containers.flatMap(({ name, setup, badVariables }) =>
-    badVariables.map((one) => ({ ...one, container: name, id: setup?.id ?? "" })),
-  );
-  return groupBy(all, ({ name, problem, id }) => `${name} ${problem} ${id}`).map((group) => {
-    const [{ name, problem, id, addresses }] = group;
-    const evidence = group.map((one) => one.evidence);
-    const names = group.map(({ container }) => container).filter(Boolean);
-    return findingFromFiles("error", [], evidence, {
-      kind: "bad-variable",
-      name,
-      problem,
-      id,
-      containers: names,
-      addresses,
-    });
-  });
-}

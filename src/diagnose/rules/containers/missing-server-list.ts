@@ -1,7 +1,6 @@
 import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 
 export const noServerListRule: Rule<"no-server-list"> = {
   kind: "no-server-list",
@@ -11,24 +10,24 @@ export const noServerListRule: Rule<"no-server-list"> = {
   severities: ["error"],
   needs: ["containers"],
   basis: "inferred",
-  check: findContainersWithoutList,
+  check({ containers }) {
+    const all = containers.flatMap(({ name, setup, missingServerList, scaled }) =>
+      setup && missingServerList ? [{ name, setup, unlisted: missingServerList, scaled }] : [],
+    );
+    return groupBy(all, ({ setup, scaled }) => `${setup.list} ${setup.id} ${scaled?.as} ${scaled?.name}`).map(
+      (group) => {
+        const [{ setup, scaled }] = group;
+        const lines = scaled ? [group[0].unlisted] : group.map(({ unlisted }) => unlisted);
+        const hosts = scaled ? [scaled.name] : group.map(({ name }) => name);
+        const detail = {
+          kind: "no-server-list",
+          hosts,
+          id: setup.id,
+          list: setup.list,
+          ...(scaled && { scaled }),
+        } as const;
+        return findingFromFiles("error", [], lines, detail);
+      },
+    );
+  },
 };
-
-function findContainersWithoutList({ containers }: Facts): FindingOf<"no-server-list">[] {
-  const all = containers.flatMap(({ name, setup, missingServerList, scaled }) =>
-    setup && missingServerList ? [{ name, setup, unlisted: missingServerList, scaled }] : [],
-  );
-  return groupBy(all, ({ setup, scaled }) => `${setup.list} ${setup.id} ${scaled?.as} ${scaled?.name}`).map((group) => {
-    const [{ setup, scaled }] = group;
-    const lines = scaled ? [group[0].unlisted] : group.map(({ unlisted }) => unlisted);
-    const hosts = scaled ? [scaled.name] : group.map(({ name }) => name);
-    const detail = {
-      kind: "no-server-list",
-      hosts,
-      id: setup.id,
-      list: setup.list,
-      ...(scaled && { scaled }),
-    } as const;
-    return findingFromFiles("error", [], lines, detail);
-  });
-}

@@ -1,8 +1,7 @@
 import { sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { FindingOf } from "../../model/finding.ts";
 
 export const hastyUpdateRule: Rule<"hasty-update"> = {
   kind: "hasty-update",
@@ -10,19 +9,22 @@ export const hastyUpdateRule: Rule<"hasty-update"> = {
   severities: ["error"],
   needs: ["containers"],
   basis: "observed",
-  check: findHastyUpdate,
+  check(facts) {
+    const last = facts.hastyUpdates.at(-1);
+    const isLeaderless =
+      facts.logs.some(({ looking }) => looking) || facts.answers.some(({ mode }) => mode === "not-serving");
+    if (!last || !isLeaderless || determineLeadership(facts).isSeen) return [];
+    const { started, ended, age } = last;
+    const sids = sortUnique([started.sid, ended.sid].flatMap((sid) => sid ?? []));
+    const evidence = facts.hastyUpdates.map((one) => one.evidence);
+    return [
+      findingFromFiles("error", sids, evidence, {
+        kind: "hasty-update",
+        started: started.name,
+        ended: ended.name,
+        age,
+      }),
+    ];
+  },
   servers: { absent: ({ sids }) => sids },
 };
-
-function findHastyUpdate(facts: Facts): FindingOf<"hasty-update">[] {
-  const last = facts.hastyUpdates.at(-1);
-  const isLeaderless =
-    facts.logs.some(({ looking }) => looking) || facts.answers.some(({ mode }) => mode === "not-serving");
-  if (!last || !isLeaderless || determineLeadership(facts).isSeen) return [];
-  const { started, ended, age } = last;
-  const sids = sortUnique(new Set([started.sid, ended.sid].flatMap((sid) => sid ?? [])));
-  const evidence = facts.hastyUpdates.map((one) => one.evidence);
-  return [
-    findingFromFiles("error", sids, evidence, { kind: "hasty-update", started: started.name, ended: ended.name, age }),
-  ];
-}

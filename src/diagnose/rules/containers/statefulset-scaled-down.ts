@@ -28,7 +28,7 @@ export const scaledDownRule: Rule<"scaled-down"> = {
         "stopped-outside",
       ],
       because: "The missing servers have no pods.",
-      when: (effect, cause) => isCausedByScaleDown(effect, cause),
+      when: isCausedByScaleDown,
     },
   ],
 };
@@ -51,7 +51,7 @@ function findMissingPods(facts: Facts): FindingOf<"scaled-down">[] {
       return name === set ? [{ id, ordinal: Number(ordinal) }] : [];
     });
     const start = facts.objects.flatMap((one) => one.sets).find(({ name }) => name === set)?.pods.start ?? 0;
-    const missing = sortUnique(new Set(pods.flatMap(({ id, ordinal }) => (ordinal >= start + count ? [id] : []))));
+    const missing = sortUnique(pods.flatMap(({ id, ordinal }) => (ordinal >= start + count ? [id] : [])));
     if (missing.length === 0) return [];
     const wanted = Math.max(...pods.map(({ ordinal }) => ordinal)) + 1 - start;
     const standing = facts.members.standing(missing);

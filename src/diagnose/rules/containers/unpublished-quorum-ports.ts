@@ -27,8 +27,8 @@ function findInContainerLists(facts: Facts): FindingOf<"unpublished">[] {
   );
   const [first] = closed;
   if (!first || failed.length === 0) return [];
-  const sids = sortUnique(new Set(closed.flatMap((one) => one.sids)));
-  const peers = sortUnique(new Set(failed.map(([peer]) => peer)));
+  const sids = sortUnique(closed.flatMap((one) => one.sids));
+  const peers = sortUnique(failed.map(([peer]) => peer));
   const evidence = [...closed.map((one) => one.evidence), ...failed.map(([, { seen }]) => seen.first)];
   return [
     findingFromFiles("error", sids, evidence, {
@@ -55,13 +55,13 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
     // With `22888:2888`, the `server.N` line may wrongly use the host's address and 22888. Another rule reports that.
     const isOpen = (port: number) =>
       published.includes(port) || (bindsHostAddress(own.id) && config.forwarded?.has(port));
-    const missing = sortUnique(new Set(ports.filter((port) => !isOpen(port))));
+    const missing = sortUnique(ports.filter((port) => !isOpen(port)));
     return missing.length === 0 ? [] : [{ sid: own.id, missing, evidence: own.evidence }];
   });
   return groupBy(closed, ({ missing }) => String(missing)).map((group) => {
     const [{ missing: ports }] = group;
     const evidence = group.map((one) => one.evidence);
-    const sids = sortUnique(new Set(group.map(({ sid }) => sid)));
+    const sids = sortUnique(group.map(({ sid }) => sid));
     return findingFromFiles("error", sids, evidence, { kind: "unpublished", hosts: [], ports, peers: [] });
   });
 }

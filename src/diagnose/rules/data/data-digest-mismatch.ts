@@ -1,8 +1,7 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { isSameServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
 
 export const digestRule: Rule<"digest"> = {
   kind: "digest",
@@ -10,18 +9,16 @@ export const digestRule: Rule<"digest"> = {
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",
-  check: findDigestMismatches,
+  check({ tallies }) {
+    return groupBy(tallies.of("digest"), ({ sid }) => String(sid)).map((group) =>
+      findingFromLogs("error", sidsOf(group), group, { kind: "digest" }),
+    );
+  },
   causedBy: [
     {
       kind: "database",
       because: "Transactions are missing from the server's log.",
-      when: (effect, cause) => isSameServer(effect, cause),
+      when: isSameServer,
     },
   ],
 };
-
-function findDigestMismatches({ tallies }: Facts): FindingOf<"digest">[] {
-  return groupBy(tallies.of("digest"), ({ sid }) => String(sid)).map((group) =>
-    findingFromLogs("error", sidsOf(group), group, { kind: "digest" }),
-  );
-}

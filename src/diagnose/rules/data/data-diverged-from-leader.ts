@@ -1,8 +1,7 @@
 import { hexZxid } from "../../../zxid.ts";
 import { sharesServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 
 export const divergedRule: Rule<"diverged"> = {
   kind: "diverged",
@@ -10,7 +9,15 @@ export const divergedRule: Rule<"diverged"> = {
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",
-  check: findUntruncatedData,
+  check({ data }) {
+    return [...data].flatMap(([sid, { remnant }]) => {
+      if (!remnant) return [];
+      const { snapshot, truncatedTo } = remnant;
+      const seen = [snapshot.evidence, truncatedTo.evidence].map(singleOccurrence);
+      const zxids = { snapshot: hexZxid(snapshot.zxid), truncated: hexZxid(truncatedTo.zxid) };
+      return [findingFromLogs("error", [sid], seen, { kind: "diverged", ...zxids })];
+    });
+  },
   causedBy: [
     {
       kind: "overwritten",
@@ -19,13 +26,3 @@ export const divergedRule: Rule<"diverged"> = {
     },
   ],
 };
-
-function findUntruncatedData({ data }: Facts): FindingOf<"diverged">[] {
-  return [...data].flatMap(([sid, { remnant }]): FindingOf<"diverged">[] => {
-    if (!remnant) return [];
-    const { snapshot, truncatedTo } = remnant;
-    const seen = [snapshot.evidence, truncatedTo.evidence].map(singleOccurrence);
-    const zxids = { snapshot: hexZxid(snapshot.zxid), truncated: hexZxid(truncatedTo.zxid) };
-    return [findingFromLogs("error", [sid], seen, { kind: "diverged", ...zxids })];
-  });
-}

@@ -2,8 +2,7 @@ import { epochOf, hexZxid } from "../../../zxid.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import type { OverwrittenData } from "../../evidence/server-log/zxid-tracker.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 
 export const overwrittenRule: Rule<"overwritten"> = {
   kind: "overwritten",
@@ -14,20 +13,19 @@ export const overwrittenRule: Rule<"overwritten"> = {
   needs: ["server logs"],
   basis: "observed",
   rank: "urgent",
-  check: findOverwrittenData,
+  check({ data, logs }) {
+    return [...data].flatMap(([sid, { lostToEmptyLeader, lostToOlderLeader }]) => {
+      const one =
+        lostToEmptyLeader ??
+        (lostToOlderLeader && reusesEpoch(lostToOlderLeader, logs) ? lostToOlderLeader : undefined);
+      if (!one) return [];
+      const { lostZxid, leader, leaderZxid, wasTruncated } = one;
+      const detail = { had: hexZxid(lostZxid.zxid), leader, taken: hexZxid(leaderZxid.zxid), isCut: wasTruncated };
+      const seen = [lostZxid.evidence, leaderZxid.evidence].map(singleOccurrence);
+      return [findingFromLogs("error", [sid], seen, { kind: "overwritten", ...detail })];
+    });
+  },
 };
-
-function findOverwrittenData({ data, logs }: Facts): FindingOf<"overwritten">[] {
-  return [...data].flatMap(([sid, { lostToEmptyLeader, lostToOlderLeader }]): FindingOf<"overwritten">[] => {
-    const one =
-      lostToEmptyLeader ?? (lostToOlderLeader && reusesEpoch(lostToOlderLeader, logs) ? lostToOlderLeader : undefined);
-    if (!one) return [];
-    const { lostZxid, leader, leaderZxid, wasTruncated } = one;
-    const detail = { had: hexZxid(lostZxid.zxid), leader, taken: hexZxid(leaderZxid.zxid), isCut: wasTruncated };
-    const seen = [lostZxid.evidence, leaderZxid.evidence].map(singleOccurrence);
-    return [findingFromLogs("error", [sid], seen, { kind: "overwritten", ...detail })];
-  });
-}
 
 /** A new leader that starts an epoch which the ensemble had already reached was elected without the lost writes. */
 function reusesEpoch({ lostZxid, leader, leaderZxid }: OverwrittenData, logs: readonly ServerLog[]): boolean {

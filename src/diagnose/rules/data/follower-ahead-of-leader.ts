@@ -1,8 +1,7 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isServerGone } from "../../facts/down-servers.ts";
-import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
@@ -12,17 +11,17 @@ export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
   needs: ["server logs"],
   basis: "observed",
   recovery: ["serving-at-end"],
-  check: findFollowersAhead,
+  check({ tallies }) {
+    const ahead = tallies
+      .of("learner-broken", "peer-exception")
+      .filter(({ cause }) => /ahead of the leader/.test(cause));
+    return groupBy(ahead, ({ sid }) => String(sid)).map((group) =>
+      findingFromLogs("error", [group[0].sid], group, {
+        kind: "ahead-of-leader",
+        reason: exceptionMessageOf(group[0].cause),
+      }),
+    );
+  },
   // The leader does not log which follower is ahead, so all running servers must have recovered.
   servers: { recovered: (_, facts) => sidsOf(facts.logs).filter((sid) => !isServerGone(sid, facts)) },
 };
-
-function findFollowersAhead({ tallies }: Facts): FindingOf<"ahead-of-leader">[] {
-  const ahead = tallies.of("learner-broken", "peer-exception").filter(({ cause }) => /ahead of the leader/.test(cause));
-  return groupBy(ahead, ({ sid }) => String(sid)).map((group) =>
-    findingFromLogs("error", [group[0].sid], group, {
-      kind: "ahead-of-leader",
-      reason: exceptionMessageOf(group[0].cause),
-    }),
-  );
-}

@@ -1,8 +1,7 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { StatusMode, StatusResponse } from "../../evidence/status/status-response-type.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 
 export const znodesDifferRule: Rule<"znodes-differ"> = {
   kind: "znodes-differ",
@@ -10,7 +9,23 @@ export const znodesDifferRule: Rule<"znodes-differ"> = {
   severities: ["error"],
   needs: ["status output"],
   basis: "observed",
-  check: compareZnodeCounts,
+  check({ answers }) {
+    const counts = answers.flatMap(({ sid, host, mode, zxid, nodes }): ZnodeCount[] =>
+      nodes && zxid !== null && memberModes.has(mode) ? [{ sid, host, mode, zxid, nodes }] : [],
+    );
+    return groupBy(counts, ({ zxid }) => zxid).flatMap((group) => {
+      const usual = referenceCount(group);
+      const differing = group.filter(({ nodes }) => nodes.count !== usual.nodes.count);
+      return groupBy(differing, countOf).map((sameCount) => {
+        const [{ nodes, zxid }] = sameCount;
+        const sids = sidsOf(sameCount.flatMap(({ sid }) => (sid === undefined ? [] : [{ sid }])));
+        const hosts = sameCount.flatMap(({ sid, host }) => (sid === undefined && host !== "" ? [host] : []));
+        const evidence = [...sameCount, usual].map((one) => one.nodes.evidence);
+        const detail = { kind: "znodes-differ", hosts, nodes: nodes.count, usual: usual.nodes.count, zxid } as const;
+        return findingFromFiles("error", sids, evidence, detail);
+      });
+    });
+  },
 };
 
 interface ZnodeCount extends Pick<StatusResponse, "sid" | "host" | "mode"> {
@@ -19,24 +34,6 @@ interface ZnodeCount extends Pick<StatusResponse, "sid" | "host" | "mode"> {
 }
 
 const memberModes: ReadonlySet<StatusMode> = new Set<StatusMode>(["leader", "follower", "observer"]);
-
-function compareZnodeCounts({ answers }: Facts): FindingOf<"znodes-differ">[] {
-  const counts = answers.flatMap(({ sid, host, mode, zxid, nodes }): ZnodeCount[] =>
-    nodes && zxid !== null && memberModes.has(mode) ? [{ sid, host, mode, zxid, nodes }] : [],
-  );
-  return groupBy(counts, ({ zxid }) => zxid).flatMap((group) => {
-    const usual = referenceCount(group);
-    const differing = group.filter(({ nodes }) => nodes.count !== usual.nodes.count);
-    return groupBy(differing, countOf).map((sameCount) => {
-      const [{ nodes, zxid }] = sameCount;
-      const sids = sidsOf(sameCount.flatMap(({ sid }) => (sid === undefined ? [] : [{ sid }])));
-      const hosts = sameCount.flatMap(({ sid, host }) => (sid === undefined && host !== "" ? [host] : []));
-      const evidence = [...sameCount, usual].map((one) => one.nodes.evidence);
-      const detail = { kind: "znodes-differ", hosts, nodes: nodes.count, usual: usual.nodes.count, zxid } as const;
-      return findingFromFiles("error", sids, evidence, detail);
-    });
-  });
-}
 
 function referenceCount(group: readonly [ZnodeCount, ...ZnodeCount[]]): ZnodeCount {
   const alike = groupBy(group, countOf).toSorted((a, b) => b.length - a.length);

@@ -123,7 +123,7 @@ export const noQuorumRule: Rule<"no-quorum"> = {
     {
       kinds: ["never-synchronised", "one-way", "cannot-follow"],
       because: "Waiting for a server that does not answer delays the votes (ZOOKEEPER-2164).",
-      when: (effect, cause) => isCausedByStalledPeer(effect, cause),
+      when: isCausedByStalledPeer,
     },
   ],
 };

@@ -3,7 +3,6 @@ import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
 
 export const otherTimesRule: Rule<"other-times"> = {
@@ -12,7 +11,14 @@ export const otherTimesRule: Rule<"other-times"> = {
   severities: ["note"],
   needs: ["server logs"],
   basis: "observed",
-  check: findSeparatePeriods,
+  check(facts) {
+    const apart = findNonOverlappingLogs(facts).sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
+    if (apart.length === 0) return [];
+    const spans = apart.map(({ sid, first, last }) => ({ sid, from: first.at ?? "", to: last.at ?? "" }));
+    const seen = apart.map(({ first }) => singleOccurrence(first));
+    const sids = apart.map(({ sid }) => sid);
+    return [findingFromLogs("note", sids, seen, { kind: "other-times", spans })];
+  },
 };
 
 /** A shorter gap is normal, because idle servers log nothing and clocks differ. */
@@ -42,13 +48,4 @@ function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog[] {
   const sharePeriod = (a: number, b: number) =>
     periods.some((some) => [a, b].every((sid) => some.some((log) => log.sid === sid)));
   return last.some((one) => last.some((other) => !sharePeriod(one.sid, other.sid))) ? last : [];
-}
-
-function findSeparatePeriods(facts: Facts): FindingOf<"other-times">[] {
-  const apart = findNonOverlappingLogs(facts).sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0));
-  if (apart.length === 0) return [];
-  const spans = apart.map(({ sid, first, last }) => ({ sid, from: first.at ?? "", to: last.at ?? "" }));
-  const seen = apart.map(({ first }) => singleOccurrence(first));
-  const sids = apart.map(({ sid }) => sid);
-  return [findingFromLogs("note", sids, seen, { kind: "other-times", spans })];
 }

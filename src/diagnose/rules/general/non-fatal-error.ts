@@ -22,7 +22,7 @@ export const mishapRule: Rule<"mishap"> = {
     {
       anyOf: "all",
       because: "Another finding says more about the same error: how the server ended, or why no server follows it.",
-      when: (effect, cause) => isRecoverableErrorExplained(effect, cause),
+      when: isRecoverableErrorExplained,
     },
   ],
 };

@@ -1,6 +1,5 @@
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 
 export const logCopyRule: Rule<"log-copy"> = {
   kind: "log-copy",
@@ -8,13 +7,11 @@ export const logCopyRule: Rule<"log-copy"> = {
   severities: ["note"],
   needs: ["server logs"],
   basis: "observed",
-  check: findLogCopies,
+  check({ copies }) {
+    if (copies.length === 0) return [];
+    const sids = copies.map(({ copy }) => copy.sid);
+    const seen = copies.map(({ copy }) => singleOccurrence(copy.first));
+    const files = copies.map(({ copy, of }) => ({ file: copy.first.file, of: of.first.file }));
+    return [findingFromLogs("note", sids, seen, { kind: "log-copy", files })];
+  },
 };
-
-function findLogCopies({ copies }: Facts): FindingOf<"log-copy">[] {
-  if (copies.length === 0) return [];
-  const sids = copies.map(({ copy }) => copy.sid);
-  const seen = copies.map(({ copy }) => singleOccurrence(copy.first));
-  const files = copies.map(({ copy, of }) => ({ file: copy.first.file, of: of.first.file }));
-  return [findingFromLogs("note", sids, seen, { kind: "log-copy", files })];
-}

@@ -1,6 +1,6 @@
 import { failurePatterns, persistentErrorPattern } from "../../../logs/patterns/failures.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
-import type { EarlierFindings, Rule } from "../../engine/rule.ts";
+import type { Rule } from "../../engine/rule.ts";
 import { isZooKeeperLine, type LastError } from "../../evidence/server-log/log-end.ts";
 import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
@@ -17,16 +17,14 @@ export const unknownErrorRule: Rule<"unknown-error"> = {
   needs: ["server logs"],
   basis: "observed",
   stage: "late",
-  check: findUnknownErrors,
+  check(facts, { all, reported }) {
+    const hasLeader = determineLeadership(facts).isSeen;
+    const atEnd = areAllNotes(all) && !hasLeader && !facts.isExcerpt ? findFinalErrors(facts) : [];
+    const found = [...atEnd, ...(areAllNotes(all) ? findErrorsWhileServing(facts) : [])];
+    const isUnexplained = !hasLeader && areAllNotes([...reported, ...found]);
+    return isUnexplained ? [...found, ...errorsInLogsWithoutElections(facts.logsWithoutElections)] : found;
+  },
 };
-
-function findUnknownErrors(facts: Facts, { all, reported }: EarlierFindings): FindingOf<"unknown-error">[] {
-  const hasLeader = determineLeadership(facts).isSeen;
-  const atEnd = areAllNotes(all) && !hasLeader && !facts.isExcerpt ? findFinalErrors(facts) : [];
-  const found = [...atEnd, ...(areAllNotes(all) ? findErrorsWhileServing(facts) : [])];
-  const isUnexplained = !hasLeader && areAllNotes([...reported, ...found]);
-  return isUnexplained ? [...found, ...errorsInLogsWithoutElections(facts.logsWithoutElections)] : found;
-}
 
 /** Errors about one client, a shutdown, or a leader that is gone. */
 const unrelatedErrors =

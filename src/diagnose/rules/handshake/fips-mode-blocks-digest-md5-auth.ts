@@ -22,7 +22,7 @@ export const fipsDigestRule: Rule<"fips-digest"> = {
     {
       kinds: ["ended"],
       because: "The threads that connect to other servers die of it.",
-      when: (effect) => isSaslFailure(effect),
+      when: isSaslFailure,
     },
   ],
 };

@@ -1,8 +1,7 @@
 import { sidsOf } from "../../../trace/lists.ts";
 import { minDropped } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
 import { detectProtocol } from "../../parse/foreign-traffic.ts";
 
 export const badGreetingRule: Rule<"bad-greeting"> = {
@@ -14,7 +13,26 @@ export const badGreetingRule: Rule<"bad-greeting"> = {
   basis: "observed",
   rank: "link",
   tags: ["link-broken"],
-  check: findBadGreetings,
+  check({ tallies, logs }) {
+    const sasl = new Set(tallies.of("sasl-refused").map(({ stream }) => stream));
+    const rejected = tallies.of("turned-away").filter(({ stream }) => !sasl.has(stream));
+    const isMany = rejected.reduce((sum, { count }) => sum + count, 0) >= minDropped;
+    // Servers up to 3.4.5 mistake the protocol version for a server id (QuorumCnxManager.receiveConnection).
+    const versionsReadAsSid = tallies.of("unknown-sid").filter(({ args }) => protocolVersions.has(args["to"] ?? ""));
+    const all = [...tallies.of("bad-greeting"), ...versionsReadAsSid, ...(isMany ? rejected : [])];
+    const [first] = all;
+    if (!first) return [];
+    const version = first.args["version"] ?? /protocol version (\S+)/.exec(first.cause)?.[1] ?? null;
+    const isAnyLooking = logs.some((log) => log.looking !== undefined);
+    // -65535 is QuorumCnxManager.PROTOCOL_VERSION_V2, which servers with multiAddress.enabled send.
+    const sender = version === "-65535" ? "newer" : detectProtocol(version ?? "", 8);
+    // Up to 3.5.6, QuorumCnxManager.InitialMessage.parse splits an IPv6 address at its colons.
+    const hasIpv6Address = all.some(({ args }) => /:.*:/.test(args["address"] ?? ""));
+    const speaks = hasIpv6Address ? "ipv6" : versionsReadAsSid.length > 0 ? "much-newer" : (sender ?? null);
+    return [
+      findingFromLogs(isAnyLooking ? "error" : "warning", sidsOf(all), all, { kind: "bad-greeting", version, speaks }),
+    ];
+  },
   causedBy: [
     {
       anyOf: ["tls-differs", "sasl-refused"],
@@ -26,24 +44,3 @@ export const badGreetingRule: Rule<"bad-greeting"> = {
 
 /** QuorumCnxManager.PROTOCOL_VERSION_V1 and V2 */
 const protocolVersions: ReadonlySet<string> = new Set(["-65536", "-65535"]);
-
-function findBadGreetings({ tallies, logs }: Facts): FindingOf<"bad-greeting">[] {
-  const sasl = new Set(tallies.of("sasl-refused").map(({ stream }) => stream));
-  const rejected = tallies.of("turned-away").filter(({ stream }) => !sasl.has(stream));
-  const isMany = rejected.reduce((sum, { count }) => sum + count, 0) >= minDropped;
-  // Servers up to 3.4.5 mistake the protocol version for a server id (QuorumCnxManager.receiveConnection).
-  const versionsReadAsSid = tallies.of("unknown-sid").filter(({ args }) => protocolVersions.has(args["to"] ?? ""));
-  const all = [...tallies.of("bad-greeting"), ...versionsReadAsSid, ...(isMany ? rejected : [])];
-  const [first] = all;
-  if (!first) return [];
-  const version = first.args["version"] ?? /protocol version (\S+)/.exec(first.cause)?.[1] ?? null;
-  const isAnyLooking = logs.some((log) => log.looking !== undefined);
-  // -65535 is QuorumCnxManager.PROTOCOL_VERSION_V2, which servers with multiAddress.enabled send.
-  const sender = version === "-65535" ? "newer" : detectProtocol(version ?? "", 8);
-  // Up to 3.5.6, QuorumCnxManager.InitialMessage.parse splits an IPv6 address at its colons.
-  const hasIpv6Address = all.some(({ args }) => /:.*:/.test(args["address"] ?? ""));
-  const speaks = hasIpv6Address ? "ipv6" : versionsReadAsSid.length > 0 ? "much-newer" : (sender ?? null);
-  return [
-    findingFromLogs(isAnyLooking ? "error" : "warning", sidsOf(all), all, { kind: "bad-greeting", version, speaks }),
-  ];
-}

@@ -52,7 +52,7 @@ export const tlsRule: Rule<"tls"> = {
         "bad-greeting",
       ],
       because: "A server whose certificate is rejected cannot talk to the others.",
-      when: (effect, cause) => isCausedByCertificate(effect, cause),
+      when: isCausedByCertificate,
     },
   ],
 };
@@ -117,8 +117,8 @@ function addReasons(all: readonly Refusal[]): Refusal[] {
 function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): FindingOf<"tls"> {
   const outgoing = group.filter(({ to }) => to !== null);
   const ordered = [...outgoing, ...group.filter(({ to }) => to === null)];
-  const sids = sortUnique(new Set((outgoing.length > 0 ? outgoing : group).map(({ loggedBy }) => loggedBy)));
-  const peers = sortUnique(new Set(outgoing.flatMap(({ to }) => to ?? [])));
+  const sids = sortUnique((outgoing.length > 0 ? outgoing : group).map(({ loggedBy }) => loggedBy));
+  const peers = sortUnique(outgoing.flatMap(({ to }) => to ?? []));
   const [{ problem, address }] = group;
   const certificate = summarizeCertificate(group);
   const standing = facts.members.standing(serversExcludedByCertificate(certificate));
@@ -132,7 +132,7 @@ function summarizeCertificate(group: readonly Refusal[]): Certificate {
   const isKnown = (sid: number | null): sid is number => sid !== null && isKnownSid(sid);
   const pairs = group.map(({ certificateOwner, rejectedBy }) => ({ of: certificateOwner, by: rejectedBy }));
   // The only server that is involved in all failures is probably the misconfigured one.
-  const inEveryFailure = sortUnique(new Set(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown))).filter((sid) =>
+  const inEveryFailure = sortUnique(pairs.flatMap(({ of, by }) => [of, by]).filter(isKnown)).filter((sid) =>
     pairs.every(({ of, by }) => of === sid || by === sid),
   );
   const [suspect] = inEveryFailure.length === 1 && group[0]?.problem === "untrusted" ? inEveryFailure : [];
@@ -140,8 +140,8 @@ function summarizeCertificate(group: readonly Refusal[]): Certificate {
     suspect !== undefined && pairs.some(({ of }) => of === suspect) ? pairs.filter(({ of }) => of === suspect) : pairs;
   const times = group.map(({ exceptionText }) => parseValidityDate(exceptionText));
   return {
-    of: sortUnique(new Set(reported.flatMap(({ of }) => of ?? []).filter(isKnown))),
-    by: sortUnique(new Set(reported.flatMap(({ by }) => by ?? []).filter(isKnown))),
+    of: sortUnique(reported.flatMap(({ of }) => of ?? []).filter(isKnown)),
+    by: sortUnique(reported.flatMap(({ by }) => by ?? []).filter(isKnown)),
     ends: times.find(({ ends }) => ends !== null)?.ends ?? null,
     begins: times.find(({ begins }) => begins !== null)?.begins ?? null,
   };

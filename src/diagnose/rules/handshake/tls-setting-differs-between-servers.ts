@@ -1,8 +1,7 @@
 import { ownersOf } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 
 export const tlsDiffersRule: Rule<"tls-differs"> = {
   kind: "tls-differs",
@@ -11,18 +10,17 @@ export const tlsDiffersRule: Rule<"tls-differs"> = {
   needs: ["zoo.cfg"],
   basis: "observed",
   tags: ["link-broken"],
-  check: findMixedTls,
+  check(facts) {
+    const completeConfigs = facts.configs.filter(({ settings }) => settings.has("dataDir"));
+    const isOn = ({ settings }: ConfigFile, key: string) => settings.get(key)?.value.toLowerCase() === "true";
+    const secure = completeConfigs.filter((config) => isOn(config, "sslQuorum"));
+    const plain = completeConfigs.filter((config) => !isOn(config, "sslQuorum"));
+    if (secure.length === 0 || plain.length === 0 || secure.every((config) => isOn(config, "portUnification")))
+      return [];
+    const filesOf = (configs: readonly ConfigFile[]) => configs.map(({ file }) => file);
+    const sids = ownersOf(filesOf(secure), facts);
+    const without = ownersOf(filesOf(plain), facts);
+    const evidence = secure.flatMap(({ settings }) => settings.get("sslQuorum")?.evidence ?? []);
+    return [findingFromFiles("error", sids, evidence, { kind: "tls-differs", with: sids, without })];
+  },
 };
-
-function findMixedTls(facts: Facts): FindingOf<"tls-differs">[] {
-  const completeConfigs = facts.configs.filter(({ settings }) => settings.has("dataDir"));
-  const isOn = ({ settings }: ConfigFile, key: string) => settings.get(key)?.value.toLowerCase() === "true";
-  const secure = completeConfigs.filter((config) => isOn(config, "sslQuorum"));
-  const plain = completeConfigs.filter((config) => !isOn(config, "sslQuorum"));
-  if (secure.length === 0 || plain.length === 0 || secure.every((config) => isOn(config, "portUnification"))) return [];
-  const filesOf = (configs: readonly ConfigFile[]) => configs.map(({ file }) => file);
-  const sids = ownersOf(filesOf(secure), facts);
-  const without = ownersOf(filesOf(plain), facts);
-  const evidence = secure.flatMap(({ settings }) => settings.get("sslQuorum")?.evidence ?? []);
-  return [findingFromFiles("error", sids, evidence, { kind: "tls-differs", with: sids, without })];
-}

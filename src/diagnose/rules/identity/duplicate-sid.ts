@@ -14,7 +14,12 @@ export const duplicateSidRule: Rule<"duplicate-sid"> = {
   needs: ["server logs", "myid"],
   basis: "observed",
   tags: ["process-down"],
-  check: findDuplicateIds,
+  check(facts) {
+    const inLogs = [...findInSeparateLogs(facts), ...findInSharedLogs(facts)];
+    const known = new Set(inLogs.flatMap(({ sids }) => sids));
+    const inFiles = findInMyidFiles(facts, known);
+    return [...inLogs, ...inFiles, ...(known.size + inFiles.length > 0 ? [] : findOwnIdConnections(facts))];
+  },
   causedBy: [
     {
       kind: "ignored-variable",
@@ -37,13 +42,6 @@ export const duplicateSidRule: Rule<"duplicate-sid"> = {
 };
 
 type Duplicate = FindingOf<"duplicate-sid">;
-
-function findDuplicateIds(facts: Facts): Duplicate[] {
-  const inLogs = [...findInSeparateLogs(facts), ...findInSharedLogs(facts)];
-  const known = new Set(inLogs.flatMap(({ sids }) => sids));
-  const inFiles = findInMyidFiles(facts, known);
-  return [...inLogs, ...inFiles, ...(known.size + inFiles.length > 0 ? [] : findOwnIdConnections(facts))];
-}
 
 function findInSeparateLogs({ logs, tallies, misnamed }: Facts): Duplicate[] {
   const confirmedPairs = findDuplicateServerLogs(logs).filter(([{ sid }]) => !misnamed.has(sid));
@@ -92,7 +90,7 @@ function belongsToContainer({ id, host, evidence }: MyidFile, all: readonly Myid
 }
 
 function toDuplicateFilesFinding(twins: readonly MyidFile[], facts: Facts): Duplicate {
-  const ids = sortUnique(new Set(twins.flatMap(({ id }) => id ?? [])));
+  const ids = sortUnique(twins.flatMap(({ id }) => id ?? []));
   const all = facts.myids.flatMap(({ id }) => id ?? []);
   const count = facts.myids.length;
   const expectedIds = Array.from({ length: count }, (_, at) => at + 1);

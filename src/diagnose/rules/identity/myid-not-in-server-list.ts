@@ -20,7 +20,7 @@ export const notInListRule: Rule<"not-in-list"> = {
     {
       anyOf: ["id-twice", "members-differ", "misread-key", "bad-server-line"],
       because: "The server's line exists, but is read under another id or not at all.",
-      when: (effect, cause) => isServerLineMisread(effect, cause),
+      when: isServerLineMisread,
     },
   ],
 };
@@ -45,7 +45,7 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
   const keyOf = (tally: FailureCount) => (wasNeverListed(Number(idIn(tally))) ? "strangers" : idIn(tally));
   const inLogs = groupBy([...fatalErrors, ...messagesOnly], keyOf).map((group) => {
     const id = Number(idIn(group[0]));
-    const ids = sortUnique(new Set(group.map((tally) => Number(idIn(tally)))));
+    const ids = sortUnique(group.map((tally) => Number(idIn(tally))));
     const listed = members.sids.filter((sid) => sid !== id);
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
     return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });

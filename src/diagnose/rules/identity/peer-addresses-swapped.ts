@@ -88,7 +88,7 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
     const swapped = pairs.length > 0 ? pairs : wrong.filter(({ at, own }) => !own && isContactedAtWrongAddress(at));
     const [first] = swapped;
     if (!first) return [];
-    const peers = sortUnique(new Set(swapped.flatMap(({ peer, at }) => [peer, at.sid])));
+    const peers = sortUnique(swapped.flatMap(({ peer, at }) => [peer, at.sid]));
     const lines = swapped.flatMap(({ evidence, at }) => [singleOccurrence(evidence), singleOccurrence(at.seen.first)]);
     return [findingFromLogs("error", [sid], lines, { kind: "addresses-exchanged", peers })];
   });

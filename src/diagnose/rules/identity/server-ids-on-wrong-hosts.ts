@@ -41,7 +41,7 @@ function findMovedIds(facts: Facts): FindingOf<"ids-moved">[] {
   const isListedAndUnique = ({ id }: HostWithId) =>
     isListed(id, facts) && places.filter((one) => one.id === id).length === 1;
   if (moved.length === 0 || !moved.every(isListedAndUnique)) return [];
-  const sids = sortUnique(new Set(moved.flatMap(({ id, wanted }) => [id, wanted])));
+  const sids = sortUnique(moved.flatMap(({ id, wanted }) => [id, wanted]));
   const seen = [...foreign, ...moved.map(({ evidence }) => singleOccurrence(evidence))];
   const hosts = moved.map(({ host, id, wanted }) => ({ host, id, wanted }));
   return [findingFromLogs("error", sids, seen, { kind: "ids-moved", hosts })];
@@ -74,7 +74,7 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
   });
   if (moved.length === 0) return [];
   const hosts = moved.map(({ host, id, wanted }) => ({ host, id, wanted }));
-  const sids = sortUnique(new Set(hosts.flatMap(({ id, wanted }) => [id, wanted])));
+  const sids = sortUnique(hosts.flatMap(({ id, wanted }) => [id, wanted]));
   const foreign = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "foreign");
   return [findingFromLogs("error", sids, [...moved.map(({ seen }) => seen), ...foreign], { kind: "ids-moved", hosts })];
 }

@@ -1,8 +1,7 @@
 import { sharesServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { lastLogs } from "../../facts/logs.ts";
-import type { FindingOf } from "../../model/finding.ts";
 import { evidenceOf } from "../../model/occurrence.ts";
 
 export const noVoteRule: Rule<"no-vote"> = {
@@ -13,20 +12,18 @@ export const noVoteRule: Rule<"no-vote"> = {
   severities: ["warning", "note"],
   needs: ["server logs"],
   basis: "observed",
-  check: findUnlistedFollowers,
+  check({ lists, logs }) {
+    return lists.outsiders.flatMap(({ sid, version, record }) => {
+      const leader = logs.find(({ state, roles }) => state === "LEADING" && roles.connectedFollowers.has(sid));
+      if (!leader || version === null) return [];
+      const isStatic = version === 0n;
+      const observes = lastLogs(logs).some((log) => log.sid === sid && log.state === "OBSERVING");
+      const detail = { kind: "no-vote", leader: leader.sid, isStatic, ...(observes && { observes }) } as const;
+      return [findingFromLogs(isStatic ? "warning" : "note", [sid], [singleOccurrence(evidenceOf(record))], detail)];
+    });
+  },
   causedBy: [
     { kind: "reconfig-refused", because: "The request to add the server was refused." },
     { anyOf: ["members-differ", "members-disagree"], because: "The server lists differ.", when: sharesServer },
   ],
 };
-
-function findUnlistedFollowers({ lists, logs }: Facts): FindingOf<"no-vote">[] {
-  return lists.outsiders.flatMap(({ sid, version, record }): FindingOf<"no-vote">[] => {
-    const leader = logs.find(({ state, roles }) => state === "LEADING" && roles.connectedFollowers.has(sid));
-    if (!leader || version === null) return [];
-    const isStatic = version === 0n;
-    const observes = lastLogs(logs).some((log) => log.sid === sid && log.state === "OBSERVING");
-    const detail = { kind: "no-vote", leader: leader.sid, isStatic, ...(observes && { observes }) } as const;
-    return [findingFromLogs(isStatic ? "warning" : "note", [sid], [singleOccurrence(evidenceOf(record))], detail)];
-  });
-}

@@ -1,7 +1,7 @@
 import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
-import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 
 export const membersDisagreeRule: Rule<"members-disagree"> = {
@@ -12,7 +12,17 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
   basis: "observed",
   rank: "link",
   tags: ["link-broken"],
-  check: findUnknownMembers,
+  check({ tallies, lists }) {
+    // Negative ids are temporary ids that ZooKeeper gives to observers.
+    const all = tallies
+      .of(...Object.keys(unknownMemberMessages))
+      .filter((tally) => unknownSidOf(tally) >= 0 && (tally.last.ms ?? 0) >= lists.changedMs);
+    return groupBy(all, (tally) => String(unknownSidOf(tally))).map((group) => {
+      const sids = group.map(({ sid }) => sid);
+      const how = unknownMemberMessages[group[0].signature]?.how ?? "sender";
+      return findingFromLogs("error", sids, group, { kind: "members-disagree", stranger: unknownSidOf(group[0]), how });
+    });
+  },
   servers: { involved: ({ sids, stranger }) => [...sids, stranger] },
   causedBy: [
     {
@@ -22,18 +32,6 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
     },
   ],
 };
-
-function findUnknownMembers({ tallies, lists }: Facts): FindingOf<"members-disagree">[] {
-  // Negative ids are temporary ids that ZooKeeper gives to observers.
-  const all = tallies
-    .of(...Object.keys(unknownMemberMessages))
-    .filter((tally) => unknownSidOf(tally) >= 0 && (tally.last.ms ?? 0) >= lists.changedMs);
-  return groupBy(all, (tally) => String(unknownSidOf(tally))).map((group) => {
-    const sids = group.map(({ sid }) => sid);
-    const how = unknownMemberMessages[group[0].signature]?.how ?? "sender";
-    return findingFromLogs("error", sids, group, { kind: "members-disagree", stranger: unknownSidOf(group[0]), how });
-  });
-}
 
 type DisagreementKind = FindingOf<"members-disagree">["how"];
 

@@ -1,7 +1,6 @@
 import { sharesServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { evidenceOf } from "../../model/occurrence.ts";
 
 export const observerCountedRule: Rule<"observer-counted"> = {
@@ -10,20 +9,23 @@ export const observerCountedRule: Rule<"observer-counted"> = {
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",
-  check: findCountedObservers,
+  check({ lists, logs }) {
+    return lists.voters.flatMap(({ sid, leader, record }) => {
+      const isLed = logs.some(
+        (log) => log.sid === leader && log.state === "LEADING" && log.roles.connectedFollowers.has(sid),
+      );
+      const observes = logs.some((log) => log.sid === sid && log.state === "OBSERVING");
+      return isLed && observes
+        ? [
+            findingFromLogs("error", [sid], [singleOccurrence(evidenceOf(record))], {
+              kind: "observer-counted",
+              leader,
+            }),
+          ]
+        : [];
+    });
+  },
   causedBy: [
     { kind: "members-differ", because: "The configurations give the server different roles.", when: sharesServer },
   ],
 };
-
-function findCountedObservers({ lists, logs }: Facts): FindingOf<"observer-counted">[] {
-  return lists.voters.flatMap(({ sid, leader, record }): FindingOf<"observer-counted">[] => {
-    const isLed = logs.some(
-      (log) => log.sid === leader && log.state === "LEADING" && log.roles.connectedFollowers.has(sid),
-    );
-    const observes = logs.some((log) => log.sid === sid && log.state === "OBSERVING");
-    return isLed && observes
-      ? [findingFromLogs("error", [sid], [singleOccurrence(evidenceOf(record))], { kind: "observer-counted", leader })]
-      : [];
-  });
-}

@@ -4,7 +4,7 @@ import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import { type FindingOf, includesAll } from "../../model/finding.ts";
+import { includesAll } from "../../model/finding.ts";
 
 export const oldListRule: Rule<"old-list"> = {
   kind: "old-list",
@@ -14,7 +14,26 @@ export const oldListRule: Rule<"old-list"> = {
   severities: ["error", "warning"],
   needs: ["server logs", "zoo.cfg"],
   basis: "observed",
-  check: findOldLists,
+  check(facts) {
+    const calling = findServersContactingUnlistedPeers(facts);
+    const isDynamic = facts.configs.some(({ settings }) => settings.get("reconfigEnabled")?.value === "true");
+    const isLed =
+      determineLeadership(facts).isSeen ||
+      facts.logs.some(({ state, roles }) => state === "FOLLOWING" && roles.isSynchronised);
+    const reported = calling.filter(({ log }) => log.start !== undefined && canReceiveListFromPeer(log, facts));
+    return [
+      { how: "unread", group: calling.filter(({ log }) => log.start === undefined) } as const,
+      { how: isDynamic ? "dynamic" : "handed-on", group: reported } as const,
+    ].flatMap(({ how, group }) => {
+      const strangers = sortUnique(group.flatMap((one) => one.strangers));
+      const seen = group.flatMap(({ log }) => strangers.flatMap((sid) => log.unreachable.get(sid)?.seen ?? []));
+      const times = seen.flatMap(({ first, last }) => [first.ms ?? 0, last.ms ?? 0]);
+      // A server that is starting may briefly try to connect to members that were removed.
+      if (seen.length === 0 || (how !== "unread" && Math.max(...times) - Math.min(...times) < graceMs)) return [];
+      const sids = sidsOf(group.map(({ log }) => log));
+      return [findingFromLogs(isLed ? "warning" : "error", sids, seen, { kind: "old-list", how, strangers, isLed })];
+    });
+  },
   explains: [
     {
       kinds: ["unreachable", "unresolved"],
@@ -75,25 +94,4 @@ function canReceiveListFromPeer({ sid, isAtLeast36 }: ServerLog, { configs, myid
     isOwn &&
     (isAtLeast36 || configs.some(({ settings }) => [...settings.keys()].some((key) => settingsSince35.test(key))))
   );
-}
-
-function findOldLists(facts: Facts): FindingOf<"old-list">[] {
-  const calling = findServersContactingUnlistedPeers(facts);
-  const isDynamic = facts.configs.some(({ settings }) => settings.get("reconfigEnabled")?.value === "true");
-  const isLed =
-    determineLeadership(facts).isSeen ||
-    facts.logs.some(({ state, roles }) => state === "FOLLOWING" && roles.isSynchronised);
-  const reported = calling.filter(({ log }) => log.start !== undefined && canReceiveListFromPeer(log, facts));
-  return [
-    { how: "unread", group: calling.filter(({ log }) => log.start === undefined) } as const,
-    { how: isDynamic ? "dynamic" : "handed-on", group: reported } as const,
-  ].flatMap(({ how, group }): FindingOf<"old-list">[] => {
-    const strangers = sortUnique(new Set(group.flatMap((one) => one.strangers)));
-    const seen = group.flatMap(({ log }) => strangers.flatMap((sid) => log.unreachable.get(sid)?.seen ?? []));
-    const times = seen.flatMap(({ first, last }) => [first.ms ?? 0, last.ms ?? 0]);
-    // A server that is starting may briefly try to connect to members that were removed.
-    if (seen.length === 0 || (how !== "unread" && Math.max(...times) - Math.min(...times) < graceMs)) return [];
-    const sids = sidsOf(group.map(({ log }) => log));
-    return [findingFromLogs(isLed ? "warning" : "error", sids, seen, { kind: "old-list", how, strangers, isLed })];
-  });
 }

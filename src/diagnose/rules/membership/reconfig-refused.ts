@@ -1,9 +1,8 @@
-import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
-import { type Facts, findingFromLogs } from "../../facts/facts.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
 import { lastLogs } from "../../facts/logs.ts";
-import type { FindingOf } from "../../model/finding.ts";
 import { reconfigRefusals } from "../../model/finding-types/replication-problems.ts";
 
 export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
@@ -14,17 +13,15 @@ export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",
-  check: findRefusedReconfigs,
+  check({ tallies, kills, logs }) {
+    const whyOf = ({ args }: FailureCount) => reconfigRefusals.find((why) => args[why]) ?? "quorum";
+    return groupBy(tallies.of("reconfig-refused"), whyOf).map((group) => {
+      const waiting = sidsOf(lastLogs(logs).filter(({ looking, exit }) => looking && !exit));
+      const joins = sidsOf(group).some((sid) => kills.some((one) => one.by === "itself" && one.sid === sid));
+      const detail = { kind: "reconfig-refused", why: whyOf(group[0]), ...(joins && { joins, waiting }) } as const;
+      return findingFromLogs(joins ? "error" : "warning", sidsOf(group), group, detail);
+    });
+  },
   // A refusal for lack of a quorum is probably the result of another problem.
   rank: ({ why }) => (why === "quorum" ? "server" : "host"),
 };
-
-function findRefusedReconfigs({ tallies, kills, logs }: Facts): FindingOf<"reconfig-refused">[] {
-  const whyOf = ({ args }: FailureCount) => reconfigRefusals.find((why) => args[why]) ?? "quorum";
-  return groupBy(tallies.of("reconfig-refused"), whyOf).map((group) => {
-    const waiting = sortUnique(sidsOf(lastLogs(logs).filter(({ looking, exit }) => looking && !exit)));
-    const joins = sidsOf(group).some((sid) => kills.some((one) => one.by === "itself" && one.sid === sid));
-    const detail = { kind: "reconfig-refused", why: whyOf(group[0]), ...(joins && { joins, waiting }) } as const;
-    return findingFromLogs(joins ? "error" : "warning", sidsOf(group), group, detail);
-  });
-}

@@ -31,7 +31,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
     {
       kind: "two-leaders",
       because: "The two leaders are reported together with the lists that differ.",
-      when: (effect, cause) => explainsTwoLeaders(effect, cause),
+      when: explainsTwoLeaders,
     },
     {
       kind: "bad-server-line",

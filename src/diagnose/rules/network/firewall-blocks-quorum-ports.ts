@@ -37,9 +37,9 @@ function findBlockingFirewalls(facts: Facts): FindingOf<"firewalled">[] {
   const blocked = facts.machines.firewalls.flatMap((wall) => checkFirewall(wall, facts) ?? []);
   return groupBy(blocked, ({ wall, ports, callers }) => `${wall.by} ${ports} ${callers.length > 0}`).map((group) => {
     const [{ wall, ports }] = group;
-    const sids = sortUnique(new Set(group.flatMap((one) => one.sids)));
-    const callers = sortUnique(new Set(group.flatMap((one) => one.callers)));
-    const peers = sortUnique(new Set(group.flatMap((one) => one.peers)));
+    const sids = sortUnique(group.flatMap((one) => one.sids));
+    const callers = sortUnique(group.flatMap((one) => one.callers));
+    const peers = sortUnique(group.flatMap((one) => one.peers));
     const evidence = [...group.map((one) => one.wall.evidence), ...group.flatMap((one) => one.evidence)];
     const isHarmful = callers.length > 0 || facts.answers.some(({ mode }) => mode === "not-serving");
     return findingFromFiles(isHarmful ? "error" : "warning", sids, evidence, {
@@ -74,7 +74,7 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   });
   // If elections work but followers cannot reach the leader, the firewall blocks only the quorum port.
   if (cannotReachLeader.length > 0 && ports.length > 0 && !failing.some(({ peer }) => sids.includes(peer))) {
-    const callers = sortUnique(new Set(cannotReachLeader.map(({ caller }) => caller)));
+    const callers = sortUnique(cannotReachLeader.map(({ caller }) => caller));
     return { wall, sids, ports, callers, peers: [], evidence: cannotReachLeader.map(({ seen }) => seen.first) };
   }
   // The input may not say which host the firewall runs on.

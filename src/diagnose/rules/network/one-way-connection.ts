@@ -30,7 +30,7 @@ export const oneWayRule: Rule<"one-way"> = {
     {
       kind: "no-quorum",
       because: "The failed election already names the server that is not heard.",
-      when: (effect, cause) => isReportedWithElection(effect, cause),
+      when: isReportedWithElection,
     },
     {
       kind: "members-differ",
@@ -56,17 +56,17 @@ export const oneWayRule: Rule<"one-way"> = {
     {
       kind: "never-synchronised",
       because: "A server that leads or follows sends no votes unless it is asked.",
-      when: (effect, cause) => belongToAbandonedLeader(effect, cause),
+      when: belongToAbandonedLeader,
     },
     {
       kind: "partition",
       because: "The peers are on the other side of the partition.",
-      when: (effect, cause) => isAcrossPartition(effect, cause),
+      when: isAcrossPartition,
     },
     {
       kind: "left-out",
       because: "The silent peer is the leader that the server cannot join.",
-      when: (effect, cause) => isLeftOut(effect, cause),
+      when: isLeftOut,
     },
     {
       anyOf: ["wildcard-address", "sasl-refused", "loopback", "ends-at-once", "duplicate-sid", "tls-differs"],

@@ -4,8 +4,8 @@ import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
 import { lookingDurationMs } from "../../evidence/server-log/looking-time.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
-import { type FindingOf, includesAny, peersOf, sidsAndPeers } from "../../model/finding.ts";
+import { findingFromLogs, graceMs } from "../../facts/facts.ts";
+import { includesAny, peersOf, sidsAndPeers } from "../../model/finding.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
 
 export const endsAtOnceRule: Rule<"ends-at-once"> = {
@@ -16,7 +16,16 @@ export const endsAtOnceRule: Rule<"ends-at-once"> = {
   basis: "inferred",
   rank: "link",
   tags: ["link-broken"],
-  check: findClosedConnections,
+  check({ logs, members }) {
+    const lost = logs
+      .flatMap((log) => closedAtOnce(log).map(([peer, seen]) => ({ log, peer, seen })))
+      .filter(({ peer }) => members.has(peer));
+    return groupBy(lost, ({ log }) => String(log.sid)).map((group) => {
+      const seen = group.map((one) => one.seen);
+      const peers = sortUnique(group.map(({ peer }) => peer));
+      return findingFromLogs("error", [group[0].log.sid], seen, { kind: "ends-at-once", peers });
+    });
+  },
   servers: { involved: sidsAndPeers, absent: peersOf },
   causedBy: [
     {
@@ -38,17 +47,6 @@ export const endsAtOnceRule: Rule<"ends-at-once"> = {
 };
 
 const minClosed = 3;
-
-function findClosedConnections({ logs, members }: Facts): FindingOf<"ends-at-once">[] {
-  const lost = logs
-    .flatMap((log) => closedAtOnce(log).map(([peer, seen]) => ({ log, peer, seen })))
-    .filter(({ peer }) => members.has(peer));
-  return groupBy(lost, ({ log }) => String(log.sid)).map((group) => {
-    const seen = group.map((one) => one.seen);
-    const peers = sortUnique(group.map(({ peer }) => peer));
-    return findingFromLogs("error", [group[0].log.sid], seen, { kind: "ends-at-once", peers });
-  });
-}
 
 function closedAtOnce(log: ServerLog): [number, Occurrence][] {
   const { looking } = log;

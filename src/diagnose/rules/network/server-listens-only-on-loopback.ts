@@ -110,7 +110,7 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
   const places = reported.flatMap(({ endpoints }) =>
     endpoints.map(({ host, electionPort }) => `${host}:${electionPort}`),
   );
-  const sids = sortUnique(new Set(reported.map(({ id }) => id)));
+  const sids = sortUnique(reported.map(({ id }) => id));
   return [findingFromFiles("error", sids, evidence, { kind: "loopback", addresses: [...new Set(places)] })];
 }
 

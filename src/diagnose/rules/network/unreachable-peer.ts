@@ -67,7 +67,7 @@ export const unreachableRule: Rule<"unreachable"> = {
     {
       kind: "unreachable",
       because: "The link is broken in both directions, and the other direction is reported.",
-      when: (effect, cause) => coversSameConnections(effect, cause),
+      when: coversSameConnections,
     },
     {
       anyOf: ["firewalled", "unpublished", "other-address"],

@@ -28,7 +28,7 @@ function findLoggedPauses(logs: readonly ServerLog[]): FindingOf<"paused">[] {
 function findGcPauses(facts: Facts): FindingOf<"paused">[] {
   const { collections } = facts.machines;
   if (collections.length === 0) return [];
-  const sids = sortUnique(new Set(collections.flatMap(({ host }) => serversOnHost(host, facts))));
+  const sids = sortUnique(collections.flatMap(({ host }) => serversOnHost(host, facts)));
   const longestMs = Math.max(...collections.map(({ ms }) => ms));
   const evidence = collections.map((one) => one.evidence);
   return [findingFromFiles("warning", sids, evidence, { kind: "paused", longestMs })];

@@ -1,7 +1,6 @@
 import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const neighbourRule: Rule<"neighbour"> = {
@@ -10,12 +9,14 @@ export const neighbourRule: Rule<"neighbour"> = {
   severities: ["warning"],
   needs: ["host output"],
   basis: "observed",
-  check: findEndedPrograms,
+  check(facts) {
+    const ends = facts.neighbours.filter(({ endedContainer }) => endedContainer);
+    return groupBy(ends, ({ name }) => name).map(([{ name, evidence }]) =>
+      findingFromFiles("warning", [], [evidence], {
+        kind: "neighbour",
+        name,
+        reason: exceptionMessageOf(evidence.text),
+      }),
+    );
+  },
 };
-
-function findEndedPrograms(facts: Facts): FindingOf<"neighbour">[] {
-  const ends = facts.neighbours.filter(({ endedContainer }) => endedContainer);
-  return groupBy(ends, ({ name }) => name).map(([{ name, evidence }]) =>
-    findingFromFiles("warning", [], [evidence], { kind: "neighbour", name, reason: exceptionMessageOf(evidence.text) }),
-  );
-}

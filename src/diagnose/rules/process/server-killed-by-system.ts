@@ -84,7 +84,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   return groupBy(reported, (kill) => `${causeOf(kill)} ${isRunningAgain(kill)} ${placeOf(kill)}`).map((group) => {
     const by = causeOf(group[0]);
     const restarts = Math.max(...group.map((kill) => kill.restarts ?? 0));
-    const sids = sortUnique(new Set(group.flatMap(({ sid }) => sid ?? [])));
+    const sids = sortUnique(group.flatMap(({ sid }) => sid ?? []));
     const hasLastMessage = by === "itself" || by === "uncalled";
     const evidence = group.flatMap((kill) => [...(hasLastMessage && kill.said ? [kill.said] : []), kill.evidence]);
     const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);

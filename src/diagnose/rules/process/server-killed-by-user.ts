@@ -1,7 +1,6 @@
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { FindingOf } from "../../model/finding.ts";
 
 export const killedByHandRule: Rule<"killed-by-hand"> = {
   kind: "killed-by-hand",
@@ -10,12 +9,10 @@ export const killedByHandRule: Rule<"killed-by-hand"> = {
   needs: ["host output"],
   basis: "observed",
   tags: ["process-down"],
-  check: findManualKills,
+  check(facts) {
+    const severity = determineLeadership(facts).isSeen ? "warning" : "error";
+    return facts.manualKills.map(({ sid, pid, port, evidence }) =>
+      findingFromFiles(severity, sid === undefined ? [] : [sid], [evidence], { kind: "killed-by-hand", pid, port }),
+    );
+  },
 };
-
-function findManualKills(facts: Facts): FindingOf<"killed-by-hand">[] {
-  const severity = determineLeadership(facts).isSeen ? "warning" : "error";
-  return facts.manualKills.map(({ sid, pid, port, evidence }) =>
-    findingFromFiles(severity, sid === undefined ? [] : [sid], [evidence], { kind: "killed-by-hand", pid, port }),
-  );
-}

@@ -1,8 +1,7 @@
 import { sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, isOneHost, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
-import type { FindingOf } from "../../model/finding.ts";
 
 export const notRunningRule: Rule<"not-running"> = {
   kind: "not-running",
@@ -12,7 +11,22 @@ export const notRunningRule: Rule<"not-running"> = {
   basis: "observed",
   rank: "symptom",
   tags: ["seen-from-outside"],
-  check: findHostsWithoutServer,
+  check(facts) {
+    const { processes } = facts.machines;
+    const absent = processes
+      .filter(({ isRunning }) => !isRunning)
+      .map((one) => ({ ...one, sids: serversOnHost(one.host, facts) }));
+    const running = processes.length - absent.length;
+    const isListed = facts.configs.some(({ servers }) => servers.size > 0) && !isOneHost(facts);
+    const reported = absent.filter(({ host, sids }) => {
+      if (isHostServing(host, sids, facts)) return false;
+      return isListed && host !== "" ? sids.length > 0 : !isUsualEnsembleSize(running);
+    });
+    if (reported.length === 0) return [];
+    const sids = sortUnique(reported.flatMap((one) => one.sids));
+    const evidence = reported.map((one) => one.evidence);
+    return [findingFromFiles("error", sids, evidence, { kind: "not-running", hosts: unidentifiedHosts(reported) })];
+  },
   causedBy: [
     {
       anyOf: "all",
@@ -24,20 +38,3 @@ export const notRunningRule: Rule<"not-running"> = {
 };
 
 const isUsualEnsembleSize = (running: number) => running >= 3 && running % 2 === 1;
-
-function findHostsWithoutServer(facts: Facts): FindingOf<"not-running">[] {
-  const { processes } = facts.machines;
-  const absent = processes
-    .filter(({ isRunning }) => !isRunning)
-    .map((one) => ({ ...one, sids: serversOnHost(one.host, facts) }));
-  const running = processes.length - absent.length;
-  const isListed = facts.configs.some(({ servers }) => servers.size > 0) && !isOneHost(facts);
-  const reported = absent.filter(({ host, sids }) => {
-    if (isHostServing(host, sids, facts)) return false;
-    return isListed && host !== "" ? sids.length > 0 : !isUsualEnsembleSize(running);
-  });
-  if (reported.length === 0) return [];
-  const sids = sortUnique(new Set(reported.flatMap((one) => one.sids)));
-  const evidence = reported.map((one) => one.evidence);
-  return [findingFromFiles("error", sids, evidence, { kind: "not-running", hosts: unidentifiedHosts(reported) })];
-}

@@ -1,7 +1,6 @@
 import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 
 export const unitReturnsRule: Rule<"unit-returns"> = {
   kind: "unit-returns",
@@ -10,14 +9,12 @@ export const unitReturnsRule: Rule<"unit-returns"> = {
   severities: ["error"],
   needs: ["host output"],
   basis: "observed",
-  check: findReturningUnits,
+  check({ machines, answers }) {
+    if (answers.some(({ mode }) => mode === "leader" || mode === "follower")) return [];
+    const wrong = machines.units.filter(({ exitsImmediately }) => exitsImmediately);
+    return groupBy(wrong, ({ by }) => by).map((group) => {
+      const evidence = group.map((one) => one.evidence);
+      return findingFromFiles("error", [], evidence, { kind: "unit-returns", by: group[0].by });
+    });
+  },
 };
-
-function findReturningUnits({ machines, answers }: Facts): FindingOf<"unit-returns">[] {
-  if (answers.some(({ mode }) => mode === "leader" || mode === "follower")) return [];
-  const wrong = machines.units.filter(({ exitsImmediately }) => exitsImmediately);
-  return groupBy(wrong, ({ by }) => by).map((group) => {
-    const evidence = group.map((one) => one.evidence);
-    return findingFromFiles("error", [], evidence, { kind: "unit-returns", by: group[0].by });
-  });
-}

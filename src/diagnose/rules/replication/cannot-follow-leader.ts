@@ -224,7 +224,7 @@ interface FailedFollow {
 function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): FindingOf<"cannot-follow"> | undefined {
   const all = failed.filter(({ cause }) => cause === "unreachable");
   const deserted = sidsOf(facts.logs.filter(({ roles }) => roles.neverSynchronised !== undefined));
-  const elected = sortUnique(new Set([...all.flatMap(({ leaders }) => [...leaders]), ...deserted])).filter(isKnownSid);
+  const elected = sortUnique([...all.flatMap(({ leaders }) => [...leaders]), ...deserted]).filter(isKnownSid);
   if (elected.length < 2 || determineLeadership(facts).isSeen) return undefined;
   const sids = all.map(({ sid }) => sid);
   const tried = facts.tallies.of("leader-refused").filter(({ sid }) => sids.includes(sid));

@@ -34,7 +34,7 @@ function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): Findin
   if (!silent || quorumLost || neverSynchronised) return [];
   const hosts = [...new Set([...droppedFollowers.timedOutHosts, ...ended.keys()])];
   const known = hosts.flatMap((host) => roles.learnerAt(host) ?? []);
-  const followers = sortUnique(new Set([...silent.followers, ...known]));
+  const followers = sortUnique([...silent.followers, ...known]);
   const timedOutOnLeader = (follower: number) =>
     logs.some(({ sid: other, roles: { leaderTimeouts } }) => {
       const isSame = other === follower && leaderTimeouts?.leader === sid;

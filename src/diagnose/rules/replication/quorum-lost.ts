@@ -18,7 +18,7 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
     {
       kind: "repeated-elections",
       because: "It is one of many elections that are reported together.",
-      when: (effect, cause, context) => isPartOfRepeatedElections(effect, cause, context),
+      when: isPartOfRepeatedElections,
     },
     {
       kind: "slow-disk",

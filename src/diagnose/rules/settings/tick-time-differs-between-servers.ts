@@ -1,8 +1,7 @@
 import { sortUnique } from "../../../trace/lists.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 
 export const ticksDifferRule: Rule<"ticks-differ"> = {
   kind: "ticks-differ",
@@ -11,7 +10,23 @@ export const ticksDifferRule: Rule<"ticks-differ"> = {
   severities: ["error", "note"],
   needs: ["zoo.cfg"],
   basis: "observed",
-  check: compareTickTimes,
+  // A follower waits syncLimit × tickTime for a ping, and a leader pings twice per tick (Leader.lead).
+  check(facts) {
+    const all = checkEachConfig(facts, ({ settings, servers }, sids) => {
+      const tick = settings.get("tickTime");
+      const tickMs = Number(tick?.value);
+      const timeoutMs = tickMs * Number(settings.get("syncLimit")?.value);
+      const isMember = servers.size > 1 || settings.has("dynamicConfigFile");
+      return tick && isMember && timeoutMs > 0 ? [{ sids, tickMs, timeoutMs, evidence: tick.evidence }] : [];
+    }).sort((a, b) => a.tickMs - b.tickMs);
+    const [shortest, longest] = [all[0], all.at(-1)];
+    if (!shortest || !longest || shortest.tickMs === longest.tickMs) return [];
+    const { tickMs, timeoutMs } = shortest;
+    const sids = sortUnique(all.flatMap((one) => (one.tickMs === tickMs ? one.sids : [])));
+    const severity = timeoutMs <= longest.tickMs / 2 ? "error" : "note";
+    const detail = { kind: "ticks-differ", tickMs, otherTickMs: longest.tickMs, timeoutMs } as const;
+    return [findingFromFiles(severity, sids, [shortest.evidence, longest.evidence], detail)];
+  },
   causedBy: [{ kind: "short-ticks", because: "The shorter tick is wrong in itself." }],
   explains: [
     {
@@ -21,21 +36,3 @@ export const ticksDifferRule: Rule<"ticks-differ"> = {
     },
   ],
 };
-
-/** A follower waits syncLimit × tickTime for a ping, and a leader pings twice per tick (Leader.lead). */
-function compareTickTimes(facts: Facts): FindingOf<"ticks-differ">[] {
-  const all = checkEachConfig(facts, ({ settings, servers }, sids) => {
-    const tick = settings.get("tickTime");
-    const tickMs = Number(tick?.value);
-    const timeoutMs = tickMs * Number(settings.get("syncLimit")?.value);
-    const isMember = servers.size > 1 || settings.has("dynamicConfigFile");
-    return tick && isMember && timeoutMs > 0 ? [{ sids, tickMs, timeoutMs, evidence: tick.evidence }] : [];
-  }).sort((a, b) => a.tickMs - b.tickMs);
-  const [shortest, longest] = [all[0], all.at(-1)];
-  if (!shortest || !longest || shortest.tickMs === longest.tickMs) return [];
-  const { tickMs, timeoutMs } = shortest;
-  const sids = sortUnique(all.flatMap((one) => (one.tickMs === tickMs ? one.sids : [])));
-  const severity = timeoutMs <= longest.tickMs / 2 ? "error" : "note";
-  const detail = { kind: "ticks-differ", tickMs, otherTickMs: longest.tickMs, timeoutMs } as const;
-  return [findingFromFiles(severity, sids, [shortest.evidence, longest.evidence], detail)];
-}

@@ -1,7 +1,6 @@
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { FindingOf } from "../../model/finding.ts";
 
 export const lineEndsRule: Rule<"line-ends"> = {
   kind: "line-ends",
@@ -9,15 +8,13 @@ export const lineEndsRule: Rule<"line-ends"> = {
   severities: ["warning", "note"],
   needs: ["zoo.cfg", "host output"],
   basis: "observed",
-  check: findWindowsLineEndings,
+  check(facts) {
+    const { configs, strayFolders, isFromWindows } = facts;
+    // If the logs have CRLF too, copying the files through Windows probably added it.
+    const lines = isFromWindows ? [] : configs.flatMap(({ crlfLine }) => crlfLine ?? []);
+    const evidence = [...strayFolders, ...lines];
+    if (evidence.length === 0) return [];
+    const severity = strayFolders.length === 0 && determineLeadership(facts).isSeen ? "note" : "warning";
+    return [findingFromFiles(severity, [], evidence, { kind: "line-ends" })];
+  },
 };
-
-function findWindowsLineEndings(facts: Facts): FindingOf<"line-ends">[] {
-  const { configs, strayFolders, isFromWindows } = facts;
-  // If the logs have CRLF too, copying the files through Windows probably added it.
-  const lines = isFromWindows ? [] : configs.flatMap(({ crlfLine }) => crlfLine ?? []);
-  const evidence = [...strayFolders, ...lines];
-  if (evidence.length === 0) return [];
-  const severity = strayFolders.length === 0 && determineLeadership(facts).isSeen ? "note" : "warning";
-  return [findingFromFiles(severity, [], evidence, { kind: "line-ends" })];
-}

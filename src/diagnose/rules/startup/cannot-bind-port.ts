@@ -46,7 +46,7 @@ export const cannotBindRule: Rule<"cannot-bind"> = {
     {
       kind: "port-collision",
       because: "The configuration assigns the port twice.",
-      when: (effect, cause) => isPortAssignedTwice(effect, cause),
+      when: isPortAssignedTwice,
     },
     {
       kind: "cannot-bind",
@@ -134,14 +134,14 @@ function addHostAddressBindings(
   const lines = bound.map(({ evidence }) => evidence);
   const loggedFinding = findings.find((one) => one.port === "election" && one.why === "foreign");
   if (loggedFinding) {
-    const sids = sortUnique(new Set([...loggedFinding.sids, ...silent.map(({ sid }) => sid)]));
+    const sids = sortUnique([...loggedFinding.sids, ...silent.map(({ sid }) => sid)]);
     const evidence = [...lines.slice(0, 2), ...loggedFinding.evidence].slice(0, 4);
     return findings.map((one) => (one === loggedFinding ? { ...one, sids, evidence } : one));
   }
   const [first] = silent;
   const serves = facts.answers.some(({ mode }) => mode === "leader" || mode === "follower");
   if (!first || silent.length < bound.length || serves) return [...findings];
-  const sids = sortUnique(new Set(silent.map(({ sid }) => sid)));
+  const sids = sortUnique(silent.map(({ sid }) => sid));
   const detail = {
     kind: "cannot-bind",
     port: "election",

@@ -1,7 +1,6 @@
 import type { Rule } from "../../engine/rule.ts";
 import { findConfigOwner, isDynamic } from "../../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 
 export const emptyDynamicRule: Rule<"empty-dynamic"> = {
   kind: "empty-dynamic",
@@ -9,19 +8,17 @@ export const emptyDynamicRule: Rule<"empty-dynamic"> = {
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",
-  check: findEmptyDynamicFiles,
-};
-
-function findEmptyDynamicFiles({ configs, myids, lives }: Facts): FindingOf<"empty-dynamic">[] {
-  const empty = configs.filter((config) => isDynamic(config) && config.servers.size === 0);
-  const ends = lives.flatMap((one) => [...one.ends.values()]);
-  const refused = ends.filter(({ reason }) => /number of participants|w\/o participants/.test(reason ?? ""));
-  return empty.map((config) => {
-    const owner = findConfigOwner(config, myids, configs);
-    const seen = [singleOccurrence(config.firstSetting), ...refused.map((end) => end.seen)];
-    return findingFromLogs("error", owner === undefined ? [] : [owner], seen, {
-      kind: "empty-dynamic",
-      file: config.file,
+  check({ configs, myids, lives }) {
+    const empty = configs.filter((config) => isDynamic(config) && config.servers.size === 0);
+    const ends = lives.flatMap((one) => [...one.ends.values()]);
+    const refused = ends.filter(({ reason }) => /number of participants|w\/o participants/.test(reason ?? ""));
+    return empty.map((config) => {
+      const owner = findConfigOwner(config, myids, configs);
+      const seen = [singleOccurrence(config.firstSetting), ...refused.map((end) => end.seen)];
+      return findingFromLogs("error", owner === undefined ? [] : [owner], seen, {
+        kind: "empty-dynamic",
+        file: config.file,
+      });
     });
-  });
-}
+  },
+};

@@ -2,8 +2,7 @@ import { sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
-import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 
 export const noClientPortRule: Rule<"no-client-port"> = {
   kind: "no-client-port",
@@ -12,7 +11,27 @@ export const noClientPortRule: Rule<"no-client-port"> = {
   needs: ["server logs", "zoo.cfg"],
   basis: "observed",
   tags: ["server-trait"],
-  check: findMissingClientPorts,
+  check({ logs, configs, tallies }) {
+    const isIn = (signature: string, stream: number) => tallies.of(signature).some((one) => one.stream === stream);
+    const isPortlessStandalone = ({ stream, isStarting }: ServerLog) =>
+      ["stand-alone", "no-plain-port", "no-secure-port"].every((one) => isIn(one, stream)) &&
+      !isIn("client-port", stream) &&
+      !isStarting;
+    const portlessLogs = logs.filter((log) => log.noClientPortLine !== undefined || isPortlessStandalone(log));
+    const portlessConfigs = configs.filter((config) => isPortless(config, configs));
+    if (portlessLogs.length + portlessConfigs.length === 0) return [];
+    const unset = tallies.of("no-plain-port").filter(({ stream }) => portlessLogs.some((log) => log.stream === stream));
+    const seen =
+      unset.length > 0
+        ? unset
+        : portlessLogs.flatMap((log) => (log.noClientPortLine ? [singleOccurrence(log.noClientPortLine)] : []));
+    const sids = sidsOf(portlessLogs);
+    if (seen.length > 0) return [findingFromLogs("error", sids, seen, { kind: "no-client-port" })];
+    const lines = portlessConfigs.map(
+      ({ servers, firstSetting }) => [...servers.values()][0]?.evidence ?? firstSetting,
+    );
+    return [findingFromFiles("error", sids, lines, { kind: "no-client-port" })];
+  },
   causedBy: [
     {
       kind: "misread-key",
@@ -21,26 +40,6 @@ export const noClientPortRule: Rule<"no-client-port"> = {
     },
   ],
 };
-
-function findMissingClientPorts({ logs, configs, tallies }: Facts): FindingOf<"no-client-port">[] {
-  const isIn = (signature: string, stream: number) => tallies.of(signature).some((one) => one.stream === stream);
-  const isPortlessStandalone = ({ stream, isStarting }: ServerLog) =>
-    ["stand-alone", "no-plain-port", "no-secure-port"].every((one) => isIn(one, stream)) &&
-    !isIn("client-port", stream) &&
-    !isStarting;
-  const portlessLogs = logs.filter((log) => log.noClientPortLine !== undefined || isPortlessStandalone(log));
-  const portlessConfigs = configs.filter((config) => isPortless(config, configs));
-  if (portlessLogs.length + portlessConfigs.length === 0) return [];
-  const unset = tallies.of("no-plain-port").filter(({ stream }) => portlessLogs.some((log) => log.stream === stream));
-  const seen =
-    unset.length > 0
-      ? unset
-      : portlessLogs.flatMap((log) => (log.noClientPortLine ? [singleOccurrence(log.noClientPortLine)] : []));
-  const sids = sidsOf(portlessLogs);
-  if (seen.length > 0) return [findingFromLogs("error", sids, seen, { kind: "no-client-port" })];
-  const lines = portlessConfigs.map(({ servers, firstSetting }) => [...servers.values()][0]?.evidence ?? firstSetting);
-  return [findingFromFiles("error", sids, lines, { kind: "no-client-port" })];
-}
 
 function isPortless({ settings, servers, isPartial }: ConfigFile, configs: readonly ConfigFile[]): boolean {
   if (isPartial) return false;

@@ -1,6 +1,5 @@
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 
 export const notStartedRule: Rule<"not-started"> = {
   kind: "not-started",
@@ -8,12 +7,10 @@ export const notStartedRule: Rule<"not-started"> = {
   severities: ["error"],
   needs: ["host output"],
   basis: "observed",
-  check: findFailedStartCommand,
+  // The user has usually corrected the earlier failures.
+  check(facts) {
+    return facts.failedStarts
+      .slice(-1)
+      .map(({ evidence, ...detail }) => findingFromFiles("error", [], [evidence], { kind: "not-started", ...detail }));
+  },
 };
-
-/** The user has usually corrected the earlier failures. */
-function findFailedStartCommand(facts: Facts): FindingOf<"not-started">[] {
-  return facts.failedStarts
-    .slice(-1)
-    .map(({ evidence, ...detail }) => findingFromFiles("error", [], [evidence], { kind: "not-started", ...detail }));
-}

@@ -36,7 +36,7 @@ function findRefusalsInClientOutput(facts: Facts): FindingOf<"command-blocked">[
   const hosts = new Set(refusedCommands.map(({ host }) => host));
   const servers = configs.flatMap((config) => [...config.servers.values()]);
   const sids = sortUnique(
-    new Set(servers.flatMap(({ id, endpoints }) => (endpoints.some((one) => hosts.has(one.host)) ? [id] : []))),
+    servers.flatMap(({ id, endpoints }) => (endpoints.some((one) => hosts.has(one.host)) ? [id] : [])),
   );
   const commands = [...new Set(refusedCommands.flatMap((one) => one.commands))];
   const lines = refusedCommands.map(({ evidence }) => evidence);

@@ -3,7 +3,7 @@ import { respondingSids, responsesInMode } from "../../analysis/status-responses
 import type { Rule } from "../../engine/rule.ts";
 import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { Finding, FindingOf } from "../../model/finding.ts";
+import type { Finding } from "../../model/finding.ts";
 
 export const noAnswerRule: Rule<"no-answer"> = {
   kind: "no-answer",
@@ -12,7 +12,23 @@ export const noAnswerRule: Rule<"no-answer"> = {
   needs: ["status output"],
   basis: "observed",
   tags: ["symptom-only", "seen-from-outside"],
-  check: findUnansweredRequests,
+  check(facts) {
+    const unanswered = responsesInMode("unreachable", facts);
+    if (unanswered.length === 0) return [];
+    const notServing = responsesInMode("not-serving", facts);
+    const left = notServing.length > 0 ? findRemainingMinority(unanswered, facts) : undefined;
+    const blocked = unanswered.every(({ evidence }) => /No route to host|timed out/i.test(evidence.text));
+    const lines = [...unanswered, ...(left ? notServing : [])].map(({ evidence }) => evidence);
+    return [
+      findingFromFiles(blocked || left ? "error" : "warning", respondingSids(unanswered), lines, {
+        kind: "no-answer",
+        blocked,
+        hosts: [...new Set(unanswered.flatMap(({ host }) => (host === "" ? [] : [host])))],
+        ports: sortUnique(unanswered.flatMap(({ port }) => port ?? [])),
+        ...(left && { left }),
+      }),
+    ];
+  },
   causedBy: [
     {
       anyOf: ["unreachable", "no-quorum"],
@@ -35,24 +51,6 @@ export const noAnswerRule: Rule<"no-answer"> = {
     },
   ],
 };
-
-function findUnansweredRequests(facts: Facts): FindingOf<"no-answer">[] {
-  const unanswered = responsesInMode("unreachable", facts);
-  if (unanswered.length === 0) return [];
-  const notServing = responsesInMode("not-serving", facts);
-  const left = notServing.length > 0 ? findRemainingMinority(unanswered, facts) : undefined;
-  const blocked = unanswered.every(({ evidence }) => /No route to host|timed out/i.test(evidence.text));
-  const lines = [...unanswered, ...(left ? notServing : [])].map(({ evidence }) => evidence);
-  return [
-    findingFromFiles(blocked || left ? "error" : "warning", respondingSids(unanswered), lines, {
-      kind: "no-answer",
-      blocked,
-      hosts: [...new Set(unanswered.flatMap(({ host }) => (host === "" ? [] : [host])))],
-      ports: sortUnique(new Set(unanswered.flatMap(({ port }) => port ?? []))),
-      ...(left && { left }),
-    }),
-  ];
-}
 
 function findRemainingMinority(
   unreachable: readonly StatusResponse[],

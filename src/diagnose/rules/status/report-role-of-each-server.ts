@@ -4,7 +4,6 @@ import type { StatusMode } from "../../evidence/status/status-response-type.ts";
 import type { Facts } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import { currentResponses, responsesOfServingPeers } from "../../facts/responses.ts";
-import type { FindingOf } from "../../model/finding.ts";
 
 export const answerRule: Rule<"answer"> = {
   kind: "answer",
@@ -12,7 +11,23 @@ export const answerRule: Rule<"answer"> = {
   severities: ["note"],
   needs: ["status output"],
   basis: "observed",
-  check: summarizeResponses,
+  check(facts) {
+    const { answers: all } = facts;
+    const saysMore = (host: string) => all.some((other) => other.mode !== "alive" && other.host === host);
+    const responses = all.filter(
+      ({ mode, host }) => !skippedModes.includes(mode) && (mode !== "alive" || !saysMore(host)),
+    );
+    if (responses.length === 0 || !addsToLogs(facts)) return [];
+    const answers = responses.map(({ sid = null, host, mode, zxid, leader, isNonServingLeader }) => ({
+      sid,
+      host,
+      mode,
+      zxid,
+      leader,
+      ...(isNonServingLeader && { mute: true as const }),
+    }));
+    return [findingFromResponses("note", responses, { kind: "answer", answers })];
+  },
 };
 
 /** These modes show no role, or are reported by other rules. */
@@ -24,24 +39,6 @@ const skippedModes: readonly StatusMode[] = [
   "unready",
   "standalone",
 ];
-
-function summarizeResponses(facts: Facts): FindingOf<"answer">[] {
-  const { answers: all } = facts;
-  const saysMore = (host: string) => all.some((other) => other.mode !== "alive" && other.host === host);
-  const responses = all.filter(
-    ({ mode, host }) => !skippedModes.includes(mode) && (mode !== "alive" || !saysMore(host)),
-  );
-  if (responses.length === 0 || !addsToLogs(facts)) return [];
-  const answers = responses.map(({ sid = null, host, mode, zxid, leader, isNonServingLeader }) => ({
-    sid,
-    host,
-    mode,
-    zxid,
-    leader,
-    ...(isNonServingLeader && { mute: true as const }),
-  }));
-  return [findingFromResponses("note", responses, { kind: "answer", answers })];
-}
 
 function addsToLogs(facts: Facts): boolean {
   if (facts.logs.length === 0) return true;

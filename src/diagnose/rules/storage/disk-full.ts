@@ -1,8 +1,7 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
-import type { FindingOf } from "../../model/finding.ts";
 
 export const diskFullRule: Rule<"disk-full"> = {
   kind: "disk-full",
@@ -11,7 +10,19 @@ export const diskFullRule: Rule<"disk-full"> = {
   needs: ["host output"],
   basis: "observed",
   rank: "host",
-  check: findFullDisks,
+  check(facts) {
+    const full = facts.machines.disks.map((one) => {
+      const sids = serversOnHost(one.host, facts);
+      return { ...one, sids, isServing: isHostServing(one.host, sids, facts) };
+    });
+    return groupBy(full, ({ isServing }) => String(isServing)).map((group) => {
+      const sids = sortUnique(group.flatMap((one) => one.sids));
+      const evidence = group.map((one) => one.evidence);
+      const mounts = [...new Set(group.map(({ mount }) => mount))];
+      const detail = { kind: "disk-full", hosts: unidentifiedHosts(group), mounts } as const;
+      return findingFromFiles(group[0].isServing ? "warning" : "error", sids, evidence, detail);
+    });
+  },
   causedBy: [
     {
       kind: "disk-failed",
@@ -20,17 +31,3 @@ export const diskFullRule: Rule<"disk-full"> = {
     },
   ],
 };
-
-function findFullDisks(facts: Facts): FindingOf<"disk-full">[] {
-  const full = facts.machines.disks.map((one) => {
-    const sids = serversOnHost(one.host, facts);
-    return { ...one, sids, isServing: isHostServing(one.host, sids, facts) };
-  });
-  return groupBy(full, ({ isServing }) => String(isServing)).map((group) => {
-    const sids = sortUnique(new Set(group.flatMap((one) => one.sids)));
-    const evidence = group.map((one) => one.evidence);
-    const mounts = [...new Set(group.map(({ mount }) => mount))];
-    const detail = { kind: "disk-full", hosts: unidentifiedHosts(group), mounts } as const;
-    return findingFromFiles(group[0].isServing ? "warning" : "error", sids, evidence, detail);
-  });
-}

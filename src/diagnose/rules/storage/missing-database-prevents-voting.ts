@@ -36,9 +36,11 @@ function findEmptyDatabases(facts: Facts): FindingOf<"no-database">[] {
   const zxidEvidence = serversWithoutZxid.flatMap(([sid, { lastZxid }]) =>
     lastZxid && !loggedMessages.some((one) => one.sid === sid) ? [lastZxid.evidence] : [],
   );
-  const sids = sortUnique(
-    new Set([...serversWithoutZxid.map(([sid]) => sid), ...loggedMessages.map(({ sid }) => sid), ...sidsFromVotes]),
-  ).filter(isKnownSid);
+  const sids = sortUnique([
+    ...serversWithoutZxid.map(([sid]) => sid),
+    ...loggedMessages.map(({ sid }) => sid),
+    ...sidsFromVotes,
+  ]).filter(isKnownSid);
   const isAnyLooking = logs.some(({ looking }) => looking !== undefined);
   if (lines.length + zxidEvidence.length === 0 || !isAnyLooking || determineLeadership(facts).isSeen) return [];
   const { have, need } = members.standing(sids).support;

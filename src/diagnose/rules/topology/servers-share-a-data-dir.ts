@@ -2,8 +2,7 @@ import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { settingsByHost } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
 
 export const sharedFolderRule: Rule<"shared-folder"> = {
   kind: "shared-folder",
@@ -11,7 +10,24 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",
-  check: findSharedDataDirs,
+  check(facts) {
+    // A container has its own file system, and a relative path depends on the working directory.
+    const own = settingsByHost("dataDir", facts).filter(
+      ({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value),
+    );
+    return groupBy(own, ({ host, value }) => `${host} ${value.replace(/\/+$/, "")}`).flatMap((group) => {
+      const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
+      const evidence = group.map((one) => one.evidence);
+      // A zoo.cfg of an unknown server may be a copy. Files with the same `clientPort` count as one server.
+      const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
+      const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
+      const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));
+      const servers = new Set(others.map(({ config }) => portOf(config)));
+      return owners.length + servers.size < 2
+        ? []
+        : [findingFromFiles("error", owners, evidence, { kind: "shared-folder", folder: group[0].value })];
+    });
+  },
   causedBy: [
     {
       kind: "port-collision",
@@ -25,24 +41,3 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
     },
   ],
 };
-
-function findSharedDataDirs(facts: Facts): FindingOf<"shared-folder">[] {
-  // A container has its own file system, and a relative path depends on the working directory.
-  const own = settingsByHost("dataDir", facts).filter(
-    ({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value),
-  );
-  return groupBy(own, ({ host, value }) => `${host} ${value.replace(/\/+$/, "")}`).flatMap(
-    (group): FindingOf<"shared-folder">[] => {
-      const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
-      const evidence = group.map((one) => one.evidence);
-      // A zoo.cfg of an unknown server may be a copy. Files with the same `clientPort` count as one server.
-      const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
-      const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
-      const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));
-      const servers = new Set(others.map(({ config }) => portOf(config)));
-      return owners.length + servers.size < 2
-        ? []
-        : [findingFromFiles("error", owners, evidence, { kind: "shared-folder", folder: group[0].value })];
-    },
-  );
-}
