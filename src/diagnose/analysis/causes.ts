@@ -1,8 +1,8 @@
 import type { Cause, CauseContext, EarlierFindings } from "../engine/rule.ts";
 import { graceMs } from "../facts/facts.ts";
-import type { Finding } from "../model/finding.ts";
-import { type FindingOf, includesAll, ofKind } from "../model/finding.ts";
+import { type Finding, type FindingOf, includesAll, ofKind } from "../model/finding.ts";
 import type { FollowCause } from "../model/finding-types/replication-problems.ts";
+import { includesAny } from "../model/read-finding-fields.ts";
 
 /** The errors that followers see when their leader steps down or responds too slowly. */
 export const leaderLossErrors: ReadonlySet<FollowCause> = new Set<FollowCause>(["read-timeout", "closed"]);
@@ -17,17 +17,12 @@ export function isSuspectedWildcard(one: Finding): one is WildcardFinding {
 export type Collision = FindingOf<"port-collision">;
 
 export function isBlockedByRefusedReconfig(sids: readonly number[], other: Finding): boolean {
-  return (
-    other.kind === "reconfig-refused" &&
-    other.joins === true &&
-    sids.length > 0 &&
-    sids.every((sid) => other.sids.includes(sid))
-  );
+  return other.kind === "reconfig-refused" && other.joins === true && sids.length > 0 && includesAll(other.sids, sids);
 }
 
 export function hasWrongAddressFor(sids: readonly number[], peers: readonly number[], other: Finding): boolean {
   if (other.kind !== "members-differ" || other.how !== "address" || other.sids.length === 0) return false;
-  const isOfAll = sids.every((sid) => other.sids.includes(sid)) && peers.every((peer) => other.ids.includes(peer));
+  const isOfAll = includesAll(other.sids, sids) && includesAll(other.ids, peers);
   return isOfAll || disagreeOnOwnAddress(peers, other);
 }
 
@@ -69,41 +64,45 @@ export function isLeftOut(silence: Finding, other: Finding): boolean {
 export function isReportedWithElection(silence: Finding, election: Finding): boolean {
   if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;
   const unheard = election.missing.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
-  return silence.peers.every((peer) => unheard.includes(peer)) && election.looking.includes(silence.sids[0] ?? -1);
+  return includesAll(unheard, silence.peers) && election.looking.includes(silence.sids[0] ?? -1);
 }
 
 export function isSameServer(one: Finding, other: Finding): boolean {
-  if (one.sids.length > 0 && other.sids.length > 0) return one.sids.some((sid) => other.sids.includes(sid));
+  if (one.sids.length > 0 && other.sids.length > 0) return includesAny(other.sids, one.sids);
   return one.first !== null && one.first.file === other.first?.file;
 }
 
 export function explainsTwoLeaders({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
   if (other.kind !== "two-leaders") return false;
-  return sids.length === 0 || sids.some((sid) => other.leaders.includes(sid));
+  return sids.length === 0 || includesAny(other.leaders, sids);
 }
 
 export function sharesServer(effect: Finding, cause: Finding, { involves }: CauseContext): boolean {
   return involves(cause, effect.sids);
 }
 
-/** Returns false if another finding already explains the elections. */
-export function isPartOfRepeatedElections(effect: Finding, elections: Finding, { isExplained }: CauseContext): boolean {
-  const isWithin =
+export const repeatedElectionsCause: Cause<Finding> = {
+  kind: "repeated-elections",
+  because: "It is one of many elections that are reported together.",
+  when: (effect, elections, { isExplained }) =>
     (effect.first?.ms ?? 0) >= (elections.first?.ms ?? 0) - graceMs &&
-    (effect.last?.ms ?? 0) <= (elections.last?.ms ?? 0) + graceMs;
-  return isWithin && !isExplained(elections);
-}
+    (effect.last?.ms ?? 0) <= (elections.last?.ms ?? 0) + graceMs &&
+    !isExplained(elections),
+};
+
+export const underlyingErrorCause: Cause<Finding> = {
+  anyOf: "all",
+  errorsOnly: true,
+  because: "Another error says why.",
+  when: (_effect, cause, context) => !context.hasTag(cause, "seen-from-outside"),
+};
 
 export function hasLostVoteThread({ thread, said }: FindingOf<"ended">): boolean {
   return thread && voteThreads.test(`${said}`);
 }
 
 export const leaderLossCauses: readonly Cause<FindingOf<"leader-silent" | "leader-lost">>[] = [
-  {
-    kind: "repeated-elections",
-    because: "It is one of many elections that are reported together.",
-    when: isPartOfRepeatedElections,
-  },
+  repeatedElectionsCause,
   {
     anyOf: ["paused", "slow-disk", "out-of-memory", "disk-failed"],
     because: "The leader stalled or failed.",

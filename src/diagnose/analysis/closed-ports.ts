@@ -10,6 +10,7 @@ import {
   unidentifiedHosts,
 } from "../facts/hosts.ts";
 import type { Finding } from "../model/finding.ts";
+import { includesAll, includesAny } from "../model/read-finding-fields.ts";
 import { ipv4Of, loopbackListener } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 
@@ -83,10 +84,8 @@ function findExternalAddresses(
     ),
   );
   // The server can listen on the tried addresses only if they belong to this host.
-  const hostHasAddresses = triedAddresses.every((address) => nonLoopbackAddresses.includes(address));
-  return hostHasAddresses && !triedAddresses.some((address) => listenAddresses.includes(address))
-    ? [...new Set(triedAddresses)]
-    : [];
+  const hostHasAddresses = includesAll(nonLoopbackAddresses, triedAddresses);
+  return hostHasAddresses && !includesAny(listenAddresses, triedAddresses) ? [...new Set(triedAddresses)] : [];
 }
 
 /** A guess from similar ports, such as 3888 and 3889 on localhost. */

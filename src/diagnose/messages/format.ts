@@ -1,5 +1,9 @@
+// Helpers that the messages of all languages share.
+
 import { epochOf } from "../../zxid.ts";
 import type { Finding, FindingOf } from "../model/finding.ts";
+import type { FirewallTool } from "../model/finding-types/host-problems.ts";
+import type { QuorumState } from "../model/finding-types/quorum-state.ts";
 
 export type Overwritten = Extract<Finding, { kind: "overwritten" }>;
 
@@ -92,3 +96,22 @@ export function formatWhitelistSetting(variable: string, commands: readonly stri
 export function formatCorrectedServerList({ name, id, addresses }: FindingOf<"bad-variable">): string {
   return `${name}="${formatImageServerList(id, addresses.length > 0 ? addresses : ["HOST1", "HOST2", "HOST3"])}"`;
 }
+
+export const isMutual = (sids: readonly number[], peers: readonly number[]) =>
+  peers.length > 1 && peers.every((peer) => sids.includes(peer));
+
+export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
+
+/** If the rest has no quorum, servers that may have formed their own (`elsewhere`) may still be voting. */
+export const findUnableToVote = (sids: readonly number[], { elsewhere, support }: QuorumState) =>
+  support.guessed || support.have >= support.need ? sids : sids.filter((sid) => !elsewhere.includes(sid));
+
+export const openPortCommands: Readonly<Record<FirewallTool, (ports: readonly number[]) => string>> = {
+  firewalld: (ports) =>
+    `firewall-cmd --permanent ${ports.map((port) => `--add-port=${port}/tcp`).join(" ")}, then firewall-cmd --reload`,
+  ufw: (ports) => `ufw allow ${ports.join(",")}/tcp`,
+  iptables: (ports) =>
+    `iptables -I INPUT -p tcp -m multiport --dports ${ports.join(",")} -j ACCEPT, and save the rules`,
+};
+
+export const usualPorts = [2888, 3888];

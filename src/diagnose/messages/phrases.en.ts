@@ -7,7 +7,7 @@ import type { ForeignProtocol, QuorumState } from "../model/finding-types/connec
 import type { FirewallTool } from "../model/finding-types/host-problems.ts";
 import type { Supervisor } from "../model/finding-types/process-problems.ts";
 import type { AbortProblem } from "../model/finding-types/startup-problems.ts";
-import { formatImageServerList, numberSteps } from "./format.ts";
+import { findUnableToVote, formatImageServerList, numberSteps, openPortCommands, usualPorts } from "./format.ts";
 import { replaceContainer, restart } from "./procedures.en.ts";
 
 export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
@@ -37,9 +37,6 @@ export const portPurposes = {
   election: "election port",
 };
 
-export const isMutual = (sids: readonly number[], peers: readonly number[]) =>
-  peers.length > 1 && peers.every((peer) => sids.includes(peer));
-
 export const hearsOnlyItself = "Each server receives only its own vote, so no leader can be elected.";
 
 export const Servers = (sids: readonly number[]) =>
@@ -65,8 +62,6 @@ export function duration(ms: number): string {
   if (minutes < 60) return `${minutes} min${seconds % 60 === 0 ? "" : ` ${seconds % 60} s`}`;
   return `${Math.floor(minutes / 60)} h${minutes % 60 === 0 ? "" : ` ${minutes % 60} min`}`;
 }
-
-export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
 
 export const countSupport = (support: Support) =>
   `${support.have} of ${plural(support.of, support.unit === "votes" ? "voting server" : "server group")}`;
@@ -100,24 +95,10 @@ function quorumStateText({ without, left, support, elsewhere, leader }: QuorumSt
 export const withQuorumState = (text: string, standing: QuorumState) =>
   `${text}. ${quorumStateText(standing)}`.trimEnd();
 
-/** If the rest has no quorum, servers that may have formed their own (`elsewhere`) may still be voting. */
-export const findUnableToVote = (sids: readonly number[], { elsewhere, support }: QuorumState) =>
-  support.guessed || support.have >= support.need ? sids : sids.filter((sid) => !elsewhere.includes(sid));
-
 export function cannotVoteText(sids: readonly number[], standing: QuorumState): string {
   const absent = findUnableToVote(sids, standing);
   return absent.length === 0 ? quorumStateText(standing) : withQuorumState(`${servers(absent)} cannot vote`, standing);
 }
-
-export const openPortCommands: Readonly<Record<FirewallTool, (ports: readonly number[]) => string>> = {
-  firewalld: (ports) =>
-    `firewall-cmd --permanent ${ports.map((port) => `--add-port=${port}/tcp`).join(" ")}, then firewall-cmd --reload`,
-  ufw: (ports) => `ufw allow ${ports.join(",")}/tcp`,
-  iptables: (ports) =>
-    `iptables -I INPUT -p tcp -m multiport --dports ${ports.join(",")} -j ACCEPT, and save the rules`,
-};
-
-export const usualPorts = [2888, 3888];
 
 export const openPortsFix = (
   requiredPorts: readonly number[] = usualPorts,

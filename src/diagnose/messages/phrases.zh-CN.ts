@@ -5,8 +5,7 @@ import type { ForeignProtocol, QuorumState } from "../model/finding-types/connec
 import type { FirewallTool } from "../model/finding-types/host-problems.ts";
 import type { Supervisor } from "../model/finding-types/process-problems.ts";
 import type { AbortProblem } from "../model/finding-types/startup-problems.ts";
-import { formatImageServerList, numberSteps } from "./format.ts";
-import { findUnableToVote, openPortCommands, usualPorts } from "./phrases.en.ts";
+import { findUnableToVote, formatImageServerList, numberSteps, openPortCommands, usualPorts } from "./format.ts";
 import { replaceContainer, restart } from "./procedures.zh-CN.ts";
 
 export const servedAfterRestart = "该服务器在重启之前不可用，重启之后恢复了服务。";
@@ -40,9 +39,6 @@ export const portPurposes = {
 
 export const reasonSuffix = (text: string) => (text === "" ? "" : `：${text}`);
 
-export const isMutual = (sids: readonly number[], peers: readonly number[]) =>
-  peers.length > 1 && peers.every((peer) => sids.includes(peer));
-
 export const hearsOnlyItself = "每台服务器都只收到自己的选票，选不出 Leader。";
 
 export const firstServerName = (sids: readonly number[]) => (sids.length === 0 ? "某台服务器" : `S${sids[0]} `);
@@ -60,8 +56,6 @@ export function duration(ms: number): string {
   if (minutes < 60) return `${minutes} 分${seconds % 60 === 0 ? "钟" : ` ${seconds % 60} 秒`}`;
   return `${Math.floor(minutes / 60)} 小时${minutes % 60 === 0 ? "" : ` ${minutes % 60} 分`}`;
 }
-
-export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
 
 function quorumStateText({ without, left, support, elsewhere, leader }: QuorumState): string {
   if (without.length === 0 || support.guessed) return "";

@@ -2,7 +2,8 @@
 
 import { list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
 import type { Messages } from "../messages/catalog.ts";
-import { duration, inPast, servedAfterRestart, timeOf } from "../messages/phrases.en.ts";
+import { timeOf } from "../messages/format.ts";
+import { duration, inPast, servedAfterRestart } from "../messages/phrases.en.ts";
 import type { Diagnosis, Doubt, LeaderChange, Leadership } from "../model/diagnosis.ts";
 import type { Severity } from "../model/finding.ts";
 import { messages as clientsMessages } from "../rules/clients/messages.en.ts";

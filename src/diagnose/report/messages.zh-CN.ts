@@ -2,7 +2,8 @@
 
 import { list, padBeforeChinese, servers } from "../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../messages/catalog.ts";
-import { duration, inPast, servedAfterRestart, timeOf } from "../messages/phrases.zh-CN.ts";
+import { timeOf } from "../messages/format.ts";
+import { duration, inPast, servedAfterRestart } from "../messages/phrases.zh-CN.ts";
 import { messages as clientsMessages } from "../rules/clients/messages.zh-CN.ts";
 import { messages as containersMessages } from "../rules/containers/messages.zh-CN.ts";
 import { messages as dataMessages } from "../rules/data/messages.zh-CN.ts";

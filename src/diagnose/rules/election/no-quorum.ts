@@ -152,9 +152,9 @@ function isCausedByStalledPeer(one: Finding, other: Finding): boolean {
     (one.kind === "one-way" &&
       one.silentMs !== null &&
       isStalledByPeer(other) &&
-      one.peers.every((peer) => other.looking.includes(peer))) ||
+      includesAll(other.looking, one.peers)) ||
     (one.kind === "cannot-follow" && /refused/i.test(`${one.reason}`));
-  return isTypicalSymptom && isStalledByPeer(other) && one.sids.every((sid) => other.looking.includes(sid));
+  return isTypicalSymptom && isStalledByPeer(other) && includesAll(other.looking, one.sids);
 }
 
 function isMissingFromOwnList(one: Finding): boolean {

@@ -1,10 +1,9 @@
 import { capitalize, list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/format.ts";
+import { isMutual, numberSteps } from "../../messages/format.ts";
 import {
   first,
   hearsOnlyItself,
-  isMutual,
   protocolNames,
   Servers,
   subject,

@@ -1,11 +1,10 @@
 import { list, padWithinChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/format.ts";
+import { isMutual, numberSteps } from "../../messages/format.ts";
 import {
   allServerNames,
   firstServerName,
   hearsOnlyItself,
-  isMutual,
   protocolNames,
   subject,
   withQuorumState,

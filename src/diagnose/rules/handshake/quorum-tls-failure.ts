@@ -5,10 +5,10 @@ import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
-import { type FindingOf, sidsAndPeers } from "../../model/finding.ts";
+import { type Finding, type FindingOf, sidsAndPeers } from "../../model/finding.ts";
 import type { Certificate } from "../../model/finding-types/connection-problems.ts";
 import { isKnownSid } from "../../model/member.ts";
+import { includesAll } from "../../model/read-finding-fields.ts";
 import { classifyTlsError, parseValidityDate } from "../../parse/java-errors.ts";
 
 export const tlsRule: Rule<"tls"> = {
@@ -155,7 +155,7 @@ function serversExcludedByCertificate({ of, by, ends }: Certificate): readonly n
 function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   if (!other.certificate) return false;
   const excluded = serversExcludedByCertificate(other.certificate);
-  const areExcluded = (sids: readonly number[]) => sids.length > 0 && sids.every((sid) => excluded.includes(sid));
+  const areExcluded = (sids: readonly number[]) => sids.length > 0 && includesAll(excluded, sids);
   if (one.kind === "unreachable") {
     // The peer is already reported as left out of the ensemble.
     if (one.cause === "refused") return areExcluded(one.peers);
@@ -166,7 +166,7 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areExcluded(one.sids));
   // The logs may show who rejected a certificate, but not who owns it.
   const { of, by } = other.certificate;
-  if (of.length === 0 && one.sids.length > 0 && one.sids.every((sid) => by.includes(sid))) return true;
+  if (of.length === 0 && one.sids.length > 0 && includesAll(by, one.sids)) return true;
   return areExcluded(one.sids) || ("peers" in one && areExcluded(one.peers));
 }
 

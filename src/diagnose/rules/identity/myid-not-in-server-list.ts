@@ -6,6 +6,7 @@ import { isDynamic } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";
+import { includesAll } from "../../model/read-finding-fields.ts";
 
 export const notInListRule: Rule<"not-in-list"> = {
   kind: "not-in-list",
@@ -71,7 +72,7 @@ function isServerLineMisread({ ids }: FindingOf<"not-in-list">, other: Finding):
   if (other.kind === "id-twice")
     return other.free === undefined ? ids.length < other.times : ids.every((id) => id === other.free);
   if (other.kind === "members-differ")
-    return (other.how === "missing" || other.how === "id") && ids.every((id) => other.ids.includes(id));
+    return (other.how === "missing" || other.how === "id") && includesAll(other.ids, ids);
   const isAboutServerLine = other.kind === "misread-key" || other.kind === "bad-server-line";
   return isAboutServerLine && ids.every((id) => other.keys.includes(`server.${id}`));
 }

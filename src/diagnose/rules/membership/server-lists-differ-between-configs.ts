@@ -132,8 +132,9 @@ function findRenumbering(
   const ids = sortUnique(renamed.flatMap(({ id, other }) => [id, other]));
   const isClear = moved.length === 1 && others.length === 1 && minority.length < majority.length;
   const right = isClear ? lineIn(majority[0])?.text.trim() : undefined;
+  const detail = { kind: "members-differ", id: ids[0] ?? 0, ids, how: "id", files, renamed } as const;
   return findingFromFiles("error", ownersOf(files, facts), evidence, {
-    ...{ kind: "members-differ", id: ids[0] ?? 0, ids, how: "id", files, renamed },
+    ...detail,
     ...(right !== undefined && { right }),
   });
 }

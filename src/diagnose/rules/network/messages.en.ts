@@ -1,12 +1,11 @@
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { isPodHost, loopbackOf, numberSteps } from "../../messages/format.ts";
+import { isMutual, isPodHost, loopbackOf, numberSteps } from "../../messages/format.ts";
 import {
   cannotVoteText,
   duration,
   first,
   hearsOnlyItself,
-  isMutual,
   noFirewallHint,
   noRouteHint,
   openPortsFix,

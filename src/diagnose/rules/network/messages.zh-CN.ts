@@ -1,13 +1,12 @@
 import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { isPodHost, loopbackOf, numberSteps } from "../../messages/format.ts";
+import { isMutual, isPodHost, loopbackOf, numberSteps } from "../../messages/format.ts";
 import {
   allServerNames,
   cannotVoteText,
   duration,
   firstServerName,
   hearsOnlyItself,
-  isMutual,
   noFirewallHint,
   noRouteHint,
   openPortsFix,

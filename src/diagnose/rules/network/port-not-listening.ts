@@ -1,3 +1,4 @@
+import { underlyingErrorCause } from "../../analysis/causes.ts";
 import { checkListeningPorts } from "../../analysis/closed-ports.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
@@ -11,12 +12,5 @@ export const notListeningRule: Rule<"not-listening"> = {
   rank: "symptom",
   tags: ["seen-from-outside"],
   check: (facts) => findingsOf("not-listening", checkListeningPorts, facts),
-  causedBy: [
-    {
-      anyOf: "all",
-      errorsOnly: true,
-      because: "Another error says why.",
-      when: (_effect, cause, context) => !context.hasTag(cause, "seen-from-outside"),
-    },
-  ],
+  causedBy: [underlyingErrorCause],
 };

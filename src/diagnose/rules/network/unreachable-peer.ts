@@ -8,8 +8,8 @@ import {
 import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf, graceMs } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
-import { durationMs, type FindingOf, ofKind, peersOf, sidsAndPeers } from "../../model/finding.ts";
+import { durationMs, type Finding, type FindingOf, ofKind, peersOf, sidsAndPeers } from "../../model/finding.ts";
+import { includesAll } from "../../model/read-finding-fields.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const unreachableRule: Rule<"unreachable"> = {
@@ -108,8 +108,7 @@ function findPeersNotConnectingBack(
 }
 
 function coversSameConnections(one: FindingOf<"unreachable">, other: FindingOf<"unreachable">): boolean {
-  const isReverse =
-    one.sids.every((sid) => other.peers.includes(sid)) && one.peers.every((peer) => other.sids.includes(peer));
+  const isReverse = includesAll(other.peers, one.sids) && includesAll(other.sids, one.peers);
   const isSmaller = one.sids.length < other.sids.length || (one.first?.ms ?? 0) > (other.first?.ms ?? 0);
   const isLarger = one.sids.length > other.sids.length;
   return isReverse && one.cause === other.cause && isSmaller && !isLarger;

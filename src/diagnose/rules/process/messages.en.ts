@@ -1,5 +1,6 @@
 import { plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
+import { timeOf } from "../../messages/format.ts";
 import {
   abortFixes,
   cannotVoteText,
@@ -10,7 +11,6 @@ import {
   servedAfterRestart,
   serverLogLocations,
   serversAndHosts,
-  timeOf,
   verb,
 } from "../../messages/phrases.en.ts";
 import { addStepsForExistingData, nameServers, resyncFromLeader } from "../../messages/procedures.en.ts";

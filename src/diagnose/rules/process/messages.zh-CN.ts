@@ -1,5 +1,6 @@
 import { padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
+import { timeOf } from "../../messages/format.ts";
 import {
   abortFixes,
   allServerNames,
@@ -9,7 +10,6 @@ import {
   servedAfterRestart,
   serverLogLocations,
   serversAndHosts,
-  timeOf,
 } from "../../messages/phrases.zh-CN.ts";
 import { addStepsForExistingData, nameServers, resyncFromLeader } from "../../messages/procedures.zh-CN.ts";
 import type {

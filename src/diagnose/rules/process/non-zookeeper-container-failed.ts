@@ -11,12 +11,9 @@ export const neighbourRule: Rule<"neighbour"> = {
   basis: "observed",
   check(facts) {
     const ends = facts.neighbours.filter(({ endedContainer }) => endedContainer);
-    return groupBy(ends, ({ name }) => name).map(([{ name, evidence }]) =>
-      findingFromFiles("warning", [], [evidence], {
-        kind: "neighbour",
-        name,
-        reason: exceptionMessageOf(evidence.text),
-      }),
-    );
+    return groupBy(ends, ({ name }) => name).map(([{ name, evidence }]) => {
+      const reason = exceptionMessageOf(evidence.text);
+      return findingFromFiles("warning", [], [evidence], { kind: "neighbour", name, reason });
+    });
   },
 };

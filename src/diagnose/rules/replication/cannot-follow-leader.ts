@@ -136,7 +136,7 @@ const snapshotLoadMs = 600_000;
 function wasDroppedByLeader(one: FindingOf<"cannot-follow">, other: FindingOf<"follower-silent">): boolean {
   const isOfLeader = one.leader === null || other.sids.includes(one.leader);
   const lasts = (one.last?.ms ?? 0) - (other.last?.ms ?? 0) < snapshotLoadMs;
-  return other.loading === true && isOfLeader && lasts && one.sids.every((sid) => other.followers.includes(sid));
+  return other.loading === true && isOfLeader && lasts && includesAll(other.followers, one.sids);
 }
 
 /** Looks for a second IP address of the leader's name, in the logs and /etc/hosts files of the other servers. */

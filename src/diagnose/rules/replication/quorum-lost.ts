@@ -1,4 +1,4 @@
-import { isPartOfRepeatedElections, isSoonAfter, occurredOnce } from "../../analysis/causes.ts";
+import { isSoonAfter, occurredOnce, repeatedElectionsCause } from "../../analysis/causes.ts";
 import { findLeaderLosses } from "../../analysis/lost-leader.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
@@ -15,11 +15,7 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
   recovery: ["closing-status"],
   check: (facts) => findingsOf("quorum-lost", findLeaderLosses, facts),
   causedBy: [
-    {
-      kind: "repeated-elections",
-      because: "It is one of many elections that are reported together.",
-      when: isPartOfRepeatedElections,
-    },
+    repeatedElectionsCause,
     {
       kind: "slow-disk",
       because: "A disk was slow at that time.",

@@ -2,6 +2,7 @@ import { sortUnique } from "../../../trace/lists.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
+import { includesAll } from "../../model/read-finding-fields.ts";
 
 export const ticksDifferRule: Rule<"ticks-differ"> = {
   kind: "ticks-differ",
@@ -32,7 +33,7 @@ export const ticksDifferRule: Rule<"ticks-differ"> = {
     {
       kinds: ["leader-silent", "follower-returns", "cannot-follow", "repeated-elections"],
       because: "The follower times out before the leader's next ping.",
-      when: (effect, cause) => cause.sids.length === 0 || effect.sids.every((sid) => cause.sids.includes(sid)),
+      when: (effect, cause) => cause.sids.length === 0 || includesAll(cause.sids, effect.sids),
     },
   ],
 };

@@ -10,8 +10,8 @@ import type { FailureCount } from "../../evidence/server-log/count-error-message
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import { findDuplicateServerLogs } from "../../facts/logs.ts";
-import type { Finding } from "../../model/finding.ts";
-import { type FindingOf, includesAll } from "../../model/finding.ts";
+import { type Finding, type FindingOf, includesAll } from "../../model/finding.ts";
+import { includesAny } from "../../model/read-finding-fields.ts";
 import { portOf } from "../../parse/addresses.ts";
 import { classifyBindError } from "../../parse/java-errors.ts";
 
@@ -185,7 +185,7 @@ function addStandaloneOwner(one: FindingOf<"cannot-bind">, findings: readonly Fi
   const loner = findings.find(
     ({ kind, sids, first }) =>
       kind === "stand-alone" &&
-      sids.some((sid) => one.sids.includes(sid)) &&
+      includesAny(one.sids, sids) &&
       first?.file !== one.first?.file &&
       (first?.ms ?? 0) <= (one.first?.ms ?? 0),
   );

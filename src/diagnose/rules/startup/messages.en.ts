@@ -8,8 +8,9 @@ import {
   numberSteps,
   portSettings,
   privilegedPortOf,
+  timeOf,
 } from "../../messages/format.ts";
-import { abortFixes, first, portPurposes, Servers, subject, timeOf, verb } from "../../messages/phrases.en.ts";
+import { abortFixes, first, portPurposes, Servers, subject, verb } from "../../messages/phrases.en.ts";
 import {
   joinServers,
   nameServers,

@@ -8,15 +8,9 @@ import {
   numberSteps,
   portSettings,
   privilegedPortOf,
-} from "../../messages/format.ts";
-import {
-  abortFixes,
-  allServerNames,
-  firstServerName,
-  portPurposes,
-  subject,
   timeOf,
-} from "../../messages/phrases.zh-CN.ts";
+} from "../../messages/format.ts";
+import { abortFixes, allServerNames, firstServerName, portPurposes, subject } from "../../messages/phrases.zh-CN.ts";
 import {
   joinServers,
   nameServers,

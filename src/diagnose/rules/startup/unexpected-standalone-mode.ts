@@ -89,7 +89,9 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
   const sids = named.length === 0 && streams.size === 1 ? findRefusingServer(logs) : named;
   const detail = {
     kind: "stand-alone",
-    ...{ meant, hosts: [], ...unread },
+    meant,
+    hosts: [],
+    ...unread,
     ...(!isKnown && list && { listed: list.servers }),
     ...(meant && read?.image && { image: { id: read.image.id, list: read.image.list } }),
   } as const;

@@ -1,7 +1,7 @@
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { formatWhitelistSetting, helmWhitelistKey, numberSteps } from "../../messages/format.ts";
-import { noRouteHint, Servers, timeOf, verb } from "../../messages/phrases.en.ts";
+import { formatWhitelistSetting, helmWhitelistKey, numberSteps, timeOf } from "../../messages/format.ts";
+import { noRouteHint, Servers, verb } from "../../messages/phrases.en.ts";
 import { nameServers, oneAtATime } from "../../messages/procedures.en.ts";
 
 const roles: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
 import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { formatWhitelistSetting, helmWhitelistKey, numberSteps } from "../../messages/format.ts";
-import { allServerNames, noRouteHint, timeOf } from "../../messages/phrases.zh-CN.ts";
+import { formatWhitelistSetting, helmWhitelistKey, numberSteps, timeOf } from "../../messages/format.ts";
+import { allServerNames, noRouteHint } from "../../messages/phrases.zh-CN.ts";
 import { nameServers, oneAtATime } from "../../messages/procedures.zh-CN.ts";
 
 function notServingFix(name: string, restartedAt: string | undefined): string {

@@ -137,5 +137,5 @@ function coversAllNonServing(
   { sids, hosts }: FindingOf<"not-serving">,
   hostFinding: FindingOf<"not-running" | "disk-full">,
 ): boolean {
-  return sids.every((sid) => hostFinding.sids.includes(sid)) && hosts.every((host) => hostFinding.hosts.includes(host));
+  return includesAll(hostFinding.sids, sids) && includesAll(hostFinding.hosts, hosts);
 }

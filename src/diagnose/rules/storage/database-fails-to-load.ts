@@ -98,17 +98,12 @@ function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[
     const reason = `currentEpoch ${current.epoch} < zxid ${hexZxid(newest.zxid)}`;
     return { problem: "current-epoch", reason, evidence: [current.evidence, newest.evidence] };
   }
-  const empty = newest.isEmpty ? newest : undefined;
-  if (empty)
-    return {
-      ...{ problem: "cut-short", reason: empty.evidence.file, evidence: [empty.evidence] },
-      ...(empty.which === "log" && { empty: [empty.name] }),
-    };
+  const inNewest = { reason: newest.evidence.file, evidence: [newest.evidence] };
+  if (newest.isEmpty)
+    return { problem: "cut-short", ...inNewest, ...(newest.which === "log" && { empty: [newest.name] }) };
   // The user may have passed only some files. With the epoch files there too, assume that the folder is complete.
   const isSnapshotMissing = epochs.length > 0 && files.every(({ which }) => which === "log");
-  return isSnapshotMissing
-    ? { problem: "no-snapshot", reason: newest.evidence.file, evidence: [newest.evidence] }
-    : undefined;
+  return isSnapshotMissing ? { problem: "no-snapshot", ...inNewest } : undefined;
 }
 
 function folderOf(file: string): string {

@@ -1,6 +1,6 @@
 import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/format.ts";
+import { numberSteps, timeOf } from "../../messages/format.ts";
 import {
   duration,
   first,
@@ -8,7 +8,6 @@ import {
   Servers,
   servedAfterRestart,
   serversAndHosts,
-  timeOf,
   verb,
 } from "../../messages/phrases.en.ts";
 import {

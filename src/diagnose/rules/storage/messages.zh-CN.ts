@@ -1,6 +1,6 @@
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/format.ts";
+import { numberSteps, timeOf } from "../../messages/format.ts";
 import {
   allServerNames,
   duration,
@@ -8,7 +8,6 @@ import {
   inPast,
   servedAfterRestart,
   serversAndHosts,
-  timeOf,
 } from "../../messages/phrases.zh-CN.ts";
 import {
   freeDiskSpace,
