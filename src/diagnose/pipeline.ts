@@ -1,7 +1,4 @@
-/**
- * Runs the stages of `diagnose` that turn its input into findings. The order matters, because a stage can change a
- * finding's severity.
- */
+/** The order of the stages matters, because a stage can change a finding's severity. */
 
 import { classifyStackTraces } from "./analysis/process-exits.ts";
 import { type LinkedFindings, separateCausesFromEffects } from "./engine/causes.ts";
@@ -22,10 +19,7 @@ import type { Finding } from "./model/finding.ts";
 import { errorsInLogsWithoutElections } from "./rules/general/unknown-error.ts";
 import { rules } from "./rules/index.ts";
 
-/**
- * Runs all rules. Returns the findings to report, and those omitted because another finding explains them. Neither list
- * is sorted.
- */
+/** Neither list of the result is sorted. */
 export function runRules(facts: Facts): LinkedFindings {
   let findings = runChecks(facts);
   findings = mergeFindings(findings, facts);
@@ -43,20 +37,13 @@ export function runRules(facts: Facts): LinkedFindings {
   return { causes: reported, explained };
 }
 
-/**
- * Diagnoses logs that mix several ensembles. Reports only unrecognised errors, because the usual rules would compare
- * unrelated servers.
- */
+/** Reports only unrecognized errors, because the usual rules would compare unrelated servers. */
 export function runRulesOnMixedLogs(facts: Facts): LinkedFindings {
   const causes = determineLeadership(facts).isSeen ? [] : errorsInLogsWithoutElections(facts.logsWithoutElections);
   return { causes, explained: [] };
 }
 
-/**
- * Prepares the findings for the report: merges repeats, marks each as observed or inferred, and sorts them.
- *
- * @param select filters and adjusts the sorted findings as the user asked
- */
+/** @param select filters and adjusts the sorted findings as the user asked */
 export function arrangeForReport(
   { causes, explained }: LinkedFindings,
   select: (sorted: Finding[]) => Finding[],
@@ -69,7 +56,6 @@ export function arrangeForReport(
   return { findings: quoteStartupComplaint(arrange(causes), symptoms, rules), explained: symptoms };
 }
 
-/** Runs the rules that need only the input, and then the rules that need the findings of other rules. */
 function runChecks(facts: Facts): Finding[] {
   const check = (stage: AnyRule["stage"], earlier: readonly Finding[]) =>
     rules.all.flatMap((rule) =>
@@ -84,20 +70,14 @@ function mergeFindings(findings: readonly Finding[], facts: Facts): Finding[] {
   return mergeByRule(mergeServerTraits(merged, rules), facts, rules);
 }
 
-/**
- * Diagnoses the stack traces in the input, as a last resort. This happens only when the other findings are all notes or
- * symptoms, and the input shows no working leader.
- */
+/** A last resort, if the other findings are all notes or symptoms and no leader works. */
 function fallBackOnStackTraces(findings: readonly Finding[], facts: Facts): Finding[] {
   const isSymptom = (finding: Finding) =>
     finding.severity === "note" || finding.kind === "killed" || rules.hasTag(finding, "symptom-only");
   return findings.every(isSymptom) && !determineLeadership(facts).isSeen ? classifyStackTraces(facts) : [];
 }
 
-/**
- * Some findings rely on a message being absent from the log. Drops those if a log has gaps, because the message may be
- * in a gap.
- */
+/** A message that seems absent may be in a gap of the log. */
 function dropUnprovable(findings: readonly Finding[], { isExcerpt }: Facts): Finding[] {
   return findings.filter((finding) => !isExcerpt || !rules.needsWholeLog(finding));
 }
@@ -110,7 +90,6 @@ function absorb(causes: readonly Finding[], explained: readonly Finding[], facts
   return causes.map((finding) => rules.of(finding).absorb?.(finding, explained, facts) ?? finding);
 }
 
-/** Runs the diagnosis rules that depend on all other findings, and then drops redundant findings. */
 function runLateChecks(causes: readonly Finding[], all: readonly Finding[], facts: Facts): Finding[] {
   const reported = [...causes];
   for (const rule of rules.all) {

@@ -1,5 +1,3 @@
-/** Converts the tables of an HTML page to tab-separated text. */
-
 const rowPattern = /<tr\b[^>]*>([\s\S]*?)(?=<\/?(?:tr|table|tbody|thead|tfoot)\b|$)/gi;
 const cellPattern = /<t[dh]\b[^>]*>([\s\S]*?)(?=<\/?t[dhr]\b|$)/gi;
 const entities: Readonly<Record<string, string>> = {
@@ -12,10 +10,7 @@ const entities: Readonly<Record<string, string>> = {
   emsp: " ",
 };
 
-/**
- * Converts each row of an HTML table to a tab-separated line. Rows keep their line numbers if possible. Returns
- * undefined if the text is not HTML or has no table.
- */
+/** Gives one tab-separated line per row, at its line number if possible. Undefined if there is no HTML table. */
 export function htmlTablesToText(text: string): string | undefined {
   if (!/<t[dh]\b/i.test(text) || !/^\s*</.test(text)) return undefined;
   const lines: string[] = [];

@@ -1,23 +1,18 @@
-/** Parses Java properties files, the format of zoo.cfg (java.util.Properties.load). */
+/** The format of zoo.cfg (java.util.Properties.load). */
 
 import { splitLines } from "../text/line-and-column.ts";
 
 export interface Property {
   key: string;
   value: string;
-  /** The line on which the key starts, counted from 1. */
+  /** Counted from 1. */
   line: number;
   column: number;
 }
 
-/** Two definitions of whitespace: any Unicode whitespace, or only Java's space, tab and form feed. */
 const whitespace = { any: "\\s", java: " \\t\\f" } as const;
 
-/**
- * Returns every `key=value` pair in file order, including repeated keys.
- *
- * @param whitespaceKind "java" to treat whitespace exactly as a ZooKeeper server does
- */
+/** Keeps the file's order and repeated keys. "java" treats whitespace exactly as a ZooKeeper server does. */
 export function readProperties(text: string, whitespaceKind: keyof typeof whitespace = "any"): Property[] {
   const space = whitespace[whitespaceKind];
   const [emptyOrComment, leadingSpace, trailingSpace] = [

@@ -1,29 +1,19 @@
-/**
- * A JSON parser that records the offset of every value. Unlike JSON.parse, it also detects duplicate keys and keeps
- * large integers exact.
- */
+/** Unlike JSON.parse, this parser records offsets, detects duplicate keys and keeps large integers exact. */
 
 import type { ErrorCode, MessagePart } from "../errors/error-codes.ts";
 import type { Path } from "../errors/field-path.ts";
 import { quote } from "../errors/quote-value.ts";
 import { maxDepth } from "../text/limit-json-nesting.ts";
 
-/**
- * Records where each value starts in a JSON text, so that errors can point to it. To save memory, it uses one array per
- * property instead of one object per value.
- */
+/** To save memory, this has one array per property instead of one object per value. */
 class ValueOffsets {
-  /** The field name or list index of each JSON value, in text order. */
   readonly #names: (string | number)[] = [];
   readonly #offsets: number[] = [];
   readonly #keyOffsets: (number | undefined)[] = [];
-  /**
-   * For each JSON value, the index just past its last nested value. Values are numbered in text order. For example, in
-   * `[[7, 8], 9]` the inner list has index 1 and ends at index 4, which is the `9`.
-   */
+  /** The index just past each value's last nested value. In `[[7, 8], 9]`, the inner list is 1 and ends at 4. */
   readonly #ends: number[] = [];
 
-  /** Records where a JSON value starts. Returns an index to pass to `close` when the value ends. */
+  /** Returns an index to pass to `close` when the value ends. */
   open(offset: number, name: string | number = "", keyOffset?: number): number {
     this.#names.push(name);
     this.#offsets.push(offset);
@@ -46,10 +36,7 @@ class ValueOffsets {
     return (field === undefined ? undefined : this.#keyOffsets[field]) ?? this.#offsets[index] ?? 0;
   }
 
-  /**
-   * Returns the index of the field or list item `name` inside the JSON value at index `parent`. If a field appears
-   * twice, the last one wins.
-   */
+  /** If a field appears twice, the last one wins. */
   #childOf(parent: number, name: string | number): number | undefined {
     const end = this.#ends[parent] ?? 0;
     let found: number | undefined;
@@ -61,19 +48,11 @@ class ValueOffsets {
 }
 
 export interface ParsedJson {
-  /**
-   * The parsed JSON value. Integers beyond 2^53 are bigints. Objects have no prototype, so `__proto__` is an ordinary
-   * key.
-   */
+  /** Integers beyond 2^53 are bigints. Objects have no prototype, so `__proto__` is an ordinary key. */
   data: unknown;
-  /**
-   * Returns the character offset at which the value at `path` starts in the JSON text. If `path` does not exist, its
-   * nearest existing parent is used.
-   *
-   * @param key if the value is an object with this key, the offset of the key is returned instead
-   */
+  /** Where the value at `path` starts, or its `key`. For a missing path, uses the nearest parent. */
   offset(path: Path, key?: string): number;
-  /** The keys that appear twice in one object. `offset` points to the later one. */
+  /** `offset` points to the later key. */
   repeated: { path: Path; key: string; offset: number }[];
   bigints: { path: Path; value: bigint; offset: number }[];
 }
@@ -89,18 +68,14 @@ export class JsonSyntaxError extends Error {
   }
 }
 
-/** Matches whitespace and comments. Comments are accepted because many editors allow them in JSON. */
+/** Many editors allow comments in JSON. */
 const whitespaceOrComments = /(?:[ \t\r\n]|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y;
 const stringToken = /"(?:(?:[^"\\\p{Cc}]|[\x7f-\x9f])+|\\["\\/bfnrt]|\\u[0-9a-fA-F]{4})*"/uy;
 const numberToken = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?/y;
 const wordToken = /true|false|null/y;
 const anyToken = /"[^"\n]*"?|[\w.+-]+|\S|$/uy;
 
-/**
- * Parses JSON, allowing comments and trailing commas.
- *
- * @throws {JsonSyntaxError} if the text is not valid
- */
+/** Allows comments and trailing commas. Throws JsonSyntaxError. */
 export function readJson(text: string): ParsedJson {
   const reader = new JsonReader(text);
   const data = reader.document();
@@ -108,7 +83,6 @@ export function readJson(text: string): ParsedJson {
   return { data, repeated, bigints, offset: (path, key) => offsets.nearestOffset(path, key) };
 }
 
-/** A recursive descent JSON parser. `at` is the current offset in the text. */
 class JsonReader {
   offsets = new ValueOffsets();
   readonly repeated: ParsedJson["repeated"] = [];
@@ -132,7 +106,7 @@ class JsonReader {
     return isObject && /[{,]/.test(this.text[this.at] ?? "") ? this.objects() : this.fail(["end"]);
   }
 
-  /** Parses several JSON objects in a row, as in JSON Lines, and returns them as an array. */
+  /** As in JSON Lines. */
   private objects(): unknown[] {
     for (const found of [this.repeated, this.bigints]) found.length = 0;
     this.offsets = new ValueOffsets();
@@ -151,7 +125,7 @@ class JsonReader {
     return objects;
   }
 
-  /** Reads a field's value or a list item. `key` is the offset of the field name. */
+  /** `key` is the offset of the field name. */
   private child(name: string | number, key?: number): unknown {
     const place = this.offsets.open(this.at, name, key);
     this.path.push(name);
@@ -175,8 +149,7 @@ class JsonReader {
   }
 
   private object(): Record<string, unknown> {
-    // Create an object without a prototype. `Object.create(null)` would take several times the memory, because V8
-    // stores it as a hash table.
+    // `Object.create(null)` would take several times the memory, because V8 stores it as a hash table.
     const object = Object.setPrototypeOf({}, null) as Record<string, unknown>;
     this.items("}", () => {
       const offset = this.at;
@@ -193,11 +166,10 @@ class JsonReader {
   private array(): unknown[] {
     const array: unknown[] = [];
     this.items("]", () => array.push(this.child(array.length)));
-    // Return a copy to save memory: an array grown with `push` has spare capacity, and its copy does not.
+    // An array grown with `push` has spare capacity, and its copy does not.
     return array.slice();
   }
 
-  /** Parses the comma-separated items of an object or array, including its brackets. Calls `item` for each one. */
   private items(close: "}" | "]", item: () => void): void {
     this.at += 1;
     this.match(whitespaceOrComments);
@@ -211,7 +183,6 @@ class JsonReader {
       if (this.text[this.at] !== ",") break;
       this.at += 1;
       this.match(whitespaceOrComments);
-      // Allow a trailing comma.
       if (this.text[this.at] === close) break;
     }
     if (this.text[this.at] !== close) this.fail(["commaOr", close]);

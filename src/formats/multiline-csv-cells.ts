@@ -1,10 +1,7 @@
-/** Matches a line break, or a CSV cell in double quotes. The cell must be next to a comma, semicolon or tab. */
+/** A quoted cell must be next to a comma, semicolon or tab. */
 const breakOrCell = /\n|(?<=[,;\t])"[^"]*(?:""[^"]*)*"(?=[,;\t]|$)|^"[^"]*(?:""[^"]*)*"(?=[,;\t])/gm;
 
-/**
- * Replaces line breaks inside quoted CSV cells with spaces, so that each row is one line. Adds an empty line after the
- * row for each removed break, so that later rows keep their line numbers.
- */
+/** Makes each CSV row one line. Empty lines after it keep the line numbers of later rows. */
 export function joinQuotedLines(text: string): string {
   if (!text.includes('"')) return text;
   let removed = 0;

@@ -1,22 +1,12 @@
-/** Parses the lines that a ZooKeeper server sends in response to a four-letter word or an AdminServer command. */
-
 export type ServerRole = "leader" | "follower" | "observer" | "standalone" | "read-only";
 
-/**
- * A server's state, as shown by a status command such as `srvr`. It is a role such as "leader", or one of these:
- * - "not-serving": the server runs but does not serve requests
- * - "refused": the command is not whitelisted
- * - "alive": the server runs, but the response does not show its role
- */
+/** "refused": the command is not whitelisted. "alive": the server runs, but the response does not show its role. */
 export type ServerMode = ServerRole | "not-serving" | "refused" | "alive";
 
 const roles = "(leader|follower|observer|standalone|read-only)";
 const refused = /^(\w{4}) is not executed because it is not in the whitelist/;
 
-/**
- * Regular expressions for reading a server's state from its reply to a command such as `srvr`. Each is paired with the
- * state that a match indicates. In the entry marked "role", the state is the captured text, such as "leader".
- */
+/** For "role", the mode is the captured text. */
 const modePatterns: readonly (readonly [ServerMode | "role", RegExp])[] = [
   ["not-serving", /This ZooKeeper instance is not currently serving requests/],
   ["role", new RegExp(`^(?:Mode ?: ?|zk_server_state\\s+)${roles}\\b|"server_state" ?: ?"${roles}"`)],
@@ -26,10 +16,6 @@ const modePatterns: readonly (readonly [ServerMode | "role", RegExp])[] = [
   ["alive", /^\s*imok\s*$|"command" ?: ?"ruok"/],
 ];
 
-/**
- * Reads the server's state, such as "leader", from one line of a status response. Returns undefined if the line shows
- * no state.
- */
 export function parseServerMode(line: string): ServerMode | undefined {
   for (const [mode, pattern] of modePatterns) {
     const match = pattern.exec(line);
@@ -38,18 +24,15 @@ export function parseServerMode(line: string): ServerMode | undefined {
   return undefined;
 }
 
-/** The values found in a server's response to a status command such as `srvr` or `mntr`. */
 export interface StatusFields {
-  /** The last zxid that the server has processed. Its transaction log may already contain newer ones. */
+  /** The last processed zxid. The transaction log may already contain newer ones. */
   zxid?: bigint;
-  /** The number of znodes. */
   nodes?: number;
-  /** The number of synchronized followers, from a leader's response to mntr. */
+  /** The number of synchronized followers, from a leader's mntr. */
   synced?: number;
-  /** The number of voting servers, from the response to mntr. */
+  /** From mntr. */
   voters?: number;
   leader?: number;
-  /** The number of requests that the server has received and not yet completed. */
   outstanding?: number;
   refusedCommand?: string;
 }

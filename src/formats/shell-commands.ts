@@ -1,15 +1,11 @@
-/** Interprets a small part of shell syntax without running anything: words, variables, and `for` loops over a list. */
+/** Interprets a little shell syntax without running anything: words, variables, and `for` loops over a list. */
 
-/** The maximum number of loop iterations. Further items of a `for` list are ignored. */
 const maxItems = 100;
 
 const assignment = /^\s*(?:export +|local +|readonly +)?(\w+)=(?:"([^"$`]*)"|'([^']*)'|([^\s"'$`;]+))\s*(?:#.*)?$/;
 const loop = /\bfor (\w+) in ([^;]+?) *(?:; *do\b.*)?$/;
 
-/**
- * Returns the shell command on lines `from` to `to`, with its variables replaced by the values set on earlier lines. If
- * the command is inside a `for` loop, returns one copy per iteration.
- */
+/** Returns the command on lines `from` to `to` with its variables expanded, once per iteration of a loop around it. */
 export function unrollLoop(lines: readonly string[], from: number, to: number): string[][] {
   const commandLines = lines.slice(from, to + 1);
   if (!commandLines.some((line) => line.includes("$"))) return [commandLines];
@@ -40,10 +36,7 @@ function expandLine(line: string, values: readonly (readonly [string, string])[]
   );
 }
 
-/**
- * Returns the items of a shell `for` list such as `1 2 3`, `zk{1..3}`, `zk{1,2}` or `$(seq 0 4)`. Returns an empty list
- * for any other syntax.
- */
+/** Expands `1 2 3`, `zk{1..3}`, `zk{1,2}` or `$(seq 0 4)`. Empty for any other syntax. */
 export function expandLoopItems(written: string): string[] {
   const [, from = "1", to] = /^[`$(\s]*seq (?:(\d+) )?(\d+)[`)\s]*$/.exec(written) ?? [];
   const items =
@@ -63,13 +56,12 @@ function range(from: number, to: number): number[] {
   return Array.from({ length: Math.min(Math.max(to - from + 1, 0), maxItems) }, (_, at) => from + at);
 }
 
-/** Splits a shell command line into words, and removes the quotes. Backslash escapes are not supported. */
+/** Removes quotes. Backslash escapes are not supported. */
 export function splitShellWords(line: string): string[] {
   const words = line.replace(/\\\s*$/, "").match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
   return words.map((word) => word.replace(/["']/g, ""));
 }
 
-/** Replaces `$NAME` and `${NAME}` with their values. An unknown variable stays as it is written. */
 function expandVariables(text: string, values: ReadonlyMap<string, string>): string {
   return text.replace(
     /\$(?:\{(\w+)\}|(\w+))/g,

@@ -1,7 +1,4 @@
-/**
- * Turns YAML syntax errors into clear messages. The YAML parser's own messages are technical, and it often reports
- * several errors for one typo.
- */
+/** The YAML parser's own messages are technical, and it often reports several errors for one typo. */
 import type { YAMLError } from "yaml";
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { escapeControlCharacters, quote } from "../errors/quote-value.ts";
@@ -12,7 +9,6 @@ export interface YamlProblem {
   readonly fault: ErrorCode;
 }
 
-/** Matches the fields that hold free text, in which any punctuation is allowed. */
 const freeTextFields = /^(?:title|source|en|zh-CN|zh-TW)$/;
 const asciiEquivalents: Readonly<Record<string, string>> = {
   ...{ "：": ": ", "，": ",", "、": ",", "；": ",", "［": "[", "］": "]", "【": "[", "】": "]" },
@@ -20,10 +16,7 @@ const asciiEquivalents: Readonly<Record<string, string>> = {
 };
 const fullWidth = new RegExp(`[${Object.keys(asciiEquivalents).join("")}]`);
 
-/**
- * Finds the first punctuation typo that YAML would accept as plain text. Examples: `leader=3`, `leader:3`, or a
- * full-width colon.
- */
+/** Finds a typo that YAML would accept as plain text, such as `leader=3`, `leader:3` or a full-width colon. */
 export function findPunctuationTypo(text: string, fields: ReadonlySet<string>): YamlProblem | undefined {
   let offset = 0;
   for (const line of text.split("\n")) {
@@ -45,7 +38,6 @@ function findTypoInLine(line: string, fields: ReadonlySet<string>): YamlProblem 
   const [head = "", name = "", colon = ""] = /^[\s-]*["']?([\p{L}\w$-]+)["']?\s*([:：]?)/u.exec(line) ?? [];
   if (colon === "：") return { offset: head.length - 1, fault: ["fullWidthSign", "：", ": "] };
   const value = line.slice(head.length);
-  // Detect `key=value`, as in TOML or a properties file, where YAML needs `key: value`.
   if (colon === "" && value.startsWith("=") && fields.has(name))
     return { offset: head.length, fault: ["equalsSign", name] };
   if (colon === ":" && /^\S/.test(value) && fields.has(name)) {
@@ -62,7 +54,6 @@ function findTypoInLine(line: string, fields: ReadonlySet<string>): YamlProblem 
   return undefined;
 }
 
-/** Converts an error of the YAML parser to one of our error codes, with a more precise offset. */
 export function translateYamlError(error: YAMLError, text: string): YamlProblem {
   const [from, to] = error.pos;
   const offset = Math.min(from, to, text.length);
@@ -72,7 +63,7 @@ export function translateYamlError(error: YAMLError, text: string): YamlProblem 
   switch (error.code) {
     case "MULTIPLE_DOCS":
       return { offset, fault: ["secondDocument"] };
-    // The YAML parser ran out of stack, so the input is nested too deeply.
+    // The parser ran out of stack.
     case "RESOURCE_EXHAUSTION":
       return { offset, fault: ["deepYaml", maxDepth] };
     case "TAB_AS_INDENT":
@@ -107,10 +98,7 @@ function expectedFieldProblem(offset: number, line: string): YamlProblem {
   return { offset, fault: ["expected", ["field", "leader: 3"], ["written", quote(line.trim())]] };
 }
 
-/**
- * Returns the error for a YAML alias (`*name`) that has no matching anchor. The user probably wrote a string that
- * starts with `*` and needs quotes.
- */
+/** The user probably wrote a string that starts with `*` and needs quotes. */
 export function unknownAliasProblem(text: string, name: string): YamlProblem {
   return { offset: Math.max(text.indexOf(`*${name}`), 0), fault: ["yamlSign", "*"] };
 }
@@ -120,12 +108,10 @@ function nextField(text: string, offset: number): number {
   return found ? offset + found.index + 1 : offset;
 }
 
-/** Returns the offset of the last quotation mark before `offset`. It is used to locate an unclosed string. */
 function quoteBefore(text: string, offset: number): number {
   return Math.max(text.lastIndexOf('"', offset - 1), text.lastIndexOf("'", offset - 1), 0);
 }
 
-/** Returns the offset of the first non-whitespace character on the next line that has one. */
 function nextLine(text: string, offset: number): number {
   const found = /\n\s*(?=\S)/.exec(text.slice(offset));
   return found ? offset + found.index + found[0].length : offset;

@@ -1,4 +1,4 @@
-/** Parses YAML and records the offset of every value. The yaml package is slow to load, so it is imported on demand. */
+/** The yaml package is slow to load, so it is imported on demand. */
 import type { Document } from "yaml";
 import type { Path } from "../errors/field-path.ts";
 import { quote } from "../errors/quote-value.ts";
@@ -6,23 +6,18 @@ import { isValueTooDeep, maxDepth } from "../text/limit-json-nesting.ts";
 import { translateYamlError, unknownAliasProblem, type YamlProblem } from "./yaml-errors.ts";
 
 export interface ParsedYaml {
-  /** The parsed value, or undefined if there are errors. Integers beyond 2^53 are bigints. */
+  /** Undefined if there are errors. Integers beyond 2^53 are bigints. */
   data: unknown;
   errors: readonly YamlProblem[];
-  /** Set if the text has a YAML syntax error, which may mean that it is not YAML at all. */
+  /** A syntax error, which may mean that the text is not YAML at all. */
   isBroken?: true;
-  /**
-   * Returns the character offset at which the value at `path` starts in the YAML text. If `path` does not exist, its
-   * nearest existing parent is used.
-   *
-   * @param key if the value is a mapping with this key, the offset of the key is returned instead
-   */
+  /** Where the value at `path` starts, or its `key`. For a missing path, uses the nearest parent. */
   offset(path: Path, key?: string): number;
 }
 
 type Yaml = typeof import("./yaml-library.ts");
 
-/** Limits how often YAML aliases (`*name`) are expanded. Nested aliases can turn one line into gigabytes. */
+/** Nested aliases can turn one line into gigabytes. */
 export const maxAliases = 1000;
 
 export async function readYaml(text: string): Promise<ParsedYaml> {
@@ -33,8 +28,7 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
     intAsBigInt: true,
     merge: true,
     stringKeys: true,
-    // The YAML parser needs seconds to check a few thousand keys for duplicates, so `repeatedFields` checks them
-    // instead.
+    // The parser needs seconds for a few thousand keys, so `repeatedFields` checks them instead.
     uniqueKeys: false,
     prettyErrors: false,
     logLevel: "error",
@@ -44,8 +38,7 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
   if (syntaxErrors.length > 0) return { ...failed(...syntaxErrors), isBroken: true };
   try {
     const data = toPlainData(document.toJS({ maxAliasCount: maxAliases }));
-    // Check the nesting depth again after parsing. The earlier check of the raw text can be misled by aliases, or by
-    // brackets inside strings.
+    // Aliases, or brackets inside strings, can mislead the check of the raw text.
     if (isValueTooDeep(data)) return failed({ offset: 0, fault: ["deepYaml", maxDepth] });
     return { data, errors: [], offset: (path, key) => nearestOffset(yaml, document, path, key) };
   } catch (error) {
@@ -62,7 +55,7 @@ function failed(...errors: YamlProblem[]): ParsedYaml {
   return { data: undefined, errors, offset: () => 0 };
 }
 
-/** Returns an error for every duplicate key. The merge key `<<` may be repeated. */
+/** The merge key `<<` may be repeated. */
 function repeatedFields(yaml: Yaml, node: unknown): YamlProblem[] {
   if (yaml.isSeq(node)) return node.items.flatMap((item) => repeatedFields(yaml, item));
   if (!yaml.isMap(node)) return [];
@@ -78,10 +71,7 @@ function repeatedFields(yaml: Yaml, node: unknown): YamlProblem[] {
   });
 }
 
-/**
- * Returns the offset where a YAML text is first nested deeper than `maxDepth`, or undefined. Counts brackets, list
- * dashes and indentation, even inside quotes.
- */
+/** Counts brackets, list dashes and indentation, even inside quotes. */
 function findTooDeepOffset(text: string): number | undefined {
   const dashes = text.search(new RegExp(`(?:[-?:][ \\t]+){${maxDepth + 1}}`));
   if (dashes !== -1) return dashes;
@@ -97,7 +87,6 @@ function findTooDeepOffset(text: string): number | undefined {
   return undefined;
 }
 
-/** Returns the offset of the first line that is more than `maxDepth` indentation levels deep. */
 function findTooIndentedOffset(text: string): number | undefined {
   const openIndents: number[] = [];
   for (const { 0: line, index } of text.matchAll(/^ *(?=\S)/gm)) {
@@ -110,10 +99,7 @@ function findTooIndentedOffset(text: string): number | undefined {
 
 class CircularAliasError extends Error {}
 
-/**
- * Copies parsed YAML and converts small bigints to numbers. An object that several aliases refer to is copied only
- * once.
- */
+/** Converts small bigints to numbers. An object that several aliases refer to is copied only once. */
 function toPlainData(value: unknown, copies = new Map<object, unknown>()): unknown {
   if (typeof value === "bigint") {
     const number = Number(value);
@@ -149,9 +135,6 @@ function startOffsetOf(yaml: Yaml, node: unknown): number | undefined {
   return yaml.isNode(node) ? node.range?.[0] : undefined;
 }
 
-/**
- * Looks up the field name or list index `part` in the YAML node `parent`. If `parent` is an alias, follows it first.
- */
 function child(
   yaml: Yaml,
   document: Document,

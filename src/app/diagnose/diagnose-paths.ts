@@ -1,5 +1,3 @@
-/** Finds the files to diagnose among the user's paths (files, directories and archives), and runs the diagnosis. */
-
 import { isMyidFile } from "../../diagnose/evidence/config/myid-file.ts";
 import { isDataFileName } from "../../diagnose/evidence/data-dir/data-files.ts";
 import { isEpochFile } from "../../diagnose/evidence/data-dir/epoch-files.ts";
@@ -15,12 +13,11 @@ import { diagnose } from "./diagnose.ts";
 
 export interface DiagnosisInputs {
   readonly files: readonly string[];
-  /** Reads the input files, including those inside archives. */
+  /** Also reads inside archives. */
   readonly io: Io;
   readonly filter: Pick<DiagnosisFilter, "possiblyUnrelatedFiles" | "mayLackFiles" | "emptyArgumentErrors">;
 }
 
-/** Opens the archives among the paths and lists every file that may be useful for a diagnosis. */
 export async function findDiagnosisInputs(
   paths: readonly string[],
   baseIo: Io,
@@ -37,11 +34,7 @@ export async function findDiagnosisInputs(
   return { files, io, filter: { possiblyUnrelatedFiles: new Set(guessed), mayLackFiles, emptyArgumentErrors } };
 }
 
-/**
- * Diagnoses the files that `findDiagnosisInputs` found.
- *
- * @throws InputError if no file has anything to diagnose
- */
+/** @throws InputError if no file has anything to diagnose */
 export function diagnoseInputs(
   { files, io, filter }: DiagnosisInputs,
   zone: Zone,
@@ -60,17 +53,14 @@ export function diagnoseInputs(
   ).finally(() => listener.end());
 }
 
-/** Returns true for a YAML file whose name does not look like a Docker Compose or Docker stack file. */
 function isNonComposeYaml(file: string): boolean {
   return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/\\]*$/i.test(file);
 }
 
-/** Returns true for a file that is not a log but is useful to `diagnose`, such as zoo.cfg, myid or a snapshot. */
 function isCompanionFile(name: string, beginning: () => string): boolean {
   if (isMyidFile(name) || isEpochFile(name) || isDataFileName(name) || isStatusResponseName(name)) return true;
-  // Include .txt files whose names suggest saved output of kubectl, journalctl or dmesg.
   if (/(?:^|[-_.])(?:describe|events?|pods?|journal(?:ctl)?|dmesg)(?![a-z]).*\.txt$/i.test(name)) return true;
-  // Include zookeeper.properties, the name that Kafka and NiFi use for zoo.cfg.
+  // Kafka and NiFi use this name for zoo.cfg.
   if (/^zookeeper(?:[-_.]?\d+)?\.properties$/i.test(name)) return true;
   if (/^(?:docker-)?(?:compose|stack)[\w.-]*\.ya?ml$/i.test(name)) return true;
   if (/\.(?:cfg|conf|dynamic)(?:\.dynamic)?(?:\.[0-9a-f]+)?$/i.test(name)) return true;

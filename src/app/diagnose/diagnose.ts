@@ -27,50 +27,39 @@ import { openEnsembles } from "../logs/identify-logs.ts";
 
 export { formatDiagnosis } from "../../diagnose/report/format-findings.ts";
 
-/** A diagnosis, with errors for the input files that could not be used. */
 export interface DiagnosisResult {
   readonly diagnosis: Diagnosis;
-  /** Errors for the files that were readable but had nothing to diagnose. */
+  /** For files that were readable but had nothing to diagnose. */
   readonly unusableFileErrors: readonly LocatedError[];
-  /** Errors for the files that could not be read, and for the paths that led to no input file. */
+  /** For unreadable files, and for paths that led to no file. */
   readonly faults: readonly LocatedError[];
 }
 
-/** Options that limit what a diagnosis reports, and facts about its input files. */
 export interface DiagnosisFilter {
-  /**
-   * The kinds of problems that the user hides with `--ignore`. An ensemble with only these can still count as healthy.
-   */
+  /** The kinds in `--ignore`. An ensemble with only these can still count as healthy. */
   readonly ignored?: ReadonlySet<string> | undefined;
-  /** `--since`: problems that ended before this time are not reported. */
+  /** Problems that ended before this time are not reported. */
   readonly since?: TimeArgument | undefined;
   /** Log lines after this time are ignored. */
   readonly until?: TimeArgument | undefined;
-  /**
-   * Files that may have nothing to do with ZooKeeper, such as a notes.txt in a log folder. If other files are usable,
-   * these files cause no error.
-   */
+  /** Such as a notes.txt in a log folder. They cause no error if other files are usable. */
   readonly possiblyUnrelatedFiles?: ReadonlySet<string> | undefined;
-  /** Whether input files may be missing, for example because an archive was truncated. */
+  /** As after a truncated archive. */
   readonly mayLackFiles?: boolean | undefined;
-  /** One error for each path that the user gave but that led to no input file, such as a folder without logs. */
+  /** For each path that led to no file, such as a folder without logs. */
   readonly emptyArgumentErrors?: readonly LocatedError[] | undefined;
-  /** True if the caller passed a file's content as a stream. The diagnosis then never reads the files a second time. */
+  /** A stream cannot be read a second time. */
   readonly hasStream?: boolean | undefined;
 }
 
 export interface DiagnosisListener {
   warn(warning: LogWarning): void;
-  /** Reports that two servers' clocks differ: server `sid` is `ms` milliseconds ahead of server `referenceSid`. */
   skew(sid: number, ms: number, referenceSid: number): void;
 }
 
 /**
- * Reads logs, configurations and myid files, and diagnoses the ensemble. File types are detected from the content.
- *
- * @param open opens a file, and reports any damage in it to `warn`
+ * Diagnoses files, whose types are detected from their content. Secrets in the result are masked.
  * @param zone the time zone of timestamps that have none
- * @returns a result in which secrets are masked
  * @throws InputError if no file has anything to diagnose
  */
 export async function diagnose(
@@ -217,8 +206,7 @@ async function diagnoseFiles(
       unusableFileErrors: [...unusableFileErrors, ...dataFileErrors],
       faults,
     };
-  // If there was nothing to diagnose, the output must say why. Unless an error already explains it, report each input
-  // file as unusable.
+  // If there was nothing to diagnose, some error must say why.
   const filesThatNeedLogs =
     unusableFileErrors.length === 0 && hasNoDiagnosableInput(diagnosis)
       ? new Set(inputFiles.map(({ file }) => file))
@@ -238,11 +226,7 @@ async function diagnoseFiles(
   };
 }
 
-/**
- * Diagnoses each ensemble for which the user gave configuration files but no logs, and returns one combined diagnosis.
- *
- * @param rest the diagnosis of all other input, which is included in the result
- */
+/** Adds a diagnosis for each ensemble that has configurations but no logs. */
 function addConfiguredEnsembles(
   rest: Diagnosis,
   restFiles: readonly string[],
@@ -267,14 +251,12 @@ function addConfiguredEnsembles(
   );
 }
 
-/** Parses a scenario file. The parser is loaded on demand, because few diagnoses need it. */
+/** The parser is loaded on demand, because few diagnoses need it. */
 async function readScenario(text: string, file: string): Promise<unknown> {
   return (await import("../protocols/parse-scenario.ts")).readScenario(text, file);
 }
 
-/**
- * Changes a "healthy" verdict to "undecided" if some files were not understood and there is no log or status output.
- */
+/** Configurations alone are not "healthy" if other files were not understood. */
 function downgradeIfFilesNotUnderstood(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
   const { logs, answers } = diagnosis.looked;
   const files = others.filter(({ fault: [kind] }) => kind !== "emptyFile").map(({ file = "" }) => file);
@@ -282,24 +264,17 @@ function downgradeIfFilesNotUnderstood(diagnosis: Diagnosis, others: readonly Lo
   return { ...diagnosis, verdict: { kind: "undecided", doubt: { why: "unread", files } } };
 }
 
-/** Returns true if the input has nothing to diagnose: no log, configuration, myid file, status output or data file. */
 function hasNoDiagnosableInput({
   looked: { logs, configs, myids, answers, dataFiles },
 }: Pick<Diagnosis, "looked">): boolean {
   return logs + configs + myids + answers + dataFiles === 0;
 }
 
-/** Returns true if the input is just `count` snapshots or transaction logs, with nothing else to diagnose. */
 function hasOnlyDataFiles({ looked }: Diagnosis, count: number): boolean {
   return looked.dataFiles === count && hasNoDiagnosableInput({ looked: { ...looked, dataFiles: 0 } });
 }
 
-/**
- * Checks whether the user mixed files from different ensembles, and if so returns one list of files per ensemble.
- *
- * The caller then reads the files again, one ensemble at a time. Standard input (`-`) cannot be read twice, so the
- * result is undefined if `files` includes `-`.
- */
+/** Returns the files of each ensemble, to be read again separately. Standard input cannot be read twice. */
 function findMixedEnsembles([first, ...more]: readonly Diagnosis[], files: readonly string[]): string[][] | undefined {
   if (!first || more.length > 0 || files.includes("-")) return undefined;
   const { verdict } = first;
@@ -312,7 +287,7 @@ function findMixedEnsembles([first, ...more]: readonly Diagnosis[], files: reado
   );
 }
 
-/** Checks that the logs overlap the period selected by `--since` and `--until`. */
+/** Rejects logs that have no line between `--since` and `--until`, to avoid a false "healthy" verdict. */
 class PeriodCheck {
   readonly #isInPeriod: (ms: number) => boolean;
   #hasLineInPeriod = false;
@@ -329,19 +304,11 @@ class PeriodCheck {
     if (record.ms >= (this.#last?.ms ?? Number.NEGATIVE_INFINITY)) this.#last = record;
   }
 
-  /**
-   * Records whether the last line of the logs falls between `--since` and `--until`.
-   *
-   * @param ms the line's timestamp, in ms since 1970. It can be later than every record passed to `add`, because the
-   *   end of each log is also read separately.
-   */
+  /** The last line can be later than every record, because the end of each log is read separately. */
   end(ms: number): void {
     this.#hasLineInPeriod ||= Number.isFinite(ms) && this.#isInPeriod(ms);
   }
 
-  /**
-   * Throws an InputError if the logs have no line between `--since` and `--until`, to avoid a false "healthy" verdict.
-   */
   check(): void {
     if (this.#hasLineInPeriod || !this.#first || !this.#last) return;
     throw new InputError([{ fault: ["noLinesThen", this.#first.at, this.#last.at] }]);
@@ -353,7 +320,6 @@ function correctSkew(record: LogRecord, skew: ReadonlyMap<number, number>): LogR
   return aheadMs === 0 ? record : { ...record, ms: record.ms - aheadMs };
 }
 
-/** Returns true for a warning that need not be printed, because the diagnosis reports the same problem. */
 function duplicatesFinding({ kind }: LogWarning): boolean {
   return kind === "same-server";
 }

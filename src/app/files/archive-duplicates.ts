@@ -1,7 +1,3 @@
-/**
- * Detects files in an archive that also exist outside it, as happens when logs are packed and the originals are kept.
- */
-
 import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
 import { isConfigName, looksLikeConfig } from "../../diagnose/evidence/config/zoo-cfg.ts";
 import type { Archive } from "../../formats/archives/archive-as-directory.ts";
@@ -9,9 +5,7 @@ import { sidFromName } from "../../logs/sid-from-name.ts";
 import { findFilesRecursively, isLog, isSampleName } from "./find-log-files.ts";
 import type { Io } from "./io.ts";
 
-/**
- * How many leading characters of each log are stored. If two logs differ within them, neither is a copy of the other.
- */
+/** Two logs that differ within this many characters are not copies. */
 const logPrefixLength = 200;
 
 interface Log {
@@ -23,17 +17,10 @@ export class ArchiveDuplicateFinder {
   readonly #io: Io;
   readonly #logs: Log[] = [];
   readonly #servers = new Set<string | undefined>();
-  /**
-   * The text of the configuration files that are outside any archive. The key is the server id guessed from the file's
-   * path, or undefined if the path shows no id.
-   */
+  /** The texts outside archives, by the server id that their path suggests. */
   readonly #configs = new Map<number | undefined, string[]>();
 
-  /**
-   * Reads the start of each log and configuration file on disk, so that copies of them can be recognized in archives.
-   *
-   * @param names files and directories; glob patterns are not expanded
-   */
+  /** @param names files and directories; glob patterns are not expanded */
   constructor(names: readonly string[], io: Io) {
     this.#io = io;
     for (const path of names.flatMap((name) => filesOf(name, io))) {
@@ -49,12 +36,7 @@ export class ArchiveDuplicateFinder {
     }
   }
 
-  /**
-   * Lists the files in an archive that should be skipped, because they also exist outside the archive.
-   *
-   * @returns `copies`: duplicate logs and identical configuration files; `older`: configuration files that differ from
-   *   the version outside
-   */
+  /** Finds the files that also exist outside the archive. `older` are configurations that differ from those outside. */
   findDuplicates(file: string, contents: Archive): { readonly copies: string[]; readonly older: string[] } {
     const copies: string[] = [];
     const older: string[] = [];
@@ -88,7 +70,7 @@ function filesOf(name: string, io: Io): string[] {
   try {
     return name === "-" ? [] : io.find(name) === "directory" ? findFilesRecursively(name, io, () => true) : [name];
   } catch {
-    // Ignore a file system error while listing the files. It is reported later, when the file is read.
+    // The error is reported when the file is read.
     return [];
   }
 }

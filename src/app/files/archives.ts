@@ -1,5 +1,3 @@
-/** Makes archives look like directories, so that the files inside can be listed and read like ordinary files. */
-
 import { InputError } from "../../errors/input-error.ts";
 import type { Archive } from "../../formats/archives/archive-as-directory.ts";
 import { isArchiveName } from "../../formats/archives/archive-file-extensions.ts";
@@ -22,18 +20,10 @@ import type { Io } from "./io.ts";
 
 type Warn = (warning: LogWarning) => void;
 
-/**
- * Maps the path of an archive to the result of opening it: the contents, or an error. A file can be named logs.zip
- * without being an archive. Its value is then "file".
- */
+/** "file" stands for a file that is named like an archive without being one. */
 type Archives = Map<string, Archive | InputError | "file">;
 
-/**
- * Returns an `Io` in which archives, such as logs.zip, can be read like directories.
- *
- * @param paths the paths that the user gave: archives, or directories to search for archives
- * @param warn called for a damaged archive, whose intact part can still be read
- */
+/** Returns an `Io` in which the archives at or below `paths` can be read like directories. */
 export async function mountArchives(paths: readonly string[], baseIo: Io, warn: Warn): Promise<Io> {
   const names = paths.map((path) => toForwardSlashes(path, baseIo));
   const archives: Archives = new Map();
@@ -69,7 +59,7 @@ export async function mountArchives(paths: readonly string[], baseIo: Io, warn: 
   return archives.size === 0 ? io : { ...io, ...createArchiveIo(archives, io) };
 }
 
-/** Opens the archives inside an archive, such as zk1.tgz in logs.zip. Only one level of nesting is supported. */
+/** Only one level of nesting is supported. */
 async function mountNestedArchives(
   outerPath: string,
   outerArchive: Archive,
@@ -101,14 +91,11 @@ async function mountNestedArchives(
 
 function handleBrokenArchive(file: string, contents: Archive, warn: Warn): void {
   warn({ file, kind: "broken-archive", args: [] });
-  // Keep truncated logs, but drop other truncated files, because half a configuration is misleading.
+  // Keep truncated logs, but drop other truncated files: half a configuration is misleading.
   contents.remove(contents.truncatedPaths.filter((path) => !isLog(path, () => contents.beginning(path))));
 }
 
-/**
- * Returns true if an archive is just a software download: it has .jar files or zoo_sample.cfg, but no zoo.cfg, myid or
- * log.
- */
+/** Whether an archive is just a software download. */
 function isDistribution(contents: Archive): boolean {
   const { paths } = contents;
   if (!paths.some((path) => /\.jar$|(?:^|\/)zoo_sample\.cfg$/.test(path))) return false;
@@ -117,9 +104,7 @@ function isDistribution(contents: Archive): boolean {
   });
 }
 
-/** Returns replacements for the file methods of `Io` that also work inside the archives. */
 function createArchiveIo(archives: Archives, io: Io): Partial<Io> {
-  /** Splits a path into the archive that contains it and the path inside that archive. */
   const locateInArchive = (path: string) => {
     const plain = stripTrailingSlash(toForwardSlashes(path, io));
     const file = [plain, ...parentFoldersOf(plain)].find((folder) => archives.has(folder));

@@ -1,5 +1,3 @@
-/** Finds the input files that may be archives, and detects their type. */
-
 import { isArchiveName, parseSplitArchiveName } from "../../formats/archives/archive-file-extensions.ts";
 import { gunzipBounded } from "../../formats/archives/archive-size-limit.ts";
 import type { ByteSource } from "../../formats/archives/byte-stream.ts";
@@ -11,11 +9,7 @@ import { findFilesRecursively, findMatchingFiles } from "./find-log-files.ts";
 import type { Io } from "./io.ts";
 import { guardAgainstBinary } from "./reject-binary-streams.ts";
 
-/**
- * Lists the input files that may be archives.
- *
- * @returns `named`: the files that the user passed directly; `found`: the archives in the user's directories
- */
+/** `named` are the files that the user passed, and `found` are the archives in directories. */
 export function findArchiveCandidates(names: readonly string[], io: Io) {
   const folders = names.filter((name) => existsAs("directory", name, io));
   const others = names.filter((name) => !folders.includes(name));
@@ -34,7 +28,7 @@ function candidatesFor(name: string, io: Io): string[] {
   try {
     return io.find(name) === "directory" ? findFilesRecursively(name, io, isArchiveName) : findMatchingFiles(name, io);
   } catch {
-    // Ignore a file system error while listing possible archives. It is reported later, when the file is read.
+    // The error is reported when the file is read.
     return [];
   }
 }
@@ -51,29 +45,21 @@ export function existsAs(kind: "file" | "directory", path: string, io: Io): bool
   }
 }
 
-/** Returns the ancestor folders of a path, nearest first. */
+/** Nearest first. */
 export function parentFoldersOf(path: string): string[] {
   const ends = [...path.matchAll(/(?<=[^/])\/+(?=[^/])/g)].map(({ index }) => index);
   return ends.reverse().map((end) => path.slice(0, end));
 }
 
-/**
- * Detects a file that is one part of a split archive, such as logs.tgz.aa, or logs.zip next to logs.z01. Returns the
- * name of the whole archive and the command that joins the parts.
- */
+/** Detects a part of a split archive, such as logs.tgz.aa, or logs.zip next to logs.z01. */
 export function findSplitArchive(file: string, io: Io): ReturnType<typeof parseSplitArchiveName> {
   const first = file.replace(/\.zip$/i, ".z01");
   return parseSplitArchiveName(first !== file && existsAs("file", first, io) ? first : file);
 }
 
-/** Number of bytes that are read to detect a file's type. */
 const sniffBytes = 1 << 13;
 
-/**
- * Detects a file's archive type from its first bytes.
- *
- * A pipe cannot be read twice. If it is not an archive, read it through the returned `io`, which replays those bytes.
- */
+/** A pipe cannot be read twice. If it is not an archive, the returned `io` replays its first bytes. */
 export async function sniffArchive(
   file: string,
   io: Io,
@@ -107,7 +93,6 @@ export async function sniffArchive(
   return { kind, raw, io: { ...io, ...replayingReaders } };
 }
 
-/** Looks at the start of a pipe without losing it. Returns the first bytes (`head`) and the whole stream (`all`). */
 async function peekStream(chunks: AsyncIterable<Uint8Array>) {
   const rest = chunks[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];

@@ -1,27 +1,17 @@
-/**
- * Looks at a file's content to decide whether it is a log or other useful input. The file name is not always enough: a
- * log may be saved as just `zk-0`.
- */
-
 import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
 import { looksLikeStatusOutput } from "../../diagnose/evidence/status/four-letter-words.ts";
 
-/**
- * Matches common file extensions: source code, text, documents, images, archives and so on. `.log` is not one of them.
- */
+/** Common extensions, except `.log`. */
 const knownExtension =
   /\.(?:[ch](?:c|pp|xx)?|java|class|jar|war|kt|scala|groovy|gradle|[cm]?[jt]sx?|map|py[co]?|rb|go|rs|php|pl|lua|sh|bash|bat|cmd|ps1|sql|p?html?|css|xml|xsd|ya?ml|json[5l]?|csv|tsv|txt|md|markdown|rst|adoc|tex|properties|cfg|conf|ini|toml|env|lock|tmpl|tpl|j2|service|svg|png|jpe?g|gif|webp|pdf|docx?|xlsx?|pptx?|odt|zip|t?gz|bz2|xz|zst|7z|rar|tar|so|dll|exe|bin|db|dynamic(?:\.[\da-f]+)?)$/i;
 
-/** Returns whether a file may be saved terminal output: a .txt file that is not a README, a licence or similar. */
 export function mayBeTerminalOutput(name: string): boolean {
   return /(?:^|[/\\])(?!readme|license|notice|copying|changes|changelog|requirements|robots|cmakelists)[^/\\]*\.txt$/i.test(
     name,
   );
 }
 
-/**
- * Returns whether a name gives no hint of the file's type: `zk-0`, `10.0.0.1`, `zk1.example.com`, `zookeeper.log.old`.
- */
+/** As in `zk-0`, `10.0.0.1`, `zk1.example.com` and `zookeeper.log.old`. */
 function isUninformativeName(name: string): boolean {
   return (
     !knownExtension.test(name) &&
@@ -29,20 +19,12 @@ function isUninformativeName(name: string): boolean {
   );
 }
 
-/**
- * How many characters at the start of a .txt or .eml file are searched for log lines. The limit keeps a document that
- * quotes a log further down from counting as a log.
- */
+/** A document that quotes a log further down does not count as a log. */
 const textHeadLength = 1000;
-/** Matches the file extensions of logs exported from tools such as Loki or Kibana. */
+/** Exports from tools such as Loki or Kibana. */
 const exportExtension = /\.(?:jsonl?|ndjson|[ct]sv)$/i;
 const exportHeadLength = 4000;
 
-/**
- * Checks the content of a file with a name such as `zk-0` or `out.txt`, and returns true if it is a server log.
- *
- * @param beginning returns the start of the file; called only if needed
- */
 export function isLogByContent(name: string, beginning: () => string): boolean {
   if (isUninformativeName(name)) return startsLikeLog(beginning());
   if (exportExtension.test(name)) return startsLikeLog(beginning().slice(0, exportHeadLength));
@@ -53,19 +35,13 @@ function startsLikeLog(text: string): boolean {
   return /\b(?:TRACE|DEBUG|INFO|WARN|ERROR)\b/.test(text) && isServerLog(text);
 }
 
-/** Matches a shell prompt followed by a common command for inspecting servers, containers or hosts. */
 const shellCommand =
   /^(?:[^\s@]{1,80}@[^$#>%\n]{1,200}|\[[^\]\n]{1,200}\]|\([^)\n]{1,80}\) ?[^\s$#>%]{0,80}|(?:PS )?[A-Z]:[^>\n]{0,200}|[\w.-]{0,40})?[$#>%❯] ?(?:sudo )?(?:kubectl|oc|helm|docker|podman|crictl|systemctl|service|journalctl|dmesg|ps|jps|top|free|df|du|ls|cat|head|tail|grep|ss|netstat|lsof|nc|ncat|telnet|ping|nslookup|dig|getent|host|hostname|ip|ifconfig|iptables|nft|ufw|firewall-cmd|ulimit|date|timedatectl|chronyc|ntpq|java|keytool|openssl|echo|for|[\w./-]{0,100}zk(?:Server|Cli)\.sh)\b/m;
-/** Matches the line that starts ZooKeeper in a systemd unit or a Supervisor configuration. */
 const serviceUnit = /^[ \t]*(?:ExecStart|command)[ \t]*=.*(?:zoo|zk|QuorumPeerMain)/im;
-/** Matches the column headings printed by tools such as kubectl, docker, ss, ps and df. */
 const columnHeadings =
   /^(?:NAME(?:SPACE)? +(?:NAME +)?(?:READY|STATUS|DESIRED|TYPE|CAPACITY)|CONTAINER ID +IMAGE|(?:Netid +)?State +Recv-Q|Proto +Recv-Q|Active Internet|COMMAND +PID|Chain [\w-]+ \(|Filesystem +|文件系统 +|USER +PID|UID +PID|PID +|LAST SEEN +|Events:$|total \d+$| *[●×] \S+\.service)/m;
 
-/**
- * Returns true if a file's content is useful to `diagnose` although it is not a log. Examples: saved terminal output, a
- * systemd unit, a Kubernetes manifest.
- */
+/** Recognizes files that `diagnose` can use, such as terminal output, a systemd unit or a Kubernetes manifest. */
 export function isCompanionByContent(name: string, beginning: () => string): boolean {
   if (isUninformativeName(name)) return looksLikeStatusOutput(beginning());
   if (mayBeTerminalOutput(name))

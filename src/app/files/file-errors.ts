@@ -3,13 +3,13 @@ import { InputError } from "../../errors/input-error.ts";
 import { BrokenArchiveError } from "../../formats/archives/byte-stream.ts";
 import { phrases } from "../../messages/errors.en.ts";
 
-/** Converts a node:fs error or a BrokenArchiveError to an InputError that names the file. Rethrows any other error. */
+/** Rethrows an error that is neither from node:fs nor a BrokenArchiveError. */
 export function fileError(file: string, error: unknown): InputError {
   if (error instanceof BrokenArchiveError) return new InputError([{ file, fault: ["brokenArchive"] }]);
   return new InputError([{ file, fault: ["refused", systemReason(error)] }]);
 }
 
-/** Converts a failed write to standard output to an InputError. Rethrows an error that is not from a system call. */
+/** For a failed write to standard output. Rethrows an error that is not from a system call. */
 export function outputError(error: unknown): InputError {
   return new InputError([{ fault: ["notWritten", systemReason(error)] }]);
 }
@@ -20,12 +20,12 @@ function systemReason(error: unknown): MessagePart {
   return reason;
 }
 
-/** Returns the message for a failed system call, such as ENOENT. Returns undefined for any other error. */
+/** Undefined unless the error is from a system call. */
 export function systemErrorReason(error: unknown): MessagePart | undefined {
   if (!(error instanceof Error && "syscall" in error && "code" in error)) return undefined;
   const code = String(error.code);
   if (hasTranslation(code)) return [code];
-  // Extract the description from a message such as "ETXTBSY: text file is busy, open '…'".
+  // The message looks like "ETXTBSY: text file is busy, open '…'".
   return ["system", /^\w+: ([^,]+),/.exec(error.message)?.[1] ?? error.message];
 }
 

@@ -1,5 +1,3 @@
-/** Expands command-line arguments to log files, and opens them. */
-
 import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
@@ -14,17 +12,13 @@ import { type Io, NotTextError } from "./io.ts";
 import { isLogName } from "./recognize-log-files.ts";
 import { urlErrorCode } from "./reject-url.ts";
 
-/**
- * Decides whether a directory search also returns a file that is not a log, such as zoo.cfg. `beginning` returns the
- * start of the file.
- */
+/** Lets a directory search also return files that are not logs, such as zoo.cfg. */
 export type CompanionFileFilter = (name: string, beginning: () => string) => boolean;
 
 /**
- * Expands arguments to a list of files, in order and without duplicates. An argument can be a file, a directory to
- * search for logs, a glob pattern (`*`, `?`, `**`) or `-`. Hidden files are included only if they are named explicitly.
- *
- * @throws InputError if an argument is a URL, a directory without logs, or a likely typo
+ * Expands files, directories, glob patterns and `-` to files, in order and without duplicates. Hidden files must be
+ * named.
+ * @throws InputError for a URL, a directory without logs, or a likely typo
  */
 export function findLogs(args: readonly string[], io: Io, isCompanion: CompanionFileFilter = () => false): string[] {
   const files = new Map<string, string>();
@@ -41,7 +35,6 @@ export function findLogs(args: readonly string[], io: Io, isCompanion: Companion
   return [...files.values()];
 }
 
-/** Works like `findLogs`, but returns the errors for bad arguments instead of throwing them. */
 export function findLogsCollectingErrors(
   args: readonly string[],
   io: Io,
@@ -57,37 +50,30 @@ export function findLogsCollectingErrors(
       faults.push(...error.faults);
     }
   }
-  // With several arguments, find their log files in one call, so that no file is listed twice.
+  // One call for all arguments lists no file twice.
   return {
     files: found.size === 1 ? [...found.values()].flat() : findLogs([...found.keys()], io, isCompanion),
     faults,
   };
 }
 
-/** Returns whether a file is a server log, judging by its name or its first bytes. */
 export function isLog(path: string, beginning: () => string): boolean {
   const name = path.replace(/^.*[/\\]/s, "");
   return isLogName(name) || isLogByContent(name, beginning);
 }
 
-/**
- * Returns whether a name is that of a text file that may contain log lines: zk1.json, export.csv, issue.md, syslog.1.
- */
+/** A text file may contain log lines: zk1.json, export.csv, issue.md, syslog.1. */
 function isTextName(name: string): boolean {
   return /^(?!readme|package|changelog)(?:.*\.(?:txt|json|csv|md)|(?:messages|syslog)(?:[-.]\d+)?(?:\.gz)?)$/i.test(
     name,
   );
 }
 
-/** Returns whether a file is a sample configuration, such as zoo_sample.cfg or zoo.example.cfg. */
 export function isSampleName(path: string): boolean {
   return /(?:^|[^a-z])(?:sample|example|template)s?(?:[^a-z/\\][^/\\]*)?\.(?:cfg|conf|properties|ya?ml)$/i.test(path);
 }
 
-/**
- * Opens a log for reading. If a gzip file is damaged, its intact part is read and `warn` is called. An unreadable file
- * or an unsupported compression causes an InputError during reading.
- */
+/** Reading warns about a damaged gzip file after its intact part, and throws InputError for an unreadable file. */
 export function openLog(file: string, io: Io, warn: (warning: LogWarning) => void): LogSource {
   return { file, chunks: chunksOf(file, io, warn) };
 }
@@ -103,7 +89,7 @@ async function* chunksOf(file: string, io: Io, warn: (warning: LogWarning) => vo
   }
 }
 
-/** Converts backslashes to slashes. Outside Windows, a file can have a backslash in its name, and then keeps it. */
+/** Outside Windows, a file that has a backslash in its name keeps it. */
 export function toForwardSlashes(path: string, io: Io): string {
   if (!path.includes("\\")) return path;
   try {
@@ -113,7 +99,7 @@ export function toForwardSlashes(path: string, io: Io): string {
   }
 }
 
-/** Returns true for a name such as logs.7z: an archive that probably has logs, but that zk-elect cannot open. */
+/** An archive such as logs.7z, which zk-elect cannot open. */
 function isPackedLogs(name: string): boolean {
   return (
     unpackCommandForName(name) !== undefined &&
@@ -137,7 +123,7 @@ function filesOf(argument: string, io: Io, isCompanion: CompanionFileFilter): st
     const inUse = all.filter((file) => !isSampleName(file));
     const selected = inUse.length > 0 ? inUse : all;
     if (hasLog) return selected;
-    // The directory has no log file, so also accept its text files and unsupported archives, which may contain logs.
+    // Without a log file, also accept text files and unsupported archives, which may contain logs.
     const known = new Set(selected);
     return findFilesRecursively(
       arg,
@@ -162,19 +148,17 @@ export function findMatchingFiles(pattern: string, io: Io): string[] {
   return expandGlob(root, pattern.slice(root.length).split("/").filter(Boolean), io);
 }
 
-/** Suggests a similar name from the same folder for a file that does not exist. */
 function findSimilarName(file: string, io: Io): string | undefined {
   const [, folder = "", name = ""] = /^(.*\/)?([^/]+)\/?$/.exec(file) ?? [];
   const parent = folder === "" ? "." : folder.replace(/(?<=.)\/$/, "");
   if (io.find(parent) !== "directory") return undefined;
-  // Do not suggest zk2.log for zk1.log: a name that differs only in digits belongs to another server.
+  // A name that differs only in digits belongs to another server.
   const differsOnlyInDigits = (other: string) => other.replace(/\d/g, "") === name.replace(/\d/g, "");
   const names = entries(parent, io).flatMap((entry) => (differsOnlyInDigits(entry.name) ? [] : entry.name));
   const near = findClosestWord(name, names);
   return near === undefined ? undefined : quote(`${folder}${near}`);
 }
 
-/** Returns the files below a directory that pass the filter, sorted by name. */
 export function findFilesRecursively(
   directory: string,
   io: Io,
@@ -187,10 +171,7 @@ export function findFilesRecursively(
   });
 }
 
-/**
- * Returns the files in `directory` that match a glob pattern, which is already split at each `/`. An empty `directory`
- * means the current one.
- */
+/** An empty `directory` means the current one. */
 function expandGlob(directory: string, [segment = "", ...rest]: readonly string[], io: Io): string[] {
   if (!/[*?]/.test(segment)) {
     const path = joinPath(directory, segment);

@@ -1,5 +1,3 @@
-/** Extracts the elections from open logs, as a trace or as a list. */
-
 import { InputError } from "../../errors/input-error.ts";
 import type { ElectionSummary } from "../../logs/election-summary.ts";
 import { isBefore, type TimeArgument } from "../../logs/time/since-and-until.ts";
@@ -29,7 +27,6 @@ import type { OpenLogs } from "./identify-logs.ts";
 
 export type { ElectionFilter, ReplayCounters };
 
-/** Reads logs to the end and reports their elections to a listener. */
 export async function readElections(
   { timeline, known, electionTimeouts, logged }: OpenLogs,
   listener: ElectionListener,
@@ -40,9 +37,9 @@ export async function readElections(
   const elections = new ElectionFinder(known, loggedSids, electionTimeouts, listener);
   const add = (records: readonly TimedRecord[]) => {
     for (const timed of records) onRecord(timed);
-    // Skip the records from unidentified servers (negative sid), because they cannot be assigned to an election.
+    // The records of unidentified servers cannot be assigned to an election.
     const identifiedRecords = records.filter(({ record }) => record.sid >= 0);
-    // Record which servers have written log lines. With live input (`tail -f`), a new server can appear at any time.
+    // With live input (`tail -f`), a new server can appear at any time.
     for (const { record } of identifiedRecords) loggedSids.add(record.sid);
     elections.add(identifiedRecords);
   };
@@ -57,22 +54,18 @@ export async function readElections(
 }
 
 export interface TracedElections {
-  /** The total number of elections in the logs. The trace includes `shown` of them. */
+  /** All elections in the logs. The trace includes `shown` of them. */
   readonly elections: number;
   readonly shown: number;
-  /** The number of times that a server did something other than what the election algorithm predicts. */
+  /** How often a server did something that the election algorithm does not predict. */
   readonly divergences: number;
 }
 
 /**
- * Converts the elections in server logs to a single trace.
- *
- * @param wanted `all`, a function that selects elections, or null for the last successful election and any later ones.
- *   With `all`, the trace is streamed: it is emitted while the logs are still being read.
- * @param line receives each line of the trace
+ * Converts the elections in logs to one trace.
+ * @param wanted null for the last successful election and any later ones. With `all`, the trace is streamed.
  * @param check can reject the selection by throwing, before any output. Not called if the trace is streamed.
- * @param onIdle called when a streamed trace waits for more input, as with `tail -f`. Passing it also turns on
- *   streaming for `wanted === null`.
+ * @param onIdle called when live logs wait for more input. Passing it also streams the trace if `wanted` is null.
  */
 export async function traceElections(
   logs: OpenLogs,
@@ -105,11 +98,7 @@ export async function traceElections(
   return { elections, shown, divergences };
 }
 
-/**
- * Summarizes the selected elections and checks them against the election algorithm.
- *
- * @param onElection called only for live logs (`tail -f`), with each selected election, so that it can be printed early
- */
+/** @param onElection called only for live logs (`tail -f`), so that an election can be printed early */
 export async function tallyElections(
   logs: OpenLogs,
   wanted: ElectionFilter,
@@ -120,11 +109,7 @@ export async function tallyElections(
   return tally;
 }
 
-/**
- * Formats one election as a row of `trace --list`. The first row is preceded by the column headings.
- *
- * @param width the terminal's width, if the output is a terminal
- */
+/** A row of `trace --list`. The first is preceded by the column headings. */
 export function formatElectionRow(
   election: ElectionSummary,
   isFirst: boolean,
@@ -134,12 +119,7 @@ export function formatElectionRow(
   return electionToTextRow(election, isFirst, logMessagesOf(language), tableMessagesOf(language), width);
 }
 
-/**
- * Formats the list of elections.
- *
- * @param format `json` for a bare array, undefined for a text table
- * @param width the terminal's width, if the output is a terminal
- */
+/** @param format `json` for a bare array, undefined for a text table */
 export function formatElections(
   { elections }: ReplayCounters,
   language: Language,
@@ -151,7 +131,6 @@ export function formatElections(
   return list(elections, logMessagesOf(language), tableMessagesOf(language), width);
 }
 
-/** Formats the result of `trace --replay`: the places where the logs disagree with the election algorithm. */
 export function formatDivergences(
   tally: ReplayCounters,
   language: Language,
@@ -170,7 +149,7 @@ export interface ElectionSelection {
   readonly all?: boolean | undefined;
 }
 
-/** Returns a filter for `--election`, `--since`, `--until` or `--all`, or null if none of them was given. */
+/** Null if no option selects elections. */
 export function createElectionFilter({ election, since, until, all }: ElectionSelection, zone: Zone): ElectionFilter {
   if (election === undefined && !since && !until) return all ? () => true : null;
   return ({ number, start, end }) => {
@@ -180,12 +159,7 @@ export function createElectionFilter({ election, since, until, all }: ElectionSe
   };
 }
 
-/**
- * Throws an InputError if `--election`, `--since` or `--until` matched no election.
- *
- * @param total the number of elections in the logs
- * @param prefix the text before the option's name in the error: `--` on the command line
- */
+/** @param prefix the text before the option's name in the error: `--` on the command line */
 export function checkElectionsFound(
   found: number,
   total: number,

@@ -14,24 +14,16 @@ import { loadCluster, readInputChunks } from "../input/load-scenario.ts";
 import type { KnownEnsemble } from "./identify-logs.ts";
 import type { LogNotice } from "./warnings.ts";
 
-/** The ensemble as its configuration files describe it. */
 interface Ensemble extends KnownEnsemble {
-  /** A note for the user that says which configuration file was used, or why none was. */
+  /** Says which configuration file was used, or why none was. */
   readonly notice?: LogNotice;
-  /** The configuration files that the user passed as arguments together with the logs. */
+  /** The configuration files among the arguments. */
   readonly configs: readonly string[];
 }
 
 /**
- * Finds and reads the ensemble's configuration for a set of logs. It uses the first source that exists:
- *
- * 1. `--config`.
- * 2. Files such as zoo.cfg that the user passed with the logs.
- * 3. Such files in a log folder.
- *
- * If the files of one source list different members, they are not used. Outdated dynamic configurations do not count.
- *
- * @param args the log arguments as the user typed them
+ * Uses `--config`, or else the configurations among the arguments, or else those in a log folder. Files that list
+ * different members are not used.
  */
 export async function findEnsembleConfig(
   args: readonly string[],
@@ -68,7 +60,7 @@ async function findCommonConfig(
     if (found.every(({ members }) => membersKey(members) === membersKey(first.members))) {
       return { members: first.members, timing: {}, zone, notice: { kind: "config-used", file: first.file } };
     }
-    // Ignore outdated dynamic configuration files, which `reconfig` leaves behind, and compare the member lists again.
+    // `reconfig` leaves outdated dynamic configurations behind.
     const [latest, ...others] = selectActiveConfigs(found);
     if (!others.every(({ members }) => membersKey(members) === membersKey(latest?.members ?? []))) {
       return { members: [], timing: {}, zone, notice: { kind: "configs-differ", folder } };
@@ -90,7 +82,6 @@ async function loadNamedConfig(config: string, zone: Zone, context: Context): Pr
 const maxMiB = 1;
 const maxLength = maxMiB << 20;
 
-/** Returns true if a file is named like a real configuration (zoo.cfg), not a sample (zoo_sample.cfg). */
 function isRealConfigName(name: string): boolean {
   return isConfigFile(name) && !isSampleName(name);
 }
@@ -99,7 +90,6 @@ function isConfigFile(name: string): boolean {
   return /\.(?:cfg|dynamic)(?:\.[0-9a-f]+)?$/i.test(name);
 }
 
-/** Reads the ensemble's members from each file. Files that are not configurations are skipped. */
 async function readMemberLists(
   files: readonly string[],
   io: Io,

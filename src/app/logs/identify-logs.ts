@@ -1,5 +1,3 @@
-/** Opens server logs and works out which server and ensemble each belongs to. */
-
 import { groupRecordsByEnsemble } from "../../diagnose/facts/group-logs.ts";
 import type { EnsembleRecords } from "../../diagnose/input/match-configs.ts";
 import { unknownSid } from "../../diagnose/model/member.ts";
@@ -23,43 +21,34 @@ import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { ElectionTimeouts } from "../../zookeeper/replay/context.ts";
 import type { EnsembleInfo } from "../../zookeeper/replay/log-trace.ts";
 
-/** Facts about an ensemble that come from its configuration or from options, not from its logs. */
+/** What is known from the configuration or from options, not from logs. */
 export interface KnownEnsemble {
-  /**
-   * The ensemble's members according to its configuration. Empty if there is no configuration, or if the configuration
-   * files disagree.
-   */
+  /** Empty if there is no configuration, or if the files disagree. */
   readonly members: readonly ConfiguredMember[];
-  /** The members in the newest version of a dynamic configuration, if there are several versions. */
+  /** From the newest version of a dynamic configuration, if there are several. */
   readonly latest?: readonly ConfiguredMember[];
   readonly timing: EnsembleInfo["timing"];
-  /** The time zone to assume for log timestamps without a zone. */
+  /** For timestamps without a zone. */
   readonly zone: Zone;
 }
 
-/** The open log files of one ensemble. Their first lines have already been read, to identify the servers. */
+/** The logs of one ensemble. Their first lines have been read, to identify the servers. */
 export interface OpenLogs {
   readonly timeline: Timeline;
   readonly known: EnsembleInfo;
   readonly electionTimeouts: ElectionTimeouts;
-  /** The sids of the servers whose logs were given. */
+  /** The servers whose logs were given. */
   readonly logged: ReadonlySet<number>;
-  /**
-   * The log records in which servers report that they run standalone. Empty if any server takes part in an election.
-   */
+  /** Empty if any server takes part in an election. */
   readonly standaloneRecords: readonly LogRecord[];
 }
 
 type LogReadingOptions = Pick<ReadOptions, "patterns" | "warn" | "pods"> & {
-  /** Whether to keep the log records that cannot be assigned to any server. */
+  /** Whether to keep the records that cannot be assigned to a server. */
   readonly keepsUnnamed: boolean;
 };
 
-/**
- * Opens the logs of one ensemble.
- *
- * @throws InputError if the logs belong to several ensembles
- */
+/** @throws InputError if the logs belong to several ensembles */
 export async function openLogs(
   sources: readonly LogSource[],
   known: KnownEnsemble,
@@ -83,12 +72,7 @@ export async function openLogs(
   ]);
 }
 
-/**
- * Opens logs and groups them by ensemble.
- *
- * @param zone the time zone to assume for timestamps without a zone
- * @param configurationOf called for each ensemble to get its configuration. `groups[at]` lists that ensemble's logs.
- */
+/** @param configurationOf called for each ensemble. `groups[at]` lists its logs. */
 export async function openEnsembles(
   sources: readonly LogSource[],
   zone: Zone,
@@ -120,8 +104,7 @@ export async function openEnsembles(
   });
   const timeline = new Timeline(logs, reading.warn);
   const records = await timeline.open();
-  // The files may come from different ensembles, so group them by ensemble. A single file always counts as one
-  // ensemble.
+  // A single file always counts as one ensemble.
   const groups = files.length > 1 ? groupRecordsByEnsemble(records) : undefined;
   if (!groups) return [buildOpenLogs(timeline, records, files, configurationOf(0, [files], undefined))];
   const groupIndexOf = (file: string) => {
@@ -165,10 +148,6 @@ function buildOpenLogs(
   };
 }
 
-/**
- * Drops the log records that cannot be assigned to a server, and warns the user. Records about standalone mode are
- * kept.
- */
 async function* dropUnknownServers(
   batches: AsyncGenerator<LogRecord[]>,
   file: string,
@@ -187,7 +166,6 @@ function isStandalone(entry: LogRecord["entry"]): boolean {
   return entry.kind === "failure" && entry.signature === "stand-alone";
 }
 
-/** Returns the election timeouts that the servers logged, or else ZooKeeper's defaults. */
 function findElectionTimeouts(records: readonly LogRecord[]): ElectionTimeouts {
   const { minNotificationInterval, maxNotificationInterval, finalizeWait } = defaultTiming;
   const waits = { minNotificationInterval, maxNotificationInterval, finalizeWait };

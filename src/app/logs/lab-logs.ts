@@ -1,5 +1,3 @@
-/** Reads the logs of the real servers that `zk-elect lab` started, in the same way as `trace` reads a user's logs. */
-
 import type { Plan } from "../../lab/plan.ts";
 import type { LabRun } from "../../lab/verdict.ts";
 import type { LogWarning } from "../../logs/records.ts";
@@ -8,18 +6,9 @@ import { type ElectionFilter, type ReplayCounters, tallyElections, traceElection
 import { openLogs } from "./identify-logs.ts";
 
 interface LabLogs {
-  /**
-   * The trace built from the logs of the real servers that `zk-elect lab` started.
-   *
-   * If the scenario starts with a leader, the servers must first elect that leader. The trace omits this setup
-   * election, unless no other election follows.
-   */
+  /** Omits the setup election of the scenario's initial leader, unless no other election follows. */
   readonly lines: readonly TraceLine[];
-  /** True if the real servers elected the scenario's initial leader during setup, and held no election after that. */
   readonly hasOnlySetupElection: boolean;
-  /**
-   * The result of checking the logs against the election algorithm: how many votes were checked, and which ones differ.
-   */
   readonly tally: ReplayCounters;
 }
 

@@ -1,5 +1,3 @@
-/** Opens the log files given on the command line. They must all belong to one ensemble. */
-
 import { InputError, type LocatedError, summarizeErrors } from "../../errors/input-error.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import type { LogWarning } from "../../logs/records.ts";
@@ -13,7 +11,6 @@ import { findEnsembleConfig } from "./find-zoo-cfg.ts";
 import { type OpenLogs, openLogs } from "./identify-logs.ts";
 import type { LogContext, LogListener } from "./warnings.ts";
 
-/** Returns an `Io` that can read inside the archives that the user passed as logs or as `--config`. */
 export async function mountLogArchives(
   names: readonly string[],
   config: string | undefined,
@@ -27,24 +24,20 @@ export async function mountLogArchives(
 
 interface OpenLogFiles {
   readonly logs: OpenLogs;
-  /** True if some log files could not be read. The readable ones are still used. */
+  /** The readable files are still used. */
   readonly hasUnreadableFiles: boolean;
 }
 
 interface OpenLogOptions {
-  /** The zk-elect command to suggest in the error about logs from several ensembles. */
+  /** The command to suggest in the error about several ensembles. */
   readonly command: "trace" | "explain";
   readonly config?: string;
   readonly tz?: Zone;
-  /** The bytes of the first log, if the caller has already started to read it. */
+  /** Set if the caller has already started to read the first log. */
   readonly firstLogChunks?: LogSource["chunks"] | undefined;
 }
 
-/**
- * Finds and opens the logs that the arguments name, and reports warnings about them to the listener.
- *
- * @throws InputError if there is no server log among them, or if they belong to several ensembles
- */
+/** @throws InputError if there is no server log, or if the logs belong to several ensembles */
 export async function openLogFiles(
   args: readonly string[],
   options: OpenLogOptions,
@@ -64,8 +57,7 @@ export async function openLogFiles(
     unreadableFiles.add(error.file);
     listener.reportError(error);
   };
-  // Collect warnings instead of printing them at once. If the servers turn out to run standalone, the warnings are
-  // dropped.
+  // Warnings are held back, and dropped if the servers turn out to run standalone.
   let pendingWarnings: LogWarning[] | undefined = [];
   const warn = (warning: LogWarning) => {
     if (unreadableFiles.has(warning.file)) return;
@@ -85,7 +77,7 @@ export async function openLogFiles(
   if (ensemble.notice) listener.notify(ensemble.notice);
   const readableFiles = files.filter((file) => !unreadableFiles.has(file));
   const hasNoServerLog = readableFiles.length > 0 && logged.size === 0;
-  // Skip the warnings about problems that are also reported as errors: an unreadable file, or no server log at all.
+  // Skip the warnings that are also reported as errors.
   const warningsToReport = pendingWarnings.filter(
     ({ file, kind }) => !unreadableFiles.has(file) && !(hasNoServerLog && kind === "nothing"),
   );
@@ -104,9 +96,7 @@ export async function openLogFiles(
   return { logs, hasUnreadableFiles };
 }
 
-/**
- * Wraps a log so that a read error goes to `onError` instead of being thrown. The other logs can then still be read.
- */
+/** A read error goes to `onError`, so that the other logs can still be read. */
 function catchReadErrors({ file, chunks }: LogSource, onError: (fault: LocatedError) => void): LogSource {
   async function* tolerant(): AsyncGenerator<Uint8Array> {
     try {

@@ -1,7 +1,6 @@
 import type { Collector } from "./evidence-collector.ts";
 import type { Input } from "./read-input.ts";
 
-/** Stores one parsed input, such as a zoo.cfg or a myid file, in the `collector` for a later diagnosis. */
 export function addInput(collector: Collector, file: string, input: Input): void {
   const { given } = collector;
   switch (input.kind) {

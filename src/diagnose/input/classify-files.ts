@@ -1,5 +1,3 @@
-/** Decides from its content what each input file of `diagnose` is: a log, a configuration, command output and so on. */
-
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
@@ -16,28 +14,20 @@ import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } fr
 type Warn = (warning: LogWarning) => void;
 
 interface ClassifiedFiles {
-  /** The input files that may be logs, each with a buffer for its last lines. */
   readonly sources: { readonly source: LogSource; readonly tail: TailBuffer }[];
-  /** The configurations, myid files and command output that were found in each file. Log lines are not included. */
   readonly inputFiles: { readonly file: string; readonly inputs: readonly Input[] }[];
   readonly pods: Set<string>;
-  /** The log files that also contain other content, such as a configuration. */
+  /** Logs that also contain other content, such as a configuration. */
   readonly logsWithEmbeddedInputs: Set<string>;
-  /** Errors for files that cannot be read. */
   readonly faults: LocatedError[];
-  /** Errors for snapshots and transaction logs, which users may mistake for server logs. */
+  /** For snapshots and transaction logs, which users may mistake for server logs. */
   readonly dataFileErrors: LocatedError[];
-  /**
-   * Errors for two kinds of file that are recognized but cannot be used:
-   * - a configuration template whose placeholders are not filled in
-   * - a snapshot or transaction log whose file name no longer contains its zxid
-   */
+  /** For unrendered templates, and for data files whose name no longer contains a zxid. */
   readonly unusable: LocatedError[];
 }
 
 /**
- * Decides from its content what each file is, and reads the files that are not logs.
- *
+ * Decides from its content what each file is, and reads those that are not logs.
  * @param guessed files that the user did not name; they are skipped if they contain nothing useful
  */
 export async function classifyFiles(
@@ -72,8 +62,7 @@ export async function classifyFiles(
       await head.close();
       continue;
     }
-    // Look for status responses and configurations between the log lines, as in a pasted terminal session or bug
-    // report.
+    // A pasted terminal session or bug report has other inputs between its log lines.
     const embedded = await findEmbeddedInputs(file, head.head);
     if (embedded.length > 0) {
       result.inputFiles.push({ file, inputs: embedded });
@@ -97,7 +86,7 @@ function readWithWarning({ file, chunks }: LogSource, warn: Warn): Promise<strin
   return decodeAllText(chunks, (kept) => warn({ file, kind: "long-file", args: [countLines(kept)] }));
 }
 
-/** Yields the file's bytes, and says so if they go on after the head. Only the head is searched for other inputs. */
+/** Only the head is searched for other inputs, so warn if the file goes on. */
 async function* noteUnsearchedRest(file: string, { head, coveredBytes, allBytes }: FileHead, warn: Warn) {
   let bytes = 0;
   for await (const chunk of allBytes) {
@@ -108,7 +97,7 @@ async function* noteUnsearchedRest(file: string, { head, coveredBytes, allBytes 
   }
 }
 
-/** Records a file that cannot be read as text. For a snapshot or transaction log, also keeps the zxid in its name. */
+/** The name of a snapshot or transaction log still gives a zxid. */
 function addUnreadableFile(result: ClassifiedFiles, file: string, errors: readonly LocatedError[]): void {
   const isData = errors.some(({ fault: [kind] }) => kind === "isData");
   const dataFile = isData ? parseDataFileName(file, false) : undefined;
@@ -116,7 +105,6 @@ function addUnreadableFile(result: ClassifiedFiles, file: string, errors: readon
   (dataFile ? result.dataFileErrors : isData ? result.unusable : result.faults).push(...errors);
 }
 
-/** Returns a function that reads other files from the folder of `file`, such as the `.env` next to a Compose file. */
 function siblingReader(file: string, open: (file: string) => LogSource, warn: Warn): SiblingFileReader {
   const folder = file.replace(/[^/\\]*$/, "");
   return async (name) => {
@@ -129,24 +117,19 @@ function siblingReader(file: string, open: (file: string) => LogSource, warn: Wa
   };
 }
 
-/** Turns a caught `InputError` into a return value, so that one bad file does not stop the diagnosis. */
+/** One bad file does not stop the diagnosis. */
 function catchInputError(error: unknown): { readonly faults: readonly LocatedError[] } {
   if (error instanceof InputError) return error;
   throw error;
 }
 
-/**
- * Returns an error code that explains why a file cannot be used for a diagnosis.
- *
- * @param readScenario tries to parse the file as a simulation scenario, and rejects if the file is not one
- */
+/** Explains why a file cannot be used. */
 export async function unrelatedFileErrorCode(
   file: string,
   { text, isWhole }: TailBuffer,
   readScenario: (text: string, file: string) => Promise<unknown>,
 ): Promise<ErrorCode> {
-  // For a large file, `text` has only the last complete lines. It can be empty if the last line is very long. So report
-  // an empty file only if `text` covers the whole file.
+  // The tail of a large file is also empty if its last line is very long.
   if (text === "" && isWhole) return ["emptyFile"];
   const dataDump = detectDataDump(text);
   if (dataDump) return ["isData", dataDump];

@@ -1,5 +1,3 @@
-/** Stores the configurations, myid files and deployment files of one ensemble. */
-
 import type { ComposeServer } from "../../formats/containers/compose-servers.ts";
 import { selectCertainSettings, type Unevaluated } from "../../formats/containers/docker-entrypoint-config.ts";
 import type { KubernetesWorkloads } from "../../formats/containers/kubernetes-workloads.ts";
@@ -34,17 +32,13 @@ export class ConfigStore {
     this.configs.push(readConfigFile(file, text));
   }
 
-  /**
-   * Adds a configuration that was found inside a longer text. It is named `FILE:LINE`, because the text may contain
-   * several.
-   */
+  /** Named `FILE:LINE`, because the text may contain several. */
   addEmbeddedConfig(file: string, { text, line, shown }: EmbeddedFile): void {
     const { host = "" } = shown ?? {};
     const label = `${file}:${line}${host === "" ? "" : ` (${host})`}`;
     this.configs.push({ ...readConfigFile(file, text), file: label, shown });
   }
 
-  /** Drops the configurations that belong to other ensembles. */
   dropOtherEnsembles(records: EnsembleRecords): void {
     this.configs.splice(0, this.configs.length, ...selectEnsembleConfigs(this.configs, records));
   }
@@ -53,22 +47,13 @@ export class ConfigStore {
     this.myids.push(readMyidFile(file, text));
   }
 
-  /**
-   * Stores a myid file that was found in a pasted terminal session. The report calls it `FILE (HOST)`, or `FILE:LINE`
-   * if the host is unknown.
-   */
   addEmbeddedMyid(file: string, { text, line, host = "" }: EmbeddedFile): void {
     const label = host === "" ? `${file}:${line}` : `${file} (${host})`;
     this.myids.push({ ...readMyidFile(label, text), host, evidence: { file, line, at: null, ms: null, text } });
   }
 
-  /**
-   * Adds the servers of a Docker Compose file.
-   *
-   * @param origin a unique name for the Compose file, because one text may contain the files of several hosts
-   */
+  /** @param origin a unique name, because one text may contain the Compose files of several hosts */
   addContainers(main: NamedText, servers: readonly ComposeServer[], origin = main.file, override?: NamedText): void {
-    // Do not add the same pair of Compose file and override file twice.
     if (override && this.containers.some((one) => one.origin === origin)) return;
     const source = new SourceText(main, override);
     for (const server of servers) {
@@ -80,16 +65,12 @@ export class ConfigStore {
       if (!myid || hasUnusedId(server, servers)) continue;
       const own = { ...readMyidFile(config.file, myid.text), evidence: source.quote(myid.line), setup, scaled };
       this.myids.push(own);
-      // All replicas of a Docker Compose service get the same server id. Store a second myid file to stand for the
-      // other replicas, so that the duplicate id is detected.
+      // All replicas get the same id. A second myid file stands for them, so that the duplicate is detected.
       if (copies > 1 && countServerLines(server) > 1) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
     }
   }
 
-  /**
-   * Stores the StatefulSets and Services of a Kubernetes manifest. The ZooKeeper settings of each StatefulSet are also
-   * stored as if they were a zoo.cfg.
-   */
+  /** The settings of each StatefulSet are also stored as if they were a zoo.cfg. */
   addKubernetesWorkloads(file: string, text: string, objects: KubernetesWorkloads): void {
     this.objects.push({ ...objects, file, lines: splitLines(text) });
     if (this.configs.some(({ origin, file: other }) => (origin ?? other) === file)) return;
@@ -108,7 +89,7 @@ export class ConfigStore {
     this.dataFiles.push(...other.dataFiles);
   }
 
-  /** The variables, scripts and mounted files that containers use but that are missing from the input of `diagnose`. */
+  /** The variables, scripts and mounted files that containers use, but that the input lacks. */
   get unchecked(): Unevaluated[] {
     const hasPlainConfig = this.configs.some(({ origin }) => origin === undefined);
     const all = [...this.containers, ...this.objects.flatMap(({ sets }) => sets)]
@@ -125,13 +106,11 @@ export class ConfigStore {
     this.dataFiles.push(data);
   }
 
-  /** The ensemble's members, from the newest member list in the configuration files read so far. */
   get configuredMembers(): Member[] {
     const list = findLatestMemberList(this.configs);
     return list ? membersOf(list) : [];
   }
 
-  /** The server ids in outdated dynamic configuration files. */
   get formerMembers(): Set<number> {
     const current = new Set(selectActiveConfigs(this.configs));
     return new Set(this.configs.flatMap((one) => (current.has(one) ? [] : [...one.servers.keys()])));
@@ -141,7 +120,7 @@ export class ConfigStore {
 function containerConfig(server: ComposeServer, source: SourceText, origin: string): ConfigFile {
   const { name, neighbours, published, forwarded, version, profiles, onOtherNetworks = [] } = server;
   const line = server.settings[0]?.line ?? 1;
-  // A container has no name if `docker run` was called without --name.
+  // A container has no name after `docker run` without --name.
   const label = name === "" ? `${origin}:${line}` : `${origin} (${name})`;
   return {
     ...parseConfig(label, source, selectCertainSettings(server)),
@@ -158,10 +137,7 @@ function countServerLines({ settings }: ComposeServer): number {
   return settings.filter(({ key }) => key.startsWith("server.")).length;
 }
 
-/**
- * Returns whether a standalone container has the same id as another container. The duplicate is harmless, because a
- * standalone server ignores its id.
- */
+/** A standalone server ignores its id, so a duplicate is harmless. */
 function hasUnusedId(server: ComposeServer, all: readonly ComposeServer[]): boolean {
   const isStandalone = countServerLines(server) === 0 && !server.isOpen && server.unevaluated.length === 0;
   return isStandalone && all.some((other) => other !== server && other.myid?.text === server.myid?.text);

@@ -42,27 +42,21 @@ import { envVariablesBySetting } from "../report/env-variables.ts";
 import { decideVerdict } from "../report/verdict.ts";
 import { ConfigStore } from "./config-store.ts";
 
-/** Returns the server ids in the `[myid:N]` prefixes of the lines. */
 function sidsInLinePrefixes({ text }: TailBuffer): Set<number> {
   return new Set(Array.from(text.matchAll(/\[myid[:=](\d{1,15})\]/g), ([, id]) => Number(id)));
 }
 
 /**
- * Collects logs, configurations and other input, and then runs the diagnosis. Logs may have any length, because only
- * the first and last line of a repeated message are kept. Add each server's records in order. Different servers may be
- * interleaved.
+ * Collects the input, and then runs the diagnosis. Logs may have any length, because they are only summarized. Add each
+ * server's records in order; different servers may be interleaved.
  */
 export class Collector {
-  /**
-   * Maps each file's id to its log's id. All files of a rotated log share one log id, which is the id of the first
-   * file.
-   */
+  /** All files of a rotated log share the id of the first file. */
   readonly #logIdByFileId = new Map<number, number>();
-  /** The summary of each server log, by log id. */
   readonly #logs = new Map<number, ServerLog>();
-  /** For each sid, the log to which a record of that server was last added. */
+  /** By sid: the log that last got a record. */
   readonly #latest = new Map<number, ServerLog>();
-  /** A cache of the logs, keyed by the name of their last file. Adding a record clears the cache. */
+  /** A cache, which adding a record clears. */
   #byLastFile: Map<string, ServerLog[]> | undefined;
   readonly #processTrackers = new Map<number, ProcessTracker>();
   readonly #clocks = new Map<number, MonotonicClock>();
@@ -71,39 +65,30 @@ export class Collector {
   readonly #zxidTrackers = new Map<number, ZxidTracker>();
   readonly #loggedMembers = new Map<number, Member>();
   readonly #memberTracker = new MemberTracker();
-  /** The input other than logs: configurations, myid files and data files. */
   readonly given = new ConfigStore();
   readonly #answers: StatusResponse[] = [];
   readonly #clients: ClientLog[] = [];
   readonly #expired: ExpiredSession[] = [];
   readonly #observations: Observations[] = [];
-  /** The positions (`file:line`) of lines that another program or a shell wrote into a server's log. */
+  /** The `file:line` of lines that another program or a shell wrote into a server's log. */
   readonly #foreignLines = new Set<string>();
   #isFromWindows = false;
   readonly #assumed: Assumed[] = [];
-  /** The log files that contain no message about leader election, with the last lines of each. */
   readonly #logsWithoutElections: {
     readonly file: string;
     readonly tail: TailBuffer;
     readonly sid: number | undefined;
   }[] = [];
-  /** The last lines of each log file that contains messages about leader election. */
   readonly #tails: { readonly file: string; readonly tail: TailBuffer; readonly sid: undefined }[] = [];
-  /** The server ids found in `[myid:N]` line prefixes. */
   readonly #sidsInPrefixes = new Set<number>();
   #endMs = Number.NEGATIVE_INFINITY;
   #isExcerpt = false;
 
-  /**
-   * Adds one log record.
-   *
-   * @param overlapsOtherLog whether another log of the same server covers the same time
-   */
+  /** @param overlapsOtherLog whether another log of the same server covers the same time */
   add(read: LogRecord, overlapsOtherLog = false): void {
     this.#byLastFile = undefined;
     const stream = this.#logIdByFileId.get(read.stream) ?? this.#assignLogId(read, overlapsOtherLog);
-    // The parser can deduce a restart from a server's votes. There is no log line to quote for such a restart, so use
-    // it only to work out when the server was running.
+    // A restart that was deduced from votes has no line to quote. It only shows when the server was running.
     if (read.entry.kind === "start" && read.entry.isInferred) {
       this.#logs.get(stream)?.uptime.add(read);
       return;
@@ -128,9 +113,6 @@ export class Collector {
     if (role) this.#loggedMembers.set(entry.sid, { sid: entry.sid, role });
   }
 
-  /**
-   * Returns the id of the log that a new file belongs to. The file either continues a rotated log or starts a new log.
-   */
   #assignLogId(first: LogRecord, overlapsOtherLog: boolean): number {
     const before =
       overlapsOtherLog || beginsProcess(first)
@@ -149,7 +131,7 @@ export class Collector {
     return log;
   }
 
-  /** Returns a log record's time in ms, corrected for backward jumps of the system clock during an election. */
+  /** Corrects backward jumps of the system clock during an election. */
   #correctedTimeMs(stream: number, { ms, entry }: LogRecord): number {
     const before = this.#clocks.get(stream);
     const isElectionOngoing = entry.kind === "unreachable" || entry.kind === "timeout";
@@ -168,14 +150,12 @@ export class Collector {
     this.#answers.push(...readStatusResponses(document));
   }
 
-  /** Adds information that does not come from log lines, such as the output of `ps` or `kubectl`. */
   addObservations(observations: Observations): void {
     this.#observations.push(observations);
     for (const { evidence } of [...observations.neighbours, ...observations.lostSettings])
       this.#foreignLines.add(`${evidence.file}:${evidence.line}`);
   }
 
-  /** Records that a file's server id was only guessed from a name, such as `zk2.log`. */
   addGuessedSid(assumed: Assumed): void {
     this.#assumed.push(assumed);
   }
@@ -191,11 +171,7 @@ export class Collector {
     this.#expired.push(...readExpiredSessions(file, tail));
   }
 
-  /**
-   * Adds the last lines of a log. Call this after all records of the log have been added.
-   *
-   * @param isEndMissing whether the end of the log is missing, because its archive is damaged
-   */
+  /** Call this after all records of the log. `isEndMissing` means that its archive is damaged. */
   async addTail(file: string, tail: TailBuffer, zone: Zone, isEndMissing: boolean): Promise<void> {
     this.#byLastFile ??= new Map(
       groupBy([...this.#logs.values()], ({ last }) => last.file).map((logs) => [logs[0].last.file, logs]),
@@ -213,14 +189,7 @@ export class Collector {
     }
   }
 
-  /**
-   * Runs the diagnosis rules on all logs and other input collected so far.
-   *
-   * @param elections the elections in the logs, needed to report repeated elections
-   * @param isWanted filters the finished list of findings: return false to leave one out. Its `isOngoing` argument
-   *   checks whether an affected server is still down when the logs end. Leaving out a cause does not bring back the
-   *   findings that were hidden as its symptoms.
-   */
+  /** @param isWanted filters the finished findings. Leaving out a cause does not bring back its symptoms. */
   diagnose(
     elections: readonly ElectionSummary[],
     isWanted: (finding: Finding, isOngoing: () => boolean) => boolean = () => true,
@@ -229,8 +198,6 @@ export class Collector {
     const copies = findDuplicateLogs([...this.#logs.values()]);
     const copied = new Set(copies.map(({ copy }) => copy));
     const logs = [...this.#logs.values()].filter((log) => !copied.has(log));
-    // If every log looks like grep output, grep may have removed the result of the last election. Mark the logs that
-    // may lack this result as incomplete.
     if (logs.every(({ isGrepOutput }) => isGrepOutput)) for (const log of logs) log.markAsFiltered();
     const ensembles = groupLogsByEnsemble(logs);
     const duplicateStreams = new Set(copies.map(({ copy }) => copy.stream));
@@ -293,10 +260,8 @@ export class Collector {
       ...sourceFilesOf(facts.machines),
     ]);
     const variables = envVariablesBySetting(facts);
-    // The exceptions that servers threw at startup.
     const starts = observations.thrown.filter(({ from }) => from === "start");
-    // The input files that show IP addresses or startup exceptions. The report says how many files it examined. These
-    // files are added to that number only if there is no other information about the servers.
+    // These files count as examined only if there is no other information about the servers.
     const addressOnlyFiles = new Set([...observations.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     return {
       verdict: ensembles
@@ -329,22 +294,17 @@ export class Collector {
     };
   }
 
-  /** The time of the last log line, in ms since 1970. */
   get endMs(): number {
     return this.#endMs;
   }
 
-  /** The ids of the servers that wrote log lines, but no election messages. */
   get #sidsWithoutElections(): number[] {
     const known = new Set(sidsOf([...this.#logs.values()]));
     const all = [...this.#logsWithoutElections.flatMap(({ sid }) => sid ?? []), ...this.#sidsInPrefixes];
     return [...new Set(all)].filter((sid) => !known.has(sid));
   }
 
-  /**
-   * Returns the server ids that were guessed wrongly from file names. If two logs with the same guessed id cover the
-   * same time, they must be from different servers, so the guess is wrong.
-   */
+  /** Two logs with the same guessed id that cover the same time must be from different servers. */
   #findWronglyGuessedSids(logs: readonly ServerLog[]): Set<number> {
     const isAssumed = ({ first, sid }: ServerLog) =>
       this.#assumed.some((one) => one.file === first.file && one.sid === sid);
@@ -352,9 +312,7 @@ export class Collector {
     return new Set(twins.map(([{ sid }]) => sid));
   }
 
-  /**
-   * Replaces a finding's guessed server id with the id from the myid file, if there is only one log and one myid file.
-   */
+  /** With only one log and one myid file, that file's id replaces a guessed one. */
   #correctGuessedSid(finding: Finding): Finding {
     const [{ file, sid } = { file: "", sid: 0 }] = this.#assumed;
     const id = this.given.myids[0]?.id;
@@ -365,8 +323,7 @@ export class Collector {
 
   #members(): Members {
     const logs = [...this.#logs.values()];
-    // True if the logs show that a hierarchical (weighted) quorum is in use. The logs do not show its groups or
-    // weights.
+    // The logs do not show the groups or weights.
     const isWeighted = this.#tallies.of("hierarchical").length > 0;
     const known = {
       echoed: this.#loggedMembers,
@@ -379,7 +336,6 @@ export class Collector {
   }
 }
 
-/** Returns whether the finding is about a server that is still down at the end. */
 function isStillDown({ severity, past, sids }: Finding, facts: Facts): boolean {
   return severity !== "note" && !past && sids.some((sid) => isServerGone(sid, facts));
 }

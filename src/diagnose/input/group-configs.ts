@@ -1,17 +1,14 @@
-/** Groups configurations into ensembles by their server lists. Lists with no host in common are separate ensembles. */
-
 import { groupBy } from "../../trace/lists.ts";
 import type { MyidFile } from "../evidence/config/myid-file.ts";
 import { type ConfigFile, folderOf, isWildcard } from "../evidence/config/zoo-cfg.ts";
 import { isLoopbackHost } from "../parse/addresses.ts";
 
-/** Returns the hosts in a configuration's server lines, except 0.0.0.0. */
 export function listedHosts({ servers }: ConfigFile): string[] {
   const hosts = [...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host.toLowerCase()));
   return [...new Set(hosts)].filter((host) => !isWildcard(host));
 }
 
-/** Groups ZooKeeper configurations by ensemble, and drops groups that list no hosts. */
+/** Server lists with no host in common are separate ensembles. Groups that list no hosts are dropped. */
 export function groupConfigsByEnsemble(configs: readonly ConfigFile[], myids: readonly MyidFile[]): ConfigFile[][] {
   const variants = labelAlternativeServices(configs, myids);
   const groups = groupBy(configs, (config) => variants.get(config) ?? "").flatMap(groupBySharedHosts);
@@ -33,7 +30,6 @@ function groupBySharedHosts(configs: readonly ConfigFile[]): ConfigFile[][] {
   return groups.map(({ members }) => configs.filter((config) => members.has(config)));
 }
 
-/** Returns the host names that show which ensemble a configuration belongs to. */
 function identifyingHosts(config: ConfigFile): string[] {
   const { container, servers } = config;
   const hosts = listedHosts(config).map((host) => (isLoopbackHost(host) ? "localhost" : host));
@@ -41,17 +37,14 @@ function identifyingHosts(config: ConfigFile): string[] {
   return [container.name.toLowerCase(), ...hosts.filter((host) => host !== "localhost" || servers.size > 1)];
 }
 
-/**
- * Returns whether two host names are equal, or one is the short form of the other, as with `zk1` and `zk1.example.com`.
- */
+/** As with `zk1` and `zk1.example.com`. */
 function mayBeSameHost(one: string, other: string): boolean {
   return one === other || one.startsWith(`${other}.`) || other.startsWith(`${one}.`);
 }
 
 /**
- * Finds Docker Compose services that are alternatives to each other, such as services in different profiles. They never
- * run together, so they may use the same server id. Returns a label for each configuration. Configurations with
- * different labels are treated as separate ensembles.
+ * Compose services that never run together, as in different profiles, may share an id. They get different labels, and
+ * so count as separate ensembles.
  */
 function labelAlternativeServices(configs: readonly ConfigFile[], myids: readonly MyidFile[]): Map<ConfigFile, string> {
   const ids = new Map(myids.map(({ file, id }) => [file, id]));

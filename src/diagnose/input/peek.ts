@@ -1,22 +1,20 @@
-/** Reads the beginning of a file without consuming it, so that the file can be classified before it is read. */
 import { shortenLongRuns } from "../../logs/long-words.ts";
 import { detectUtf16 } from "../../text/detect-encoding.ts";
 
 export interface FileHead {
-  /** The beginning of the input file as text, used to detect the file's type. */
   readonly head: string;
   /** A file with more bytes than this goes on after `head`. */
   readonly coveredBytes: number;
-  /** All bytes of the file, including the beginning that `head` already contains. */
+  /** Includes the bytes of `head`. */
   readonly allBytes: AsyncIterable<Uint8Array>;
-  /** Closes the file. Call this if you do not read `allBytes` to its end. */
+  /** Call this if you do not read `allBytes` to its end. */
   readonly close: () => Promise<unknown>;
 }
 
-/** Minimum number of bytes that are read to classify a file. A pipe may need several reads to deliver them. */
+/** A pipe may need several reads to deliver them. */
 const headBytes = 1 << 16;
 
-/** Reads and decodes the beginning of a file. The caller can still read the whole file from the returned `allBytes`. */
+/** Reads the beginning of a file without consuming it. */
 export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<FileHead> {
   const iterator = chunks[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];
@@ -24,8 +22,7 @@ export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<F
     const next = await iterator.next();
     if (next.done) break;
     bytes += next.value.length;
-    // The next read may overwrite this chunk's buffer, so copy the chunk. The last chunk needs no copy, because this
-    // loop does not read again after it.
+    // The next read may overwrite the buffer. The last chunk needs no copy, because no read follows here.
     first.push(bytes < headBytes ? new Uint8Array(next.value) : next.value);
   }
   const [begin] = first;
@@ -42,10 +39,7 @@ export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<F
   };
 }
 
-/**
- * Maximum number of lines that are used to detect a file's type. The limit saves time, because dozens of parsers scan
- * each line.
- */
+/** Dozens of parsers scan each line. */
 export const maxHeadLines = 30_000;
 
 function firstLines(text: string): string {
@@ -62,13 +56,10 @@ async function* concatChunks(
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }
 
-/** Maximum length of a configuration, in characters. Reading stops after this. */
+/** In characters. Reading stops after this. */
 export const maxConfigLength = 1 << 20;
 
-/**
- * Returns a UTF-8 or UTF-16 decoder, depending on the first bytes of a file. A byte order mark stays in the decoded
- * text, so that the diagnosis sees the file as ZooKeeper does.
- */
+/** A byte order mark stays in the text, so that the diagnosis sees the file as ZooKeeper does. */
 function decoderOf(head: Uint8Array) {
   return new TextDecoder(detectUtf16(head) ?? "utf-8", { ignoreBOM: true });
 }

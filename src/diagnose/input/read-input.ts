@@ -1,5 +1,3 @@
-/** Reads the inputs of a diagnosis other than server logs: whole files, and parts of a pasted text. */
-
 import { type ComposeServer, looksLikeCompose, readCompose } from "../../formats/containers/compose-servers.ts";
 import { parseDockerRunCommands } from "../../formats/containers/docker-run-commands.ts";
 import { findEnvFileNames } from "../../formats/containers/env-files.ts";
@@ -27,7 +25,7 @@ import {
 import { Document } from "../evidence/pasted-text/split-into-lines.ts";
 import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/four-letter-words.ts";
 
-/** An input other than a log. It is either a whole file or a part of a pasted text. */
+/** An input other than a log: a whole file, or a part of a pasted text. */
 export type Input =
   | { readonly kind: "myid" | "epoch" | "config"; readonly text: string }
   | { readonly kind: "embedded-myid" | "embedded-config"; readonly embedded: EmbeddedFile }
@@ -36,34 +34,27 @@ export type Input =
       readonly kind: "containers";
       readonly text: string;
       readonly servers: readonly ComposeServer[];
-      /** The file that `text` is from. Default: the file that is being read. */
+      /** Default: the file that is being read. */
       readonly file?: string;
       readonly override?: NamedText | undefined;
-      /** A key that identifies this group of containers. One pasted text can define several groups. */
+      /** One pasted text can define several groups of containers. */
       readonly origin?: string;
-      /**
-       * The name of the environment variable from which a Compose file takes its server list, such as "SERVERS" for
-       * `${SERVERS}`.
-       */
+      /** Such as "SERVERS", if a Compose file takes its server list from `${SERVERS}`. */
       readonly serverListVariable?: string | undefined;
     }
   | { readonly kind: "kubernetes"; readonly text: string; readonly workloads: KubernetesWorkloads }
   | { readonly kind: "status"; readonly document: Document }
   | { readonly kind: "observations"; readonly observations: Observations }
-  // Helm values and unrendered templates are recognized, but contain nothing to diagnose.
+  // These are recognized, but contain nothing to diagnose.
   | { readonly kind: "helm-values" }
   | { readonly kind: "template"; readonly placeholder: UnrenderedPlaceholder };
 
-/** Returns the text of a file in the same folder, or undefined if it cannot be read. */
 export type SiblingFileReader = (name: string) => Promise<string | undefined>;
 
-/** Matches a values.yaml for Confluent's Helm chart: a `cp-zookeeper` section with a server count. */
+/** A values.yaml for Confluent's Helm chart. */
 const confluentChartValues = /^cp-zookeeper *:\s*(?:#.*)?\n(?: .*\n|\s*\n)*? +servers *: *\d/m;
 
-/**
- * Parses a file that is not a log, such as zoo.cfg, myid or a Compose file. If the file may be a log, returns undefined
- * and leaves the file unread.
- */
+/** If the file may be a log, returns undefined and leaves it unread. */
 export async function readInputs(
   file: string,
   head: string,
@@ -75,8 +66,7 @@ export async function readInputs(
   const dataFile = head === "" ? parseDataFileName(file, true) : undefined;
   if (dataFile) return [{ kind: "data-file", dataFile }];
   if (isPlainManifest(head) && !looksLikeConfig(head) && !looksPasted(head)) {
-    // Read the Kubernetes manifest, but drop anything that looks like a server's status. Text such as "Mode: leader"
-    // comes from the manifest's scripts.
+    // Text such as "Mode: leader" comes from the manifest's scripts.
     const read = async (text: string) => (await findEmbeddedInputs(file, text)).filter(({ kind }) => kind !== "status");
     const inputs = await read(head);
     if (inputs.length > 0 || isServerLog(head)) {
@@ -84,11 +74,10 @@ export async function readInputs(
       return text === head ? inputs : read(text);
     }
   }
-  // Skip text that seems pasted together from several sources, because `findEmbeddedInputs` splits it up later.
+  // `findEmbeddedInputs` splits up pasted text later.
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;
-  // A file with the output of a command such as `srvr` may be a whole terminal session. Search it for other content
-  // too, such as a printed zoo.cfg.
+  // Status output may be a whole terminal session, with a printed zoo.cfg.
   if (looksLikeStatusOutput(head)) return findEmbeddedInputs(file, await readText());
   const merged = await readComposeWithOverride(file, readSibling);
   if (merged) return [merged];
@@ -103,7 +92,6 @@ export async function readInputs(
   return undefined;
 }
 
-/** Maximum number of environment files that are read for one Compose file. */
 const maxEnvFiles = 20;
 
 async function readComposeFile(main: NamedText, override: NamedText | undefined, readSibling: SiblingFileReader) {
@@ -118,13 +106,10 @@ async function readComposeFile(main: NamedText, override: NamedText | undefined,
   return { kind: "containers", ...main, override, servers, serverListVariable } satisfies Input;
 }
 
-/** Matches the file names that Compose reads by default. The groups are the folder, the stem and ".override". */
+/** The file names that Compose reads by default. */
 const defaultComposeName = /^(.*[/\\]|)((?:docker-)?compose)(\.override)?\.ya?ml$/;
 
-/**
- * Reads a Compose file together with its override file. `file` may be either of the two. Returns undefined unless both
- * exist.
- */
+/** `file` may be either of the two. Undefined unless both exist. */
 async function readComposeWithOverride(file: string, readSibling: SiblingFileReader): Promise<Input | undefined> {
   const [, folder, stem, overrideSuffix] = defaultComposeName.exec(file) ?? [];
   if (stem === undefined) return undefined;
@@ -145,14 +130,13 @@ async function readComposeWithOverride(file: string, readSibling: SiblingFileRea
   return input.servers.length > 0 ? input : undefined;
 }
 
-/** Reads the StatefulSets and Services from a Kubernetes manifest or a Helm values file. */
 async function readKubernetesInputs(text: string): Promise<Input[]> {
   const workloads = await readWorkloads(text);
   if (workloads.sets.length + workloads.services.length > 0) return [{ kind: "kubernetes", text, workloads }];
   return /^replicaCount *:/m.test(text) ? [{ kind: "helm-values" }] : [];
 }
 
-/** Extracts command output, configurations and other inputs from a pasted text. Log lines are not included. */
+/** Extracts everything but log lines from a pasted text. */
 export async function findEmbeddedInputs(file: string, pasted: string): Promise<Input[]> {
   if (!/\S/.test(pasted)) return [];
   const document = new Document(file, stripMarkupFromText(pasted));
@@ -172,9 +156,6 @@ export async function findEmbeddedInputs(file: string, pasted: string): Promise<
   return [...inputs, ...(await readKubernetesInputs(text))];
 }
 
-/**
- * Finds Docker containers in a pasted terminal session, from `docker run` commands or else from the output of `env`.
- */
 function readContainersFromTerminal(
   document: Document,
   embeddedFiles: readonly EmbeddedFile[],

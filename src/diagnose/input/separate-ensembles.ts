@@ -1,24 +1,18 @@
-/** Separates the configurations of several ensembles, so that no rule compares one ensemble with another. */
-
 import { type ConfigFile, myidBelongsToConfig } from "../evidence/config/zoo-cfg.ts";
 import type { TailBuffer } from "../evidence/server-log/log-end.ts";
 import { findClosestGroup } from "../parse/ensemble-names.ts";
 import { ConfigStore } from "./config-store.ts";
 import { groupConfigsByEnsemble, listedHosts } from "./group-configs.ts";
 
-/** The configurations and related files of one ensemble. */
 export interface ConfiguredEnsemble {
-  /** The hosts in the ensemble's server list. */
   readonly hosts: readonly string[];
   readonly files: readonly string[];
   readonly store: ConfigStore;
 }
 
 /**
- * Splits the files in `all` by ensemble, and moves each ensemble's files to a new store. If there is only one ensemble,
- * changes nothing and returns an empty list.
- *
- * A configuration that fits no ensemble stays in `all`. A data file that fits no ensemble is dropped.
+ * Moves the files of each ensemble to a new store, so that no rule compares two ensembles. With only one, changes
+ * nothing and returns none. A configuration that fits no ensemble stays in `all`, and such a data file is dropped.
  */
 export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
   const groups = groupConfigsByEnsemble(all.configs, all.myids);
@@ -60,17 +54,13 @@ export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
   return ensembles;
 }
 
-/**
- * Returns the ensemble that the logs belong to. Matches by the host names in the logs, or else by the closest file
- * path.
- */
+/** Matches by the host names in the logs, or else by the closest path. */
 export function findEnsembleOfLogs(
   ensembles: readonly ConfiguredEnsemble[],
   logs: readonly { readonly file: string; readonly tail: TailBuffer }[],
 ): ConfiguredEnsemble | undefined {
   if (ensembles.length === 0) return undefined;
-  // Find the hosts that the logs mention, to see which ensemble the logs are from. Use only real log lines. The same
-  // file may also contain a pasted zoo.cfg, whose hosts could be from another ensemble.
+  // Use only real log lines: a zoo.cfg in the same file could be from another ensemble.
   const lines = logs.flatMap(({ tail }) =>
     tail.text.split("\n").filter((line) => /\b(?:INFO|WARN|ERROR)\b/.test(line)),
   );

@@ -1,10 +1,8 @@
-/** Combines the diagnoses of several ensembles. */
-
 import { sortUnique } from "../../trace/lists.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import { groupsToArguments } from "../parse/ensemble-names.ts";
 
-/** The "no leader known" value, used in a report that covers several ensembles. Such a report has no single leader. */
+/** Several ensembles have no single leader. */
 const noLeadership = {
   leader: null,
   elected: null,
@@ -15,12 +13,7 @@ const noLeadership = {
   unlogged: [],
 };
 
-/**
- * Combines the diagnoses of several ensembles into one.
- *
- * @param diagnoses one per ensemble; at least one
- * @param files the logs of each ensemble
- */
+/** @param files the logs of each ensemble */
 export function combineEnsembles(
   diagnoses: readonly Diagnosis[],
   files: readonly (readonly string[])[],
@@ -34,7 +27,7 @@ export function combineEnsembles(
   return {
     verdict: worstOf(diagnoses),
     service: noLeadership,
-    // This report covers several ensembles, and id 1 can be a different server in each. So it maps no ids to names.
+    // Id 1 can be a different server in each ensemble.
     names: [],
     looked: {
       logs: sum(({ logs }) => logs),

@@ -1,5 +1,3 @@
-/** English messages for an inconclusive diagnosis. */
-
 import { list, pluralForm, servers } from "../../messages/grammar.en.ts";
 import { serverLogLocations, verb } from "../messages/phrases.en.ts";
 import type { Doubt, Leadership } from "../model/diagnosis.ts";
@@ -9,7 +7,6 @@ const howToGetLogs =
 
 const checkStatusOrLogs = `Run zkServer.sh status on each server, or provide the server logs. ${howToGetLogs}`;
 
-/** Returns why the diagnosis is inconclusive, and how to get the missing evidence. */
 export function doubtText(
   doubt: Doubt,
   { leader, elected, following, unlogged }: Leadership,

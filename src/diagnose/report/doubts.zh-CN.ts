@@ -1,5 +1,3 @@
-/** Simplified Chinese messages for an inconclusive diagnosis. */
-
 import { list, servers } from "../../messages/grammar.zh-CN.ts";
 import { serverLogLocations } from "../messages/phrases.zh-CN.ts";
 import type { Doubt, Leadership } from "../model/diagnosis.ts";

@@ -1,22 +1,15 @@
-/** Rewrites zoo.cfg settings as container variables, for images that generate zoo.cfg. */
 import { imageSettingsFor } from "../../formats/containers/find-image.ts";
 import { findCommonSetup } from "../evidence/config/container-definitions.ts";
 import type { Facts } from "../facts/facts.ts";
 
-/**
- * Maps each zoo.cfg setting to the environment variable that sets it in the Docker image. Returns undefined if the user
- * can edit zoo.cfg directly.
- */
+/** Undefined if the user can edit zoo.cfg directly. */
 export function envVariablesBySetting(facts: Facts): Readonly<Record<string, string>> | undefined {
   const { configs } = facts;
   const hasEditableConfig = configs.some(({ origin, isOpen }) => origin === undefined || isOpen);
   return hasEditableConfig ? undefined : imageSettingsFor(findCommonSetup(facts, [])?.id ?? "");
 }
 
-/**
- * Rewrites zoo.cfg settings in a message as container variables: `initLimit=10` becomes `ZOO_INIT_LIMIT=10`. A setting
- * without a value becomes `initLimit (ZOO_INIT_LIMIT)`.
- */
+/** `initLimit=10` becomes `ZOO_INIT_LIMIT=10`, and `initLimit` becomes `initLimit (ZOO_INIT_LIMIT)`. */
 export function replaceSettingsWithVariables(text: string, variables: Readonly<Record<string, string>> = {}): string {
   return Object.entries(variables).reduce((result, [setting, variable]) => {
     const value = new RegExp(`(?<![\\w.])${setting}=`, "g");

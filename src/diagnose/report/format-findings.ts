@@ -45,10 +45,6 @@ export function formatDiagnosis(diagnosis: Diagnosis, format: DiagnosisFormat, s
   return renderBlocks(blocks, format, look);
 }
 
-/**
- * Converts a diagnosis to its JSON form. The JSON has a single `findings` list. Symptoms of other findings go at the
- * end of that list, with `explained: true`.
- */
 function documentOf<T extends Omit<Diagnosis, "ensembles">>(diagnosis: T): JsonForm<T> {
   const { explained, findings, ...rest } = diagnosis;
   const all = [...findings, ...explained.map((one) => ({ ...one, explained: true as const }))];

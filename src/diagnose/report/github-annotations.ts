@@ -7,10 +7,7 @@ import { describeFinding, sanitizeDeep } from "./render-report.ts";
 
 const levels: Record<Finding["severity"], string> = { error: "error", warning: "warning", note: "notice" };
 
-/**
- * Renders a diagnosis as GitHub Actions annotations, one per line. GitHub shows each finding next to the input line
- * that it is about.
- */
+/** GitHub Actions shows each finding next to the input line that it is about. */
 export function renderGithubAnnotations(diagnosis: Diagnosis, words: DiagnoseMessages): string {
   const { findings, verdict, service, ensembles } = diagnosis;
   if (ensembles) return ensembles.map((one) => renderGithubAnnotations(one, words)).join("");

@@ -1,5 +1,3 @@
-/** The English messages of the diagnosis report, combined with the messages of all rules. */
-
 import { list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
 import type { Messages } from "../messages/catalog.ts";
 import { timeOf } from "../messages/format.ts";
@@ -44,15 +42,10 @@ const findings: Messages = {
   ...topologyMessages,
 };
 
-/** All English messages of a diagnosis. The other languages have the same keys. */
 export const texts = {
   findings,
   unchecked: describeUnchecked,
-  /**
-   * Replaces "S-1", the placeholder for an unknown server id, with words such as "the server".
-   *
-   * @param isFirst whether the text is the finding's heading, which says "A server" instead of "The server"
-   */
+  /** Replaces "S-1", the placeholder for an unknown id. `isFirst` is true for the finding's heading. */
   nameless: (text: string, isFirst: boolean) =>
     text
       .replace(/^(?:Servers? )?S-1\b/, isFirst ? "A server" : "The server")
@@ -61,11 +54,9 @@ export const texts = {
       .replace(/\bleader S-1\b/gi, "the leader")
       .replace(/\bserver\.-1\b/g, "server.N")
       .replace(/\bS-1\b/g, "the server"),
-  /** The heading, effect and fix that `diagnose` prints for a problem that was corrected before the logs end. */
+  /** For a problem that was corrected before the logs end. */
   past: { what: inPast, effect: servedAfterRestart, fix: "No action is needed. The problem is already resolved." },
-  /**
-   * Messages for a problem that stopped before the end of the logs. Nothing shows that it was fixed, so it may return.
-   */
+  /** For a problem that stopped without a sign of a fix, and so may return. */
   over: {
     effect: (sids: readonly number[]) =>
       `The problem has ended. ${sids.length === 0 ? "The servers are" : `${servers(sids)} ${pluralForm(sids, "is", "are")}`} serving at the end of the logs.`,
@@ -74,23 +65,16 @@ export const texts = {
   effect: (text: string) => `Effect: ${text}`,
   fix: (text: string) => `Fix: ${text}`,
   notes: "Notes",
-  /**
-   * Formats the severity line of a finding. `seen` says when the problem was logged, or is "" if that is unknown.
-   * `others` are the other servers that report the same problem.
-   */
+  /** `seen` is "" if the time is unknown. `others` are the other servers that report the problem. */
   weight: (severity: Severity, seen: string, others: readonly number[]) => {
     const weight = [{ error: "Error", warning: "Warning", note: "Note" }[severity], seen].filter(Boolean).join(", ");
     return others.length === 0
       ? weight
       : `${weight}; ${servers(others)} ${pluralForm(others, "reports", "report")} the same problem`;
   },
-  /** Says when and how often a message was logged, such as "12 times from 10:00:01 to 10:05:30". */
   seen: (from: string, to: string, count: number) =>
     count === 1 ? `at ${from}` : `${count} times from ${from} to ${to}`,
-  /**
-   * Returns the summary line: what was read, and how many problems were found. `problems` is null if the diagnosis is
-   * inconclusive.
-   */
+  /** `problems` is null if the diagnosis is inconclusive. */
   looked: (
     problems: number | null,
     { logs, configs, myids, answers, dataFiles, servers: sids, elections }: Diagnosis["looked"],
@@ -105,20 +89,16 @@ export const texts = {
     const what = problems === 0 ? "No problem" : plural(problems ?? 0, "problem");
     return `${problems === null ? "Checked" : `${what} found in`} ${list(parts) || "the input"}${elections > 0 ? ` (${plural(elections, "election")})` : ""}.`;
   },
-  /** The first line of a report about several ensembles. */
   ensembles: (names: readonly string[]) =>
     `The input covers ${names.length} ensembles, which are diagnosed separately: ${list(names.map((name) => `"${name}"`))}.`,
   ensemble: (name: string) => `Ensemble ${name}`,
   undecided: (why: string) => `Inconclusive: ${why}`,
-  /** The separator between two sentences. */
   space: " ",
-  /** Returns sentences that name the leader, its followers, the missing servers and the servers without a log. */
   service: (service: Leadership) => {
     const { unlogged } = service;
     return `${describeLeader(service)}${unlogged.length === 0 ? "" : ` There is no log of ${servers(unlogged)}.`}`;
   },
   doubt: (doubt: Doubt, service: Leadership) => doubtText(doubt, service),
-  /** Summarizes many leader changes in one line. */
   changes: (count: number, from: string, to: string, longestMs: number) =>
     `The leader changed ${count} times, from ${from} to ${to}.${longestMs === 0 ? "" : ` The longest outage lasted ${duration(longestMs)}.`} Use --json to list every change.`,
   change: (at: string, { leader, before, recoveryMs }: LeaderChange) =>
@@ -154,5 +134,4 @@ function describeLeader({
   return `${source}, S${leader} leads${follow}.${observe}${missing.length === 0 ? "" : ` ${servers(missing)} ${absence}.`}`;
 }
 
-/** The messages that a language must provide for a diagnosis. */
 export type DiagnoseMessages = typeof texts;

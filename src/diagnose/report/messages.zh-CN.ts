@@ -1,5 +1,3 @@
-/** Simplified Chinese messages of the diagnosis report, combined with the messages of all rules. */
-
 import { list, padBeforeChinese, servers } from "../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../messages/catalog.ts";
 import { timeOf } from "../messages/format.ts";
@@ -43,7 +41,6 @@ const findings: Messages = {
   ...topologyMessages,
 };
 
-/** All simplified Chinese messages of a diagnosis. */
 export const texts: DiagnoseMessages = {
   findings,
   unchecked: describeUnchecked,

@@ -8,7 +8,6 @@ import { rules } from "../rules/index.ts";
 import { replaceSettingsWithVariables } from "./env-variables.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 
-/** Builds the headings and paragraphs of a report. If there are several ensembles, each gets a title. */
 export function buildDiagnosisBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {
   const { ensembles } = diagnosis;
   if (!ensembles) return ensembleBlocks(diagnosis, words);
@@ -45,7 +44,7 @@ function isQuoted(block: Block): boolean {
   return block.kind === "entry" && block.whole === true;
 }
 
-/** Maximum number of leader changes to list. If there are more, one summary line replaces the whole list. */
+/** If there are more, one summary line replaces the list. */
 const maxChanges = 10;
 
 function changeBlocks(changes: Diagnosis["changes"], words: DiagnoseMessages): Block[] {
@@ -60,7 +59,6 @@ function changeBlocks(changes: Diagnosis["changes"], words: DiagnoseMessages): B
   return [{ kind: "entry", text: words.changes(changes.length, when(first.at), when(last.at), longest) }];
 }
 
-/** Explains why the diagnosis is inconclusive, and which input the user should add. */
 function doubtBlocks({ verdict, service }: Diagnosis, words: DiagnoseMessages): Block[] {
   if (verdict.kind !== "undecided") return [];
   const { why, get } = words.doubt(sanitizeDeep(verdict.doubt), service);
@@ -70,15 +68,12 @@ function doubtBlocks({ verdict, service }: Diagnosis, words: DiagnoseMessages): 
   ];
 }
 
-/** Builds the summary line of the `diagnose` report, which says what input was checked and which server leads. */
 function summaryBlock(
   { verdict, looked, service, findings }: Diagnosis,
   problems: number,
   words: DiagnoseMessages,
 ): Block {
   if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
-  // The summary normally says which server leads. Leave that out if there are no server logs, if two servers lead, or
-  // if a server runs standalone.
   const namesLeader =
     looked.servers.length > 0 &&
     findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));
@@ -104,33 +99,23 @@ function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnos
   return [{ kind: "heading", text: what }, ...lines, ...entries, ...words.fix(fix).split("\n").map(fixLineBlock)];
 }
 
-/**
- * Converts one line of a finding's suggested fix to a block. A line such as "1. Stop the server" becomes a numbered
- * list item.
- */
 function fixLineBlock(line: string): Block {
   const [, step, text = ""] = /^(\d+)\. (.*)$/.exec(line) ?? [];
   return step ? { kind: "entry", step: Number(step), text } : { kind: "entry", text: line.trimEnd() };
 }
 
-/** Maximum length of a quoted line. */
 const maxQuoteLength = 160;
-/** Maximum length of the exception text at the end of a shortened log line. */
 const maxExceptionLength = 110;
 
 function lineText({ file, line, text }: Evidence): string {
   return `${file}:${line}  ${shortenQuote(text)}`.trimEnd();
 }
 
-/** Matches the package prefix of a Java class name. */
 const packagePrefix = /\b(?:[a-z][\w$]*\.){2,}(?=[A-Z])/g;
 
 const exception = /(?<![\w$.])[A-Z][\w$]*(?:Exception|Error)\b/g;
 
-/**
- * Shortens a quoted line to about `maxQuoteLength` characters. If the line ends with an exception, cuts the middle so
- * that the exception stays visible.
- */
+/** If the line ends with an exception, cuts the middle, so that the exception stays visible. */
 function shortenQuote(text: string): string {
   if (text.length <= maxQuoteLength) return text;
   const plain = text.replace(packagePrefix, "");
@@ -149,7 +134,7 @@ export function describeFinding(
   finding: Finding,
   { findings, nameless, past, over }: DiagnoseMessages,
 ): Record<"what" | "effect" | "fix", string> {
-  // The cast is needed because TypeScript cannot tell that the messages for `finding.kind` accept this finding.
+  // TypeScript cannot tell that the messages for `finding.kind` accept this finding.
   const kindMessages = findings[finding.kind] as Record<"what" | "effect" | "fix", (finding: Finding) => string>;
   const one = finding.sids.length === 0 && finding.first !== null ? withPlaceholderSid(finding) : finding;
   const replacePlaceholder = (text: string, isFirst = false) => (one === finding ? text : nameless(text, isFirst));
@@ -170,10 +155,7 @@ export function describeFinding(
   };
 }
 
-/**
- * Prepares a finding about an unidentified server for printing. Returns a copy with a placeholder id, which the report
- * prints as "a server".
- */
+/** The report prints the placeholder as "a server". */
 function withPlaceholderSid(finding: Finding): Finding {
   const placeholder = { sids: [unknownSid] };
   return finding.kind === "no-quorum"
@@ -181,7 +163,7 @@ function withPlaceholderSid(finding: Finding): Finding {
     : { ...finding, ...placeholder };
 }
 
-/** Formats the start and end of a period. Leaves out the date if both are on the same day. */
+/** Leaves out the date if both are on the same day. */
 function timesOf(first: string, last: string): [string, string] {
   const [from, to] = [dayOf(first), dayOf(last)];
   return from === to ? [timeOf(first), timeOf(last)] : [sanitize(first), sanitize(last)];
@@ -195,7 +177,7 @@ function dayOf(at: string): string {
   return at.replace(/[T ]?\d{2}:\d{2}:\d{2}.*$/, "");
 }
 
-/** Returns a copy in which every string is safe to print in a terminal. The strings come from untrusted files. */
+/** The strings come from untrusted files. */
 export function sanitizeDeep<T>(value: T): T {
   if (typeof value === "string") return sanitize(value) as T;
   if (Array.isArray(value)) return value.map(sanitizeDeep) as T;

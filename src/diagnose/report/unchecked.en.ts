@@ -11,7 +11,6 @@ const phrases: Record<Unevaluated["kind"], (names: readonly string[]) => string>
   script: (names) => `the container setup of ${list(names)} (such as a custom start command)`,
 };
 
-/** Returns the report's "Not checked:" line. It lists the variables, scripts and files whose content is unknown. */
 export function describeUnchecked(all: readonly Unevaluated[]): string {
   const parts = groupBy(all, ({ kind }) => kind).map((group) => phrases[group[0].kind](group.map(({ name }) => name)));
   return `Not checked: settings that depend on ${parts.join(", or on ")}.`;

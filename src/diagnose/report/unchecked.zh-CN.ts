@@ -10,10 +10,6 @@ const phrases: Record<Unevaluated["kind"], (names: string) => string> = {
   script: (names) => `${names} 的容器定义（例如自定义的启动命令）`,
 };
 
-/**
- * Returns the report's "Not checked:" line in Chinese. It lists the variables, scripts and files whose content is
- * unknown.
- */
 export function describeUnchecked(all: readonly Unevaluated[]): string {
   const parts = groupBy(all, ({ kind }) => kind).map((group) =>
     phrases[group[0].kind](list(group.map(({ name }) => name))),

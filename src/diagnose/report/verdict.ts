@@ -1,5 +1,3 @@
-/** Decides whether the ensemble is healthy, has problems, or cannot be judged from the input. */
-
 import { sidsOf } from "../../trace/lists.ts";
 import { findLeaderByOpenPort } from "../analysis/closed-ports.ts";
 import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/parsers.ts";
@@ -14,10 +12,7 @@ import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 
 /**
- * Decides whether the ensemble is healthy. That needs two things: no problem was found, and the input shows a leader
- * with a quorum. No leader is needed for a standalone server, or if the input has only configurations.
- *
- * @param logsWithoutElections the server logs that have no election messages
+ * Healthy means no problem, and a leader with a quorum. A standalone server, or configurations alone, need no leader.
  */
 export function decideVerdict(
   facts: Facts,
@@ -27,8 +22,7 @@ export function decideVerdict(
 ): Verdict {
   if (findings.some(({ severity }) => severity !== "note")) return { kind: "problems" };
   const { logs, answers, tallies } = facts;
-  // A client's log shows a problem in the past, and a status response shows only how a server is now. So without server
-  // logs, we cannot say whether the servers caused the client's problem.
+  // A client's problem is in the past, and a status response shows only the present.
   const hasClientProblem = facts.clients.some(({ trouble }) => trouble !== "none");
   if (logs.length === 0 && (hasClientProblem || (facts.clients.length > 0 && answers.length === 0)))
     return { kind: "undecided", doubt: { why: "client" } };
@@ -52,8 +46,7 @@ export function decideVerdict(
   if (!hasCurrentResponses && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
   if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
     return { kind: "undecided", doubt: { why: "starting" } };
-  // A log that ends in LOOKING can mean that the server is still joining, or that it died during the election. This
-  // check recognizes a server that died.
+  // A log that ends in LOOKING can mean that the server is still joining, or that it died.
   const isKnownDown = ({ sid, exit, until }: ServerLog) =>
     isServerGone(sid, facts) && (exit !== undefined || facts.endMs - until >= graceMs);
   const stillLooking = lastLogs(logs).filter(
@@ -64,8 +57,7 @@ export function decideVerdict(
   const awaited = findServersNotYetStarted(lastLogs(logs), service);
   if (service.isSeen && !hasCurrentResponses && awaited.length > 0)
     return { kind: "undecided", doubt: { why: "awaited", sids: awaited } };
-  // A status response of "Mode: leader" shows a healthy ensemble, because a server reports that mode only while it has
-  // a quorum.
+  // A server reports "Mode: leader" only while it has a quorum.
   const hasLeaderResponse = (logs.length === 0 || hasCurrentResponses) && answers.some(({ mode }) => mode === "leader");
   if (service.isSeen || hasLeaderResponse || hasOnlyConfigs || isStandalone) return { kind: "healthy" };
   if (logsWithoutElections.length + facts.lives.length > 0 && logs.length === 0)
@@ -73,10 +65,7 @@ export function decideVerdict(
   return { kind: "undecided", doubt: doubtOf(facts, service) };
 }
 
-/**
- * Returns the unreachable servers that may simply not have started yet. Applies only if all logs are equally short
- * and show a server's startup, as after `head`. Such logs end too early to show a peer that starts later.
- */
+/** Equally short logs from the start, as after `head`, end too early to show a peer that starts later. */
 function findServersNotYetStarted(current: readonly ServerLog[], { unlogged }: Leadership): readonly number[] {
   const [length, ...lengths] = new Set(current.map((log) => log.length));
   const isCut = current.length > 1 && lengths.length === 0 && length !== undefined && length <= maxFragmentLines;
@@ -84,13 +73,11 @@ function findServersNotYetStarted(current: readonly ServerLog[], { unlogged }: L
   return unlogged.filter((sid) => current.some(({ unreachable }) => unreachable.has(sid)));
 }
 
-/** Matches the first output of QuorumPeerMain or zkServer.sh. */
 const startupOutput = /Reading configuration from: |JMX enabled by default/;
 
-/** Matches the warnings of log4j and SLF4J about a missing logging configuration. */
+/** From log4j and SLF4J. */
 const noLoggerWarning = /No appenders could be found for logger|SLF4J: (?:Failed to load class|No SLF4J providers)/;
 
-/** Matches the message that a client logs when it gets a session. */
 const sessionEstablished = /Session establishment complete on server /;
 
 function doubtWithoutElections(quiet: readonly TailBuffer[]): Doubt {
@@ -109,8 +96,6 @@ function doubtOf({ logs }: Facts, { leader, following }: Leadership): Doubt {
   if (logs.length === 0) return { why: "answers" };
   if (leader !== null) return { why: "one-view", leader };
   const current = lastLogs(logs);
-  // Find the logs that are too short to judge. They have only a few lines, and show neither the server's state nor its
-  // start.
   const shortLogs = current.filter(
     ({ state, start, length, hasInfoLines }) =>
       state === undefined && !start && hasInfoLines && length !== undefined && length <= maxFragmentLines,

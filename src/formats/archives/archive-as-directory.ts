@@ -1,5 +1,3 @@
-/** Presents the contents of an archive as a directory tree. Nothing is extracted to disk. */
-
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { escapeControlCharacters } from "../../errors/quote-value.ts";
@@ -9,21 +7,18 @@ import { BrokenArchiveError } from "./byte-stream.ts";
 import { detectCompression } from "./detect-binary-format.ts";
 
 export interface ArchiveEntry {
-  /** The raw bytes of the file name. */
   readonly name: Uint8Array;
-  /** The unpacked size in bytes. */
+  /** Unpacked, in bytes. */
   readonly length: number;
-  /** Returns the first bytes of the archived file, or all of a short file. */
+  /** The first bytes, or all of a short file. */
   head(): Uint8Array;
-  /** Streams the rest of the archived file. `from` is the number of bytes that `head` returned. */
+  /** `from` is the number of bytes that `head` returned. */
   rest(from: number): AsyncIterable<Uint8Array>;
-  /** The reason why the archived file cannot be read, such as encryption. Absent if it is readable. */
+  /** Why the file cannot be read, such as encryption. */
   readonly fault?: ErrorCode;
-  /** True if the archive is truncated in the middle of this file. */
   readonly isTruncated?: boolean;
 }
 
-/** The files in the readable part of an archive. */
 export interface ArchiveListing {
   readonly files: readonly ArchiveEntry[];
   readonly isBroken: boolean;
@@ -31,23 +26,18 @@ export interface ArchiveListing {
 
 type Kind = "file" | "directory";
 
-/** The number of leading bytes used to detect a file's type. */
 export const headBytes = 1 << 16;
-/** An archived file is skipped if its path has more than this many parts, including the file name. */
+/** A file with a deeper path is skipped. The file name counts as a part. */
 export const maxPathDepth = 64;
 
-/** Matches programs, web pages and images, whose contents are never needed. */
+/** Programs, web pages and images are never needed. */
 const irrelevantFile = /\.(?:class|jar|war|java|s?html?|css|js|map|png|jpe?g|gif|svg|so|dll|exe|pdf)$/i;
 
-/**
- * Returns how many bytes to read from the start of an archived file to detect its type. Returns 0 for programs, images
- * and so on.
- */
 export function headLengthFor(name: Uint8Array): number {
   return irrelevantFile.test(Buffer.from(name.subarray(-8)).toString("latin1")) ? 0 : headBytes;
 }
 
-/** The files of an archive, indexed by path. */
+/** The files of an archive as a directory tree. Nothing is extracted to disk. */
 export class Archive {
   readonly #files = new Map<string, ArchiveEntry>();
   readonly #folders = new Map<string, Map<string, Kind>>([["", new Map()]]);
@@ -56,10 +46,9 @@ export class Archive {
   readonly #isBroken: boolean;
 
   /**
-   * @param stored the entries in archive order; if two have the same name, the later one wins
+   * @param stored in archive order; of two entries with the same name, the later wins
    * @param command the shell command that unpacks the archive
-   * @param isBroken true if the archive is damaged. The user then gets one warning for the whole archive, not one per
-   *   file.
+   * @param isBroken the user then gets one warning for the whole archive, not one per file
    */
   constructor(stored: readonly ArchiveEntry[], command: string, isBroken: boolean) {
     this.command = command;
@@ -82,7 +71,6 @@ export class Archive {
     return [...this.#files.keys()];
   }
 
-  /** The paths of the files that are incomplete because the archive is truncated. */
   get truncatedPaths(): string[] {
     return this.paths.filter((path) => this.#files.get(path)?.isTruncated);
   }
@@ -115,18 +103,13 @@ export class Archive {
     return decodeBytes(this.head(path));
   }
 
-  /** Streams a file's bytes without gunzipping them. Yields nothing if the file cannot be read. */
+  /** Does not gunzip. Yields nothing if the file cannot be read. */
   async *bytes(path: string): AsyncGenerator<Uint8Array> {
     const file = this.#files.get(path);
     if (file && !file.fault) yield* bytesOf(file);
   }
 
-  /**
-   * Streams a file's bytes, decompressing them if they are gzip.
-   *
-   * @param displayPath the path to show in messages
-   * @throws {BrokenArchiveError} if the file is truncated, after yielding the readable part
-   */
+  /** Decompresses gzip. For a truncated file, throws BrokenArchiveError after the readable part. */
   async *read(path: string, displayPath: string): AsyncGenerator<Uint8Array> {
     const file = this.#files.get(path);
     if (!file) return;
@@ -135,8 +118,7 @@ export class Archive {
     const bytes = decompressWithLimit(bytesOf(file), displayPath, ["unpacksToMore", this.command]);
     try {
       for await (const chunk of withMinFirstChunk(bytes, 512)) {
-        // An archive inside an archive is not supported, and neither is a compression other than gzip. Ask the user to
-        // unpack the outer archive first.
+        // An inner archive, or a compression other than gzip, needs the outer archive to be unpacked first.
         if (isFirst && detectCompression(chunk))
           throw new InputError([{ file: displayPath, fault: ["innerArchive", this.command] }]);
         isFirst = false;
@@ -149,23 +131,20 @@ export class Archive {
   }
 }
 
-/** Streams an archived file. Only its first bytes are read at first, because many callers need no more. */
+/** Many callers need only the first bytes. */
 async function* bytesOf(file: ArchiveEntry): AsyncGenerator<Uint8Array> {
   const head = file.head();
   if (head.length > 0) yield head;
   yield* file.rest(head.length);
 }
 
-/** Splits a path at its slashes. It drops ".." and leading slashes, so no path leads outside the archive. */
+/** Drops ".." and leading slashes, so no path leads outside the archive. */
 function splitPath(name: string): string[] {
   const parts = name.replaceAll("\\", "/").split("/");
   return parts.filter((part) => part !== "" && part !== "." && part !== "..").map(escapeControlCharacters);
 }
 
-/**
- * Decodes the file names of an archive. The encoding is detected from all names together, which is more reliable than
- * detecting it for each name.
- */
+/** Detecting the encoding from all names together is more reliable than for each. */
 function decodeNames(names: readonly Uint8Array[]): string[] {
   const others = names.filter((name) => !isUtf8(name));
   const encoding = others.length === 0 ? undefined : detectChineseEncoding(Buffer.concat(others));

@@ -1,20 +1,16 @@
-/** Readers for byte sources that are too large to hold in memory. */
 import { BrokenArchiveError, type ByteSource } from "./byte-stream.ts";
 
-/** Returns a copy of the bytes from offset `from` up to, but not including, `to`. */
+/** Returns a copy. `to` is exclusive. */
 export async function readByteRange(raw: ByteSource, from: number, to: number): Promise<Buffer> {
   const parts: Uint8Array[] = [];
   for await (const part of raw.part(from, to)) parts.push(new Uint8Array(part));
   return Buffer.concat(parts);
 }
 
-/**
- * How many bytes are read from a file at a time. A skip that is longer than this reopens the file at the new offset,
- * which is faster than reading through the gap.
- */
+/** A longer skip reopens the file at the new offset, which is faster than reading through the gap. */
 const blockBytes = 1 << 18;
 
-/** Buffers a byte source, so that many small reads at nearby offsets need only one real read. */
+/** Serves many small reads at nearby offsets with one real read. */
 export class BufferedReader {
   readonly #raw: ByteSource;
   #from = 0;
@@ -24,12 +20,11 @@ export class BufferedReader {
     this.#raw = raw;
   }
 
-  /** Returns the bytes between the offsets `from` and `to`, or fewer if the source ends. */
   async part(from: number, to: number): Promise<Buffer> {
     return (await this.readAtLeast(from, to - from)).subarray(0, to - from);
   }
 
-  /** Returns `minBytes` or more bytes, starting at offset `from`. Returns fewer only if the source ends. */
+  /** Returns fewer bytes only if the source ends. */
   async readAtLeast(from: number, minBytes: number): Promise<Buffer> {
     const end = Math.min(from + minBytes, this.#raw.length ?? Number.POSITIVE_INFINITY);
     if (from < this.#from || end > this.#from + this.#bytes.length) {
@@ -40,7 +35,7 @@ export class BufferedReader {
   }
 }
 
-/** Reads bytes from a stream in order. If the stream is truncated or damaged, reads return fewer bytes. */
+/** If the stream is truncated or damaged, reads return fewer bytes. */
 export class SequentialReader {
   at = 0;
   isBroken = false;
@@ -48,13 +43,13 @@ export class SequentialReader {
   #chunks: AsyncIterator<Uint8Array>;
   #chunk: Uint8Array = new Uint8Array(0);
 
-  /** Creates a reader for a file (`ByteSource`) or a stream. Skipping bytes is fast only in a file. */
+  /** Skipping is fast only in a `ByteSource`. */
   constructor(from: ByteSource | AsyncIterable<Uint8Array>) {
     this.#raw = "part" in from ? from : undefined;
     this.#chunks = ("part" in from ? from.part(0) : from)[Symbol.asyncIterator]();
   }
 
-  /** Returns a copy of the next `count` bytes. */
+  /** Returns a copy. */
   async take(count: number): Promise<Uint8Array> {
     const parts: Uint8Array[] = [];
     for await (const part of this.next(count)) parts.push(new Uint8Array(part));
@@ -75,7 +70,7 @@ export class SequentialReader {
     await this.#chunks.return?.();
   }
 
-  /** Streams the next `count` bytes. Each chunk is valid only until the next one is requested. */
+  /** A chunk is valid only until the next is requested. */
   async *next(count: number): AsyncGenerator<Uint8Array> {
     for (let left = count; left > 0; ) {
       if (this.#chunk.length === 0 && !(await this.#fill())) return;
@@ -103,28 +98,22 @@ export class SequentialReader {
   }
 }
 
-/** Streams a file in blocks. It is opened once per block, so nothing stays open if the caller stops reading. */
+/** Opens the file once per block, so nothing stays open if the caller stops reading. */
 async function* readInBlocks(raw: ByteSource): AsyncGenerator<Uint8Array> {
   const { length = 0 } = raw;
   for (let at = 0; at < length; at += blockBytes) yield await readByteRange(raw, at, Math.min(length, at + blockBytes));
 }
 
-/**
- * After one file is read from a .tar.gz, the decompressor stays open, so that a later read can continue from there.
- * Each open decompressor uses memory, so at most this many are kept.
- */
+/** Each open decompressor uses memory. */
 const maxSuspendedReaders = 8;
 
 /**
- * Reads byte ranges from compressed data, such as one file from a .tar.gz. Decompression cannot jump to an offset, and
- * restarting it for every range is slow. So each read continues where an earlier read stopped, if possible.
+ * Reads ranges of compressed data. Decompression cannot jump, and restarting is slow, so a read continues where an
+ * earlier one stopped.
  */
 export class RestartableReader {
   readonly #startDecompressing: () => AsyncIterable<Uint8Array>;
-  /**
-   * Decompressors left open by earlier reads, sorted by their current offset. A new read can continue with one of them
-   * instead of starting at the first byte.
-   */
+  /** Sorted by offset. */
   #suspended: SequentialReader[] = [];
 
   constructor(raw: ByteSource, unpack: (packed: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>) {
@@ -138,8 +127,7 @@ export class RestartableReader {
     await bytes.skip(from - bytes.at);
     yield* bytes.next(to - bytes.at);
     const stopped = [...this.#suspended, bytes].sort((a, b) => a.at - b.at);
-    // A decompressor can only move forwards, so one at a low offset can serve more future reads. If too many are open,
-    // close those with the highest offsets.
+    // A decompressor only moves forwards, so one at a low offset can serve more reads.
     this.#suspended = stopped.slice(0, maxSuspendedReaders);
     for (const one of stopped.slice(maxSuspendedReaders)) await one.close();
   }

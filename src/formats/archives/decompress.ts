@@ -3,7 +3,7 @@ import { withMinFirstChunk } from "../../text/detect-encoding.ts";
 import { BrokenArchiveError } from "./byte-stream.ts";
 import { looksLikeGzip } from "./detect-binary-format.ts";
 
-/** Decompresses a stream if it starts with gzip's magic bytes, and otherwise passes it through. */
+/** Passes the stream through unless it is gzip. */
 export async function* decompress(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let gunzip: Gunzip | undefined;
   let isFirst = true;
@@ -20,7 +20,7 @@ export async function* decompress(chunks: AsyncIterable<Uint8Array>): AsyncGener
   }
 }
 
-/** Decompresses raw deflate data, as stored in a zip archive. */
+/** For the deflate data in a zip archive. */
 export async function* inflateRawStream(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const { createInflateRaw } = await import("node:zlib");
   const inflate = wrapZlibStream(createInflateRaw({ chunkSize }));
@@ -38,15 +38,9 @@ interface Gunzip {
   stop(): void;
 }
 
-/**
- * How many compressed bytes are passed to zlib at a time. Data can expand about 1,000 times, so one write produces at
- * most about 16 MB.
- */
+/** Data can expand about 1,000 times, so one write produces at most about 16 MB. */
 const inputChunkBytes = 16 << 10;
-/**
- * The size of zlib's output chunks, in bytes. It is large because every chunk has a fixed cost, about the time needed
- * to decompress 10,000 bytes.
- */
+/** Large, because each output chunk costs about as much as decompressing 10,000 bytes. */
 const chunkSize = 128 << 10;
 
 async function startGunzip(): Promise<Gunzip> {
@@ -54,15 +48,11 @@ async function startGunzip(): Promise<Gunzip> {
   return wrapZlibStream(createGunzip({ chunkSize }));
 }
 
-/**
- * Wraps a zlib stream so that a damaged file yields all its intact data before the error is thrown. With a plain `for
- * await`, some of that data would be lost.
- */
+/** Yields all intact data of a damaged file before the error. A plain `for await` would lose some. */
 function wrapZlibStream(gunzip: ReturnType<typeof createGunzip>): Gunzip {
   let out: Buffer[] = [];
   let broken = false;
-  // Resolves the promise of the pending zlib write. The error handler calls it, because zlib does not run the callback
-  // of a failed write.
+  // zlib does not run the callback of a failed write, so the error handler does.
   let resolveWrite = () => {};
   gunzip.on("data", (bytes: Buffer) => out.push(bytes));
   gunzip.on("error", () => {

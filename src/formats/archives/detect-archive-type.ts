@@ -1,7 +1,4 @@
-/**
- * Detects whether a file is a tar, tar.gz or zip archive. This code needs node:zlib, so it is kept apart from
- * detect-binary-format.ts, which must also run in a browser.
- */
+/** This needs node:zlib, so it is kept apart from detect-binary-format.ts, which also runs in a browser. */
 
 import { BrokenArchiveError } from "./byte-stream.ts";
 import { decompress } from "./decompress.ts";
@@ -14,9 +11,8 @@ import {
 } from "./detect-binary-format.ts";
 import { looksLikeTar } from "./tar-headers.ts";
 
-/** Detects a supported archive format from a file's first bytes. Returns undefined for any other file. */
 export async function archiveKindOf(head: Uint8Array): Promise<ArchiveKind | undefined> {
-  // A zip archive starts with a file header or, if it is empty, with its end record (504b0506).
+  // An empty zip archive starts with its end record.
   if (hex(head).startsWith("504b0506") || detectCompression(head)?.[0] === "zip")
     return detectDocumentFormat(head) === undefined ? "zip" : undefined;
   if (looksLikeTar(head)) return "tar";
@@ -31,7 +27,7 @@ async function unpackedHead(head: Uint8Array): Promise<Uint8Array> {
   try {
     for await (const part of decompress(all())) parts.push(part);
   } catch (error) {
-    // Ignore the error for truncated data, because `head` is only the start of the file.
+    // `head` is only the start of the file.
     if (!(error instanceof BrokenArchiveError)) throw error;
   }
   return Buffer.concat(parts);

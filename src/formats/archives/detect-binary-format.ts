@@ -1,5 +1,3 @@
-/** Detects binary file formats from their first bytes. */
-
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { withMinFirstChunk } from "../../text/detect-encoding.ts";
@@ -7,17 +5,13 @@ import { shellQuote } from "../../text/shell-quote.ts";
 import { unpackCommandForName } from "./archive-file-extensions.ts";
 import { looksLikeTar } from "./tar-headers.ts";
 
-/**
- * The magic bytes of compression formats other than gzip, each with the format's name and the command that unpacks it.
- */
 const compressionFormats: readonly (readonly [magic: string, kind: string, command: string])[] = [
   ["fd377a585a00", "xz", "xz -dk"],
   ["425a68", "bzip2", "bzip2 -dk"],
   ["28b52ffd", "zstd", "zstd -d"],
   ["04224d18", "lz4", "lz4 -dk"],
   ["504b0304", "zip", "unzip"],
-  // Archives made with `zip -s` (split) have 4 extra bytes before the usual zip signature, even if they have only one
-  // part.
+  // `zip -s` writes 4 extra bytes first, even if there is only one part.
   ["504b0708504b0304", "zip", "unzip"],
   ["504b3030504b0304", "zip", "unzip"],
   ["526172211a07", "rar", "unrar x"],
@@ -25,10 +19,7 @@ const compressionFormats: readonly (readonly [magic: string, kind: string, comma
   ["1f9d", "compress", "uncompress -k"],
 ];
 
-/**
- * The magic bytes of document formats such as PDF and Office. A .docx or .odt file is a zip archive, so the name of its
- * first entry is checked too.
- */
+/** A .docx or .odt file is a zip archive, so the name of its first entry is checked too. */
 const documents: readonly (readonly [begin: RegExp, program: string])[] = [
   [/^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|xl\/|word\/)/s, "Office"],
   [/^PK.{28}mimetypeapplication\/vnd\.oasis/s, "LibreOffice"],
@@ -37,7 +28,6 @@ const documents: readonly (readonly [begin: RegExp, program: string])[] = [
   [/^\{\\rtf/, "RTF"],
 ];
 
-/** The magic bytes of image formats, used to recognize screenshots. */
 const images: readonly (readonly [begin: RegExp, kind: string])[] = [
   [/^\x89PNG/, "PNG"],
   [/^\xff\xd8\xff/, "JPEG"],
@@ -45,16 +35,12 @@ const images: readonly (readonly [begin: RegExp, kind: string])[] = [
   [/^RIFF.{4}WEBP/s, "WebP"],
 ];
 
-/**
- * The magic bytes of ZooKeeper's data files: FileTxnLog.TXNLOG_MAGIC, FileSnap.SNAP_MAGIC, and Snappy-compressed
- * snapshots.
- */
+/** FileTxnLog.TXNLOG_MAGIC, FileSnap.SNAP_MAGIC, and Snappy-compressed snapshots. */
 const dataFileFormats: readonly (readonly [begin: RegExp, which: "log" | "snapshot"])[] = [
   [/^ZKLG/, "log"],
   [/^ZKSN|^\x82SNAPPY\0/, "snapshot"],
 ];
 
-/** The number of leading bytes needed to recognize a file's format. */
 const headLength = 512;
 
 export type ArchiveKind = "tar" | "tar.gz" | "zip";
@@ -63,7 +49,6 @@ export function looksLikeGzip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b;
 }
 
-/** Checks whether a file starts with the magic bytes of gzip or zip. */
 export function isCompressed(head: Uint8Array): boolean {
   return /^(?:1f8b|504b)/.test(hex(head));
 }
@@ -80,13 +65,7 @@ export function detectDocumentFormat(head: Uint8Array): string | undefined {
   return documents.find(([begin]) => begin.test(latin(head)))?.[1];
 }
 
-/**
- * Passes a byte stream through, unless its format cannot be read as text. The caller must decompress gzip first.
- *
- * @param file the file name for messages, `-` for standard input
- * @throws {InputError} before yielding anything, for an archive, a compression other than gzip, a document, an image or
- *   a ZooKeeper data file
- */
+/** Throws InputError before yielding anything that is not text. The caller must decompress gzip first. */
 export async function* rejectUnreadableFormats(
   file: string,
   bytes: AsyncIterable<Uint8Array>,
@@ -112,7 +91,7 @@ function unreadableFormatError(file: string, bytes: Uint8Array): ErrorCode | und
   return kind === undefined || command === undefined ? undefined : ["packed", kind, formatUnpackCommand(command, file)];
 }
 
-/** Returns the archive or compression format of a file and its unpack command. Undefined for gzip and plain files. */
+/** Undefined for gzip and plain files. */
 export function detectCompression(bytes: Uint8Array): readonly [kind: string, command: string] | undefined {
   if (looksLikeTar(bytes)) return ["tar", "tar xf"];
   const start = hex(bytes);
@@ -120,10 +99,7 @@ export function detectCompression(bytes: Uint8Array): readonly [kind: string, co
   return kind === undefined || command === undefined ? undefined : [kind, command];
 }
 
-/**
- * Formats the shell command that unpacks a file, such as `tar xJf logs.tar.xz`. `command` is the fallback for an
- * unknown extension.
- */
+/** `command` is the fallback for an unknown extension. */
 export function formatUnpackCommand(command: string, file: string): string {
   return `${unpackCommandForName(file) ?? command} ${file === "-" ? "" : shellQuote(file)}`.trimEnd();
 }

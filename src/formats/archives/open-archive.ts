@@ -6,14 +6,10 @@ import { bufferInMemory, type MemoryBudget } from "./memory-budget.ts";
 import { readTarEntries } from "./tar-entries.ts";
 import { readZipEntries } from "./zip-entries.ts";
 
-/** The shell command that unpacks each kind of archive. */
 const commands = { tar: "tar xf", "tar.gz": "tar xzf", zip: "unzip" } as const;
 
 /**
- * Opens an archive and lists its files.
- *
- * @param source a file or a pipe
- * @param outerCommand the command that unpacks the enclosing archive, if there is one
+ * @param outerCommand the command that unpacks the enclosing archive
  * @throws {InputError} if nothing can be read, or the unpacked size exceeds the limit
  */
 export async function openArchive(

@@ -10,14 +10,7 @@ import { looksLikeGzip } from "./detect-binary-format.ts";
 import { type MemoryBudget, maxMegabytes } from "./memory-budget.ts";
 import { readTarMembers } from "./tar-headers.ts";
 
-/**
- * Lists the files of a tar archive, with functions that read each file's contents.
- *
- * A .tar.gz or a pipe can only be read from start to end, but callers need to read several logs side by side. So file
- * contents are cached in memory.
- *
- * @param budget limits the size of that cache
- */
+/** A .tar.gz or a pipe can only be read in order, but callers read logs side by side. So contents are cached. */
 export async function readTarEntries(
   file: string,
   source: ByteSource | AsyncIterable<Uint8Array>,
@@ -41,15 +34,14 @@ export async function readTarEntries(
   for (;;) {
     const next = await members.next();
     if (next.done) {
-      // If the archive is truncated or damaged, its last file may be incomplete.
+      // The last file of a damaged archive may be incomplete.
       const last = next.value ? undefined : files.pop();
       return { files: last ? [...files, { ...last, isTruncated: true }] : files, isBroken: !next.value };
     }
     if ("target" in next.value) {
       const target = byName.get(keyOf(next.value.target));
       if (!target) continue;
-      // Count each hard link as a full copy of its file. Otherwise a small archive with many links could bypass the
-      // size limit.
+      // Count each hard link as a copy, or many links could bypass the size limit.
       linkedBytes += target.length;
       if (exceedsSizeLimit(linkedBytes, isPipe ? bytes.at : (source.length ?? 0))) {
         await members.return(false);
@@ -78,25 +70,18 @@ function keyOf(name: Uint8Array): string {
   return Buffer.from(name).toString("latin1");
 }
 
-/**
- * The part of an archived file that is kept in memory: its first bytes (`head`) and further chunks (`more`), each
- * compressed separately.
- */
+/** Each chunk is compressed separately. */
 interface BufferedFile {
   readonly head: Uint8Array;
   readonly more: readonly Uint8Array[];
-  /** The uncompressed size in bytes of the part of the file that is kept in memory. */
+  /** Uncompressed. */
   readonly length: number;
 }
 
 const emptyDeflated = deflateRawSync(new Uint8Array(0));
 const partBytes = 1 << 20;
 
-/**
- * Reads the start of an archived file and keeps it in memory, compressed.
- *
- * @param keepsWholeLog if true, also keeps the rest of a file that may be a log, as far as the memory budget allows
- */
+/** @param keepsWholeLog also keep the rest of a file that may be a log, as far as the budget allows */
 async function bufferFile(
   name: Uint8Array,
   fileLength: number,

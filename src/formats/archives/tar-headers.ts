@@ -1,38 +1,34 @@
-/** Parses the headers of a tar archive. */
 import type { SequentialReader } from "./byte-reader.ts";
 
-/** A regular file in a tar archive. */
 export interface TarMember<Taken> {
-  /** The file's name as raw bytes, in the encoding of the system that created the archive. */
+  /** In the encoding of the system that created the archive. */
   readonly name: Uint8Array;
-  /** The offset of the file's data in the uncompressed archive. */
+  /** The offset of the data in the uncompressed archive. */
   readonly from: number;
   readonly length: number;
-  /** The value that the `take` callback of `readTarMembers` returned for this file, such as its cached contents. */
+  /** What `take` returned for this file. */
   readonly taken: Taken;
-  /** True if the archive is truncated in the middle of this file. */
   readonly isTruncated: boolean;
 }
 
-/** A hard link: another name for a file that comes earlier in the archive. */
+/** A hard link to an earlier file. */
 export interface TarLink {
   readonly name: Uint8Array;
   readonly target: Uint8Array;
 }
 
 const blockBytes = 512;
-/** The maximum size of one file's extra metadata, such as a long name, in bytes. Real archives need far less. */
+/** For one file's extra metadata, such as a long name. Real archives need far less. */
 const maxHeaderBytes = 1 << 20;
 
-/** Checks whether the first block has a valid tar checksum, which even the oldest tar formats have. */
+/** Even the oldest tar formats have a checksum. */
 export function looksLikeTar(bytes: Uint8Array): boolean {
   return bytes.length >= blockBytes && bytes[0] !== 0 && isHeader(bytes.subarray(0, blockBytes));
 }
 
 /**
- * Yields the regular files and hard links of an archive in order. A truncated last file is yielded too.
- *
- * @param take called for each file; it may read up to `length` bytes from `bytes`
+ * Yields the regular files and hard links, including a truncated last file.
+ * @param take may read up to `length` bytes from `bytes`
  * @returns true if the archive is complete
  */
 export async function* readTarMembers<Taken>(
@@ -41,10 +37,6 @@ export async function* readTarMembers<Taken>(
 ): AsyncGenerator<TarMember<Taken> | TarLink, boolean> {
   try {
     let extended: ExtendedHeader = {};
-    /**
-     * The number of bytes that may need to be skipped before the next tar header, usually 0. The header of a link or a
-     * directory can declare a size. Some tar programs then write that many bytes, and others write none.
-     */
     let optionalDataBytes = 0;
     for (;;) {
       const header = await bytes.take(blockBytes);
@@ -71,7 +63,7 @@ export async function* readTarMembers<Taken>(
         await bytes.skip(stored + padding(stored));
         continue;
       }
-      // A GNU sparse file (a file with holes) can have extra header blocks. Skip them.
+      // A GNU sparse file can have extra header blocks.
       let hasMore = type === "S" && header[482] === 1;
       while (hasMore) hasMore = (await bytes.take(blockBytes))[504] === 1;
       const length = extended.length ?? stored;
@@ -79,8 +71,8 @@ export async function* readTarMembers<Taken>(
       const { hasSparseMap } = extended;
       if (type === "1") yield { name, target: extended.target ?? untilZero(header.subarray(157, 257)) };
       extended = {};
-      // Tar entries of types 1 to 6 (links, devices, directories, FIFOs) have no contents, but their header may still
-      // give a size. Some tar programs write that many bytes after the header, and others write none.
+      // Links, devices, directories and FIFOs may declare a size. Some tar programs then write that many bytes, and
+      // others write none.
       optionalDataBytes = /[1-6]/.test(type) ? length : 0;
       if (optionalDataBytes > 0) continue;
       const end = bytes.at + length;
@@ -99,23 +91,18 @@ export async function* readTarMembers<Taken>(
   }
 }
 
-/**
- * Values that do not fit in a normal tar header, such as a long name. They are stored in an extra (pax or GNU) header.
- */
+/** Values from a pax or GNU header, which do not fit in a normal one. */
 interface ExtendedHeader {
   readonly name?: Uint8Array;
   readonly target?: Uint8Array;
   readonly length?: number;
-  /**
-   * True if the data starts with a list of the file's non-empty regions. Only sparse files (files with holes) have one.
-   */
   readonly hasSparseMap?: boolean;
 }
 
 const slash = 0x2f;
 const latin = new TextDecoder("latin1");
 
-/** Parses the lines of a pax extended header, such as `26 path=zk1/zookeeper.log`. The number is the line's length. */
+/** As in `26 path=zk1/zookeeper.log`. The number is the line's length. */
 function parsePaxRecords(text: Uint8Array): ExtendedHeader {
   const extended: { -readonly [Key in keyof ExtendedHeader]: ExtendedHeader[Key] } = {};
   for (let at = 0; at < text.length; ) {
@@ -134,10 +121,7 @@ function parsePaxRecords(text: Uint8Array): ExtendedHeader {
   return extended;
 }
 
-/**
- * Skips the sparse map that tar stores before the data of a sparse file. The map lists the file's non-empty regions. It
- * has one number per line: the count of regions, then each region's offset and length.
- */
+/** The map has one number per line: the count of non-empty regions, then each one's offset and length. */
 async function skipSparseMap(bytes: SequentialReader): Promise<void> {
   let text = "";
   for (let lines = 1; text.split("\n").length <= lines && text.length < maxHeaderBytes; ) {
@@ -150,8 +134,7 @@ async function skipSparseMap(bytes: SequentialReader): Promise<void> {
 
 function parseName(header: Uint8Array): Uint8Array {
   const name = untilZero(header.subarray(0, 100));
-  // In the POSIX format, header bytes 345 to 499 hold the start of a long path. GNU tar stores timestamps there
-  // instead.
+  // In POSIX, bytes 345 to 499 hold the start of a long path. GNU tar stores timestamps there.
   const isPosix = latin.decode(header.subarray(257, 263)) === "ustar\0";
   const prefix = isPosix ? untilZero(header.subarray(345, 500)) : new Uint8Array(0);
   return prefix.length === 0 ? name : Uint8Array.from([...prefix, slash, ...name]);
@@ -162,10 +145,7 @@ function untilZero(bytes: Uint8Array): Uint8Array {
   return end < 0 ? bytes : bytes.subarray(0, end);
 }
 
-/**
- * Verifies the checksum of a tar header: the sum of its bytes, with the checksum field counted as spaces. Some old tar
- * programs treat the bytes as signed.
- */
+/** The checksum counts its own field as spaces. Some old tar programs treat the bytes as signed. */
 function isHeader(header: Uint8Array): boolean {
   let [sum, signed] = [0, 0];
   for (const [at, byte] of header.entries()) {
@@ -177,7 +157,7 @@ function isHeader(header: Uint8Array): boolean {
   return storedChecksum > 0 && (storedChecksum === sum || storedChecksum === signed);
 }
 
-/** Parses a numeric header field: octal digits, or base 256 for large values. */
+/** Octal digits, or base 256 for large values. */
 function parseNumber(header: Uint8Array, from: number, length: number): number {
   const field = header.subarray(from, from + length);
   const [first = 0] = field;

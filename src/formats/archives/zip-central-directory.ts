@@ -1,32 +1,23 @@
-/**
- * Lists the files of a zip archive from the index at its end (the central directory). In a truncated archive, each
- * file's own header is read instead.
- */
+/** Lists the files of a zip archive from its central directory or, if it is truncated, from each file's own header. */
 import { type BufferedReader, readByteRange } from "./byte-reader.ts";
 import type { ByteSource } from "./byte-stream.ts";
 
-/** A regular file in a zip archive. */
 export interface ZipMember {
   readonly name: Uint8Array;
-  /** The offset of the file's local header in the zip archive. */
+  /** The offset of the local header. */
   readonly at: number;
-  /** The compressed size of the zipped file, in bytes. */
+  /** The compressed size. */
   readonly packed: number;
   readonly length: number;
-  /** The file's zip compression method: 0 is uncompressed, and 8 is deflate. */
+  /** 0 is uncompressed, and 8 is deflate. */
   readonly method: number;
   readonly isEncrypted: boolean;
-  /** True if the archive is truncated in the middle of this file. */
   readonly isTruncated: boolean;
 }
 
 const signature = { member: 0x04034b50, listed: 0x02014b50, end: 0x06054b50, end64: 0x06064b50, locator: 0x07064b50 };
-/**
- * The sizes in bytes of the records at the end of a zip archive: end record, Zip64 end record, Zip64 locator. Even
- * small archives may use Zip64.
- */
+/** Even small archives may use Zip64. */
 const [endBytes, end64Bytes, locatorBytes] = [22, 56, 20];
-/** The maximum length of the comment after a zip archive's end record. */
 const longestComment = 0xffff;
 const zip64Marker = 0xffffffff;
 
@@ -45,18 +36,12 @@ export async function readZipDirectory(
   return { members: await scanLocalHeaders(reader, length), isWhole: false };
 }
 
-/**
- * Reads the list of files at the end of a zip archive (the central directory). Returns undefined if it is invalid.
- *
- * @param at the position of the archive's end record in `tail`
- * @returns the list, and `shift`: the number of unrelated bytes before the archive, to be added to every offset
- */
+/** `at` is the position of the end record in `tail`. `shift` is the number of unrelated bytes before the archive. */
 async function readCentralDirectory(raw: ByteSource, tail: Buffer, from: number, at: number) {
   let [size, start, end] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16), from + at];
   const locator = at - locatorBytes;
   if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
-    // A Zip64 archive has a Zip64 end record, followed by a "locator" that holds that record's offset. The offset is
-    // wrong if other data was put before the archive. So also look for the record directly before the locator.
+    // The locator's offset is wrong if other data was put before the archive, so also look directly before the locator.
     for (const place of [readUint64(tail, locator + 8), from + locator - end64Bytes]) {
       const zip64Record = await readByteRange(raw, place, place + end64Bytes);
       if (zip64Record.length < end64Bytes || zip64Record.readUInt32LE(0) !== signature.end64) continue;
@@ -95,7 +80,7 @@ function parseCentralDirectory(list: Buffer, shift: number): ZipMember[] {
 
 type Sizes = Pick<ZipMember, "length" | "packed" | "at">;
 
-/** Parses the optional fields of a zip header: 64-bit sizes and offsets (Zip64), and the file name in UTF-8. */
+/** Reads Zip64 sizes and offsets, and the file name in UTF-8. */
 function parseExtraFields(extraFields: Buffer, headerSizes: Sizes): Partial<Sizes> & { name?: Buffer } {
   const found: { -readonly [Key in keyof Sizes]?: number } & { name?: Buffer } = {};
   for (let at = 0; at + 4 <= extraFields.length; ) {
@@ -111,7 +96,6 @@ function parseExtraFields(extraFields: Buffer, headerSizes: Sizes): Partial<Size
   return found;
 }
 
-/** Lists the files of a zip archive whose index is missing, by reading the header before each file. */
 async function scanLocalHeaders(reader: BufferedReader, end: number): Promise<ZipMember[]> {
   const members: ZipMember[] = [];
   // `zip -s` writes a 4-byte marker before the first file.
@@ -134,27 +118,15 @@ async function scanLocalHeaders(reader: BufferedReader, end: number): Promise<Zi
   return members;
 }
 
-/**
- * The possible lengths of a zip data descriptor, in bytes. This record follows a file's data and holds its sizes. It
- * has 32-bit or 64-bit numbers, and an optional signature.
- */
+/** A data descriptor follows a file's data. It has 32-bit or 64-bit sizes, and an optional signature. */
 const descriptorLengths = [16, 24, 12, 20];
 
-/**
- * Returns the offset of the next header in a zip archive. A file's data may be followed by a small record with its
- * sizes (a data descriptor), which is skipped.
- *
- * @param end the offset at which the previous file's data ends
- */
+/** Skips a data descriptor at `end`. */
 async function nextHeaderOffset(reader: BufferedReader, end: number): Promise<number> {
   for (const gap of descriptorLengths) if (isHeader(await signatureAt(reader, end + gap))) return end + gap;
   return end;
 }
 
-/**
- * Finds the compressed and uncompressed size of a file in a zip archive that was written to a pipe. Such an archive
- * stores the sizes after the file's data, just before the next header.
- */
 async function findDataDescriptor(
   reader: BufferedReader,
   start: number,
@@ -192,10 +164,7 @@ function isHeader(found: number): boolean {
   return found === signature.member || found === signature.listed;
 }
 
-/**
- * Returns the offset of a zipped file's data, which follows the file's header. Returns undefined if that header is
- * missing.
- */
+/** Undefined if the file's header is missing. */
 export async function findDataOffset(reader: BufferedReader, { at }: ZipMember): Promise<number | undefined> {
   const header = await reader.part(at, at + 30);
   if (header.length < 30 || header.readUInt32LE(0) !== signature.member) return undefined;

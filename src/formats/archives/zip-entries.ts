@@ -1,4 +1,3 @@
-/** Lists the files of a zip archive, with functions that read each file's contents. */
 import { constants, inflateRawSync } from "node:zlib";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
@@ -11,20 +10,13 @@ import { exceedsSizeLimit } from "./decompressed-size-limit.ts";
 import type { MemoryBudget } from "./memory-budget.ts";
 import { findDataOffset, readZipDirectory, type ZipMember } from "./zip-central-directory.ts";
 
-/** The names of unsupported zip compression methods, by number. Windows uses Deflate64 for files over 2 GB. */
+/** Unsupported methods. Windows uses Deflate64 for files over 2 GB. */
 const methods: Readonly<Record<number, string>> = { 9: "Deflate64", 12: "bzip2", 14: "LZMA", 93: "zstd", 95: "xz" };
 
-/**
- * The zip compression methods that `unzip` can extract: none, deflate, Deflate64 and bzip2. Other methods and AES
- * encryption need 7-Zip.
- */
+/** None, deflate, Deflate64 and bzip2. Other methods and AES encryption need 7-Zip. */
 const unzipMethods = [0, 8, 9, 12];
 
-/**
- * Lists the files of a zip archive, with functions that read each file's contents.
- *
- * @param commandWith returns the command that unpacks the archive with the given tool
- */
+/** @param commandWith returns the command that unpacks the archive with the given tool */
 export async function readZipEntries(
   file: string,
   raw: ByteSource,
@@ -36,7 +28,7 @@ export async function readZipEntries(
   const command = commandWith(members.every(({ method }) => unzipMethods.includes(method)) ? "unzip" : "7z x");
   const tooLargeError: ErrorCode = ["unpacksToMore", command];
   const totalBytes = members.reduce((sum, { length }) => sum + length, 0);
-  // Check the total size of all files, because in a zip bomb many files can share the same compressed data.
+  // In a zip bomb, many files can share the same compressed data.
   if (exceedsSizeLimit(totalBytes, raw.length ?? 0)) throw new InputError([{ file, fault: tooLargeError }]);
   if (members.length > 0 && members.every(({ isEncrypted }) => isEncrypted))
     throw new InputError([{ file, fault: ["encrypted", command] }]);
@@ -80,16 +72,10 @@ function faultOf({ method, isEncrypted }: ZipMember, command: string): ErrorCode
   return method === 0 || method === 8 ? undefined : ["packed", methods[method] ?? String(method), command];
 }
 
-/**
- * The maximum number of bytes decompressed to inspect the start of a zipped file. Without a limit, 64 KiB of compressed
- * empty lines would expand to 64 MiB.
- */
+/** Without a limit, 64 KiB of compressed empty lines would expand to 64 MiB. */
 const maxHeadBytes = 2 << 20;
 
-/**
- * Decompresses the start of a zipped file. `used` is the number of compressed bytes read. Damaged data gives an empty
- * result, not an error.
- */
+/** `used` is the number of compressed bytes read. Damaged data gives an empty result. */
 function inflateHead(packed: Uint8Array): { readonly bytes: Uint8Array; readonly used: number } {
   try {
     const bytes = inflateRawSync(packed, { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: maxHeadBytes });

@@ -1,7 +1,4 @@
-/**
- * Loads the services of a Compose project. Expands variables, merges the override file and reads env files, as the
- * Compose Specification describes.
- */
+/** Expands variables, merges the override file and reads env files, as the Compose Specification describes. */
 
 import { positionAt, splitLines } from "../../text/line-and-column.ts";
 import { fieldsOf } from "../object-type-guards.ts";
@@ -14,13 +11,9 @@ type Fields = Record<string, unknown>;
 
 export interface ComposeService {
   readonly name: string;
-  /**
-   * The number of the Docker Swarm replica. Set only if the service uses `{{.Task.Slot}}` to give each replica its own
-   * variables.
-   */
+  /** The Swarm replica. Set only if the service uses `{{.Task.Slot}}`. */
   readonly task: number | undefined;
   readonly fields: Fields;
-  /** The variables from `environment` and from the env files that were read. */
   readonly variables: Variables;
   readonly unreadEnvFiles: readonly string[];
   readonly imageLine: number;
@@ -29,28 +22,20 @@ export interface ComposeService {
 export interface ComposeProject {
   readonly services: readonly ComposeService[];
   readonly networks: Fields;
-  /** Whether the Compose file includes other files (`include`). The services in those files are not read. */
+  /** The services in included files are not read. */
   readonly hasIncludes: boolean;
 }
 
-/** A Compose service as the YAML defines it, before its env files are read. */
 interface Definition {
   readonly fields: Fields;
   readonly environment: ReadonlyMap<string, Variable>;
   readonly line: number;
   readonly imageLine: number | undefined;
-  /**
-   * Returns the YAML tag of a Compose field, without the "!": "reset", "override" or undefined. An override file uses
-   * `!reset` to delete a field of the main Compose file, and `!override` to replace it.
-   */
+  /** In an override file, "reset" deletes a field of the main file, and "override" replaces it. */
   readonly tagOf: (...path: readonly string[]) => string | undefined;
 }
 
-/**
- * Loads the services of a Docker Compose project, from its main file, override file and env files.
- *
- * @param override the text of the override file; its line numbers continue after those of `text`
- */
+/** The line numbers of `override` continue after those of `text`. */
 export async function loadComposeProject(text: string, files: EnvFiles, override?: string): Promise<ComposeProject> {
   const known = parseEnvFile(files.get(".env") ?? "");
   const base = await readComposeFile(text, known, 0);
@@ -77,8 +62,7 @@ export function profilesOf({ profiles }: Fields): string[] {
 }
 
 async function readComposeFile(written: string, known: ReadonlyMap<string, string>, linesBefore: number) {
-  // Replace `!!merge <<` with `<<`, because the YAML parser rejects the tag. Pad with spaces so that the offsets stay
-  // the same.
+  // The YAML parser rejects the `!!merge` tag. The padding keeps the offsets.
   const text = written.replace(/!!merge +<</g, (key) => "<<".padEnd(key.length));
   const { data, offset } = await readYaml(text);
   const root = fieldsOf(mapStrings(data, (value) => interpolate(value, known)));
@@ -92,7 +76,7 @@ async function readComposeFile(written: string, known: ReadonlyMap<string, strin
       const [, variable = key, value = null] = isList
         ? (/^([^=]*)(?:=(.*))?$/s.exec(String(entry)) ?? [])
         : ["", key, entry];
-      // A variable that is listed without a value takes its value from the shell or from the `.env` file.
+      // A variable without a value takes it from the shell or from `.env`.
       return [variable, { value: String(value ?? interpolate(`\${${variable}}`, known)), line }] as const;
     });
     const tagOf = (...path: readonly string[]) => {
@@ -113,7 +97,7 @@ function mapStrings(value: unknown, change: (text: string) => string): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapStrings(item, change)]));
 }
 
-/** Applies an override file's changes to a service (Compose Specification, "Merge and override"). */
+/** Compose Specification, "Merge and override". */
 function mergeDefinitions(base: Definition, override: Definition): Definition {
   const { tagOf } = override;
   const fields = { ...base.fields };
@@ -130,9 +114,7 @@ function mergeDefinitions(base: Definition, override: Definition): Definition {
   return { ...base, fields, environment, imageLine: override.imageLine ?? base.imageLine };
 }
 
-/**
- * Converts `networks` from a list to a map, and `env_file` from a string to a list, so that two files can be merged.
- */
+/** Two files can be merged only if their fields have the same form. */
 function normalizeField(key: string, value: unknown): unknown {
   if (key === "networks" && Array.isArray(value)) return Object.fromEntries(value.map((name) => [name, null]));
   return key === "env_file" && typeof value === "string" ? [value] : value;
@@ -149,13 +131,9 @@ function mergeValues(base: unknown, override: unknown): unknown {
 
 const taskSlot = /\{\{ *\.Task\.Slot *\}\}/g;
 
-/** Maximum number of Docker Swarm replicas that are read for one service. */
 export const maxTasks = 100;
 
-/**
- * Builds a Docker Compose service from its definition and env files. Returns one service per Swarm replica if the
- * definition uses the replica number (`{{.Task.Slot}}`).
- */
+/** Returns one service per Swarm replica if the definition uses `{{.Task.Slot}}`. */
 function toServices(
   name: string,
   { fields, environment, line, imageLine = line }: Definition,
@@ -182,7 +160,7 @@ function toServices(
   });
 }
 
-/** Returns how many containers a service starts. Assumes 2 for Swarm's `global` mode, which starts one per host. */
+/** Assumes 2 for Swarm's `global` mode, which starts one per host. */
 export function countReplicas({ deploy, scale }: Fields): number {
   const { mode, replicas = scale } = fieldsOf(deploy);
   return mode === "global" ? 2 : /^\d+$/.test(String(replicas)) ? Number(replicas) : 1;

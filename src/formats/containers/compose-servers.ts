@@ -1,5 +1,3 @@
-/** Finds the ZooKeeper servers in a Compose file. */
-
 import {
   findHostNames,
   findHostPortConnections,
@@ -27,48 +25,27 @@ import { type ImageVersion, parseImageVersion, variablesOfImage } from "./find-i
 import { parsePortMappings, parsePublishedPorts } from "./port-mappings.ts";
 import { mayHoldConfig, suppliesConfig } from "./volume-mounts.ts";
 
-/** The host names that a container can resolve, or "untold" if the input does not show all of them. */
+/** The names that a container can resolve, or "untold" if the input does not show them all. */
 export type Neighbours = readonly string[] | "untold";
 
 export interface ComposeServer extends ContainerServer {
-  /**
-   * The host names that the container can resolve. Undefined if it may use host networking, or if the input is neither
-   * a Compose file nor a `docker run` command.
-   */
+  /** Undefined if it may use the host network, or is from neither Compose nor `docker run`. */
   readonly neighbours: Neighbours | undefined;
-  /** The names of the other containers in the Compose file that share no network with this container. */
   readonly onOtherNetworks?: readonly string[];
-  /**
-   * The ports that the container publishes to other hosts. Undefined if they are unknown, or the container has its own
-   * IP address.
-   */
+  /** Undefined if they are unknown, or the container has its own IP address. */
   readonly published: readonly number[] | undefined;
   /** The container port for each host port. */
   readonly forwarded?: ReadonlyMap<number, number>;
-  /**
-   * Set if the container may have more settings than the Compose file shows, for example from a mounted file or a start
-   * command.
-   */
+  /** The container may get more settings, as from a mounted file or a start command. */
   readonly isOpen?: true;
-  /**
-   * The number of replicas of this container. A global service in Docker Swarm runs once per node, and the number of
-   * nodes is unknown. The value 2 then stands for "more than one".
-   */
+  /** The number of replicas. For a global Swarm service, 2 stands for "more than one". */
   readonly copies: number;
   readonly version: ImageVersion | undefined;
-  /**
-   * Set if the container seems to belong to an ensemble but has no server list. The value is the line number to quote:
-   * the container's definition, or the `replicas:` line of a Kubernetes manifest.
-   */
+  /** The line to quote, if the container seems to belong to an ensemble but has no server list. */
   readonly unlisted?: number;
-  /** Set if the container has several replicas. They may then all get the same server id. */
   readonly scaled?: Scaled;
-  /**
-   * The client settings that use the wrong port for this container. Example: the container publishes `2182:2181`, and
-   * another container connects to port 2182 instead of 2181.
-   */
   readonly miscalled?: readonly HostPortConnection[];
-  /** The Compose profiles that start the container. A container without profiles always starts. */
+  /** A container without profiles always starts. */
   readonly profiles?: readonly string[];
 }
 
@@ -78,16 +55,11 @@ export interface Scaled {
   readonly name: string;
 }
 
-/** Returns whether a text is a Compose file that mentions ZooKeeper. */
 export function looksLikeCompose(text: string): boolean {
   return /^services\s*:/m.test(text) && /zookeeper|ZOO_MY_ID|ZOO_SERVERS/i.test(text);
 }
 
-/**
- * Returns the ZooKeeper servers that a Compose file starts. Returns none if the text is not valid YAML.
- *
- * @param override the text of the override file; its lines are numbered as if it followed `text`
- */
+/** Returns none if the text is not valid YAML. The lines of `override` are numbered as if it followed `text`. */
 export async function readCompose(
   text: string,
   files: EnvFiles = new Map(),
@@ -132,7 +104,7 @@ function runsZooKeeper(service: ComposeService): boolean {
   return /zookeeper/i.test(imageOf(service)) || service.variables.get("ZOO_SERVERS", "ZOO_MY_ID") !== undefined;
 }
 
-/** Returns the container ports from a service's `ports`, separated by commas. For example, `2182:2181` gives `2181`. */
+/** `2182:2181` gives `2181`. Ports are separated by commas. */
 function listContainerPorts(ports: unknown): string {
   return [ports ?? []]
     .flat()
@@ -145,7 +117,6 @@ function buildServer(service: ComposeService): ContainerServer {
   const label = task === undefined ? name : `${name}.${task}`;
   const server = buildContainerServer(label, imageOf(service), variables, findOutsideSources(service));
   const hasList = server.settings.some(({ key }) => key.startsWith("server."));
-  // True if the container's server id or server list is an unexpanded variable such as `$SERVERS`.
   const hasUnknownValue =
     !hasList && hasPlaceholder(variables.get(...serverListVariables, ...serverIdVariables)?.value ?? "");
   if (hasUnknownValue) return { ...server, settings: [], myid: undefined, ignored: [] };
@@ -162,10 +133,6 @@ function mountsMyid({ fields }: ComposeService): boolean {
   return /\bmyid\b/.test(JSON.stringify(fields["volumes"] ?? ""));
 }
 
-/**
- * Lists the sources outside the Compose file that may change a service's settings: unread env files, mounted files and
- * start commands.
- */
 function findOutsideSources(service: ComposeService): Unevaluated[] {
   const { name, fields, unreadEnvFiles } = service;
   const sources: Unevaluated[] = unreadEnvFiles.map((file) => ({ kind: "file", name: file }));
@@ -181,10 +148,7 @@ function hasOutsideConfig(service: ComposeService): boolean {
   return findOutsideSources(service).length > 0 || "configs" in fields || mayHoldConfig(fields["volumes"]);
 }
 
-/**
- * Returns true if a Docker Compose service will definitely start without a list of ZooKeeper servers. It uses a known
- * image, and gets no list from a variable such as `ZOO_SERVERS`, a mounted file or a script.
- */
+/** True only if it is certain: the image is known, and no variable, mounted file or script gives a list. */
 function cannotGetServerList(service: ComposeService): boolean {
   const { list } = variablesOfImage(imageOf(service)) ?? {};
   if (list === undefined || hasOutsideConfig(service)) return false;

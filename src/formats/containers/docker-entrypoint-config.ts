@@ -33,24 +33,17 @@ export interface Unevaluated {
   readonly name: string;
 }
 
-/** An environment variable that the Docker image ignores because its name is wrong. `wanted` is the right name. */
+/** The image reads `wanted` instead. */
 export interface IgnoredVariable {
   readonly name: string;
   readonly wanted: string;
   readonly line: number;
-  /**
-   * Set if the user wrote one variable per server, as in `ZOOKEEPER_SERVER_1=zk1:2888:3888`, instead of one server
-   * list.
-   *
-   * - `place`: the server's address, here `zk1:2888:3888`.
-   * - `id`: the name of the Docker image's variable for the server id, such as "ZOO_MY_ID".
-   */
+  /** Set for one variable per server, as in `ZOOKEEPER_SERVER_1=zk1:2888:3888`. `id` names the image's id variable. */
   readonly server?: { readonly place: string; readonly id: string };
 }
 
 export type VariableProblem = ListProblem | "no-client-port" | "no-id";
 
-/** An environment variable that is required but missing, or that has an invalid value. */
 export interface BadVariable {
   readonly name: string;
   readonly problem: VariableProblem;
@@ -58,35 +51,25 @@ export interface BadVariable {
 }
 
 interface ContainerSetting extends Property {
-  /** True if the setting's value is only assumed, because an unknown variable, file or image may change it. */
+  /** An unknown variable, file or image may change the value. */
   readonly isAssumed?: boolean;
 }
 
-/** The zoo.cfg settings and myid that a ZooKeeper container gets from its environment variables. */
 export interface ContainerServer {
-  /** The name of the service, container or Kubernetes object. */
   readonly name: string;
-  /**
-   * The settings in the zoo.cfg that the container generates at startup. A setting's `line` points to its environment
-   * variable in the user's file. For a default value, it points to the container's definition.
-   */
+  /** `line` points to the setting's variable or, for a default, to the container's definition. */
   readonly settings: readonly ContainerSetting[];
-  /** The content of the server's myid file. Undefined if it is not known, or if a standalone server has no id. */
+  /** Undefined if it is not known, or if a standalone server has no id. */
   readonly myid: { readonly text: string; readonly line: number } | undefined;
   readonly ignored: readonly IgnoredVariable[];
   readonly badVariables: readonly BadVariable[];
-  /**
-   * Which variables the image expects for the server id and the server list, and whether they are set. Undefined for an
-   * unknown image.
-   */
+  /** Undefined for an unknown image. */
   readonly setup: Setup | undefined;
   readonly unevaluated: readonly Unevaluated[];
 }
 
 /**
- * Predicts the zoo.cfg settings and myid that a container's image writes from its environment variables.
- *
- * @param image the image name; if undefined, the image is guessed from the names of the variables
+ * @param image if undefined, it is guessed from the names of the variables
  * @param externalInfluences mounted files and start commands that may change the settings
  */
 export function buildContainerServer(
@@ -103,11 +86,10 @@ export function buildContainerServer(
   const list = variables.get(...(known ? [listVariable] : serverListVariables));
   const format = isUnknownImage && profile !== confluentImage ? undefined : profile.listFormat;
   const { entries, problem } = parseServerList(list?.value ?? "", format);
-  // Ignore a malformed server list if the Docker image is unknown, because that image may have its own format.
+  // An unknown image may have its own format.
   const isReadable = !isUnknownImage || !entries.some(isMalformed);
   const lines = list && isReadable ? entries.map((entry) => ({ ...entry, line: list.line, column: 1 })) : [];
 
-  // True if the Docker image is known and nothing else, such as a mounted file, can change its settings.
   const isFullyKnown = known !== undefined && externalInfluences.length === 0;
   const isAsWritten = known !== undefined && externalInfluences.every(({ kind }) => kind === "file");
   const ignored = isFullyKnown && idVariable ? findIgnoredVariables(profile, variables) : [];
@@ -143,7 +125,6 @@ export function buildContainerServer(
   };
 }
 
-/** Guesses the image (Bitnami, Confluent or official) from the names of the environment variables. */
 function guessProfile(variables: Variables): ImageProfile {
   if (variables.has(bitnamiImage.variables.id)) return bitnamiImage;
   const isZoo = variables.get(officialImage.variables.id, officialImage.variables.list) !== undefined;
@@ -154,16 +135,12 @@ function isMalformed({ key, value }: Pick<Property, "key" | "value">): boolean {
   return key.startsWith("server.") && !parseServerAddress(value);
 }
 
-/** Returns the names of the environment variables that a Docker image reads to generate zoo.cfg and myid. */
 function namesReadBy({ variables, settings, extraLines, numberedSettings = {} }: ImageProfile): string[] {
   const more = [...Object.values(settings), ...Object.values(numberedSettings)];
   return [variables.id, variables.list, ...more, ...(extraLines ? [extraLines] : [])];
 }
 
-/**
- * Handles variables such as `ZOO_SERVERS_FILE`, which tell a Docker image to read `ZOO_SERVERS` from a file. zk-elect
- * cannot see that file, so it sets `ZOO_SERVERS` to a placeholder that stands for an unknown value.
- */
+/** `ZOO_SERVERS_FILE` names a file that zk-elect cannot see, so `ZOO_SERVERS` gets a placeholder. */
 function resolveValueFiles(variables: Variables, profile: ImageProfile) {
   const all = new Map<string, Variable>(variables.all.map((one) => [one.name, one]));
   const files: Unevaluated[] = [];
@@ -181,9 +158,6 @@ function findUnknownValues(profile: ImageProfile, variables: Variables): Unevalu
   return names.map((name) => ({ kind: "variable", name }));
 }
 
-/**
- * Returns the zoo.cfg settings that a Docker image generates from its environment variables, without the server list.
- */
 function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: boolean): ContainerSetting[] {
   const { settings, defaults, yesNoSettings = [] } = profile;
   const extra = readExtraSettings(profile, variables);
@@ -202,9 +176,6 @@ function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: 
   return [...mapped, ...extra.filter(({ key, value }) => !hasPlaceholder(key + value))];
 }
 
-/**
- * Returns the zoo.cfg settings from a Docker image's general-purpose environment variables, such as `ZOO_CFG_EXTRA`.
- */
 function readExtraSettings({ extraLines, extraPrefix, numberedSettings = {} }: ImageProfile, variables: Variables) {
   return variables.all.flatMap(({ name, value, line }): Property[] => {
     const setting = (key: string, text: string) => ({ key, value: text, line, column: 1 });
@@ -222,8 +193,7 @@ function findIgnoredVariables({ variables: { id, list } }: ImageProfile, variabl
     variables.all.flatMap(({ name, line }) =>
       names.includes(name) && !variables.has(wanted) ? [{ name, wanted, line }] : [],
     );
-  // Find variables that define one server each, such as `ZOOKEEPER_SERVER_1=zk1:2888:3888`. Every known image ignores
-  // them.
+  // Every known image ignores variables such as `ZOOKEEPER_SERVER_1=zk1:2888:3888`.
   const perServer = (variables.has(list) ? [] : variables.all).flatMap(({ name, value, line }) => {
     const [, place] = /^(?:server\.\d+=)?([^\s=:;,|]+:\d+:\d+)/.exec(value) ?? [];
     return place !== undefined && /SERVER_?\d+$/i.test(name)
@@ -251,10 +221,7 @@ function findMissingVariables(
   return missing;
 }
 
-/**
- * Returns a container's zoo.cfg settings, without guessed values such as a default that a start script could override.
- * If the container mounts its own zoo.cfg, only `dataDir` is returned.
- */
+/** Omits assumed values. If the container mounts its own zoo.cfg, only `dataDir` is certain. */
 export function selectCertainSettings({ settings, unevaluated }: ContainerServer): Property[] {
   const isMounted = unevaluated.some(({ kind }) => kind === "config");
   return settings.filter(({ key, isAssumed }) => (isMounted ? key === "dataDir" : !isAssumed));

@@ -1,5 +1,3 @@
-/** Finds ZooKeeper servers in text that contains `docker run` commands. */
-
 import { splitLines } from "../../text/line-and-column.ts";
 import { splitShellWords, unrollLoop } from "../shell-commands.ts";
 import { looksLikeEnsemble } from "./compose-network.ts";
@@ -15,14 +13,13 @@ import { parseImageVersion, variablesOfImage } from "./find-image.ts";
 import { parsePortMappings, parsePublishedPorts } from "./port-mappings.ts";
 import { suppliesConfig } from "./volume-mounts.ts";
 
-/** Matches a `docker run` option that does not use the next word as its value, such as `-d` or `--name=zk1`. */
 const optionWithoutValue =
   /^(?:-[dhitP]+|--(?:detach|interactive|tty|rm|init|privileged|publish-all|read-only)|--[\w-]+=.*)$/;
 
-/** Matches commands that inspect a container instead of starting the server. */
+/** These inspect a container instead of starting the server. */
 const inspectionCommand = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|ping|zkCli\.sh)$/;
 
-/** Finds the ZooKeeper servers in `docker run` commands. Servers that look standalone are skipped. */
+/** Skips servers that look standalone. */
 export function parseDockerRunCommands(text: string): ComposeServer[] {
   const lines = splitLines(text);
   const hasNetworkConnect = /\b(?:docker|podman) network connect\b/.test(text);
@@ -39,7 +36,6 @@ export function parseDockerRunCommands(text: string): ComposeServer[] {
   );
 }
 
-/** Marks Docker containers that look like an ensemble but were started without a server list (ZOO_SERVERS). */
 function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] {
   const withoutList = servers.filter(
     ({ setup, ignored, hasMountedConfig }) => setup && !setup.isListSet && !hasMountedConfig && !ignored[0],
@@ -53,9 +49,7 @@ function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] 
 }
 
 interface StartedContainer extends ComposeServer {
-  /** Whether the `docker run` command has a volume or env file that may configure the server. */
   readonly hasMountedConfig: boolean;
-  /** Whether the `docker run` command sets a variable with the server id or the server list. */
   readonly setsIdOrServerList: boolean;
   readonly firstLine: number;
 }
@@ -65,13 +59,7 @@ interface Word {
   readonly line: number;
 }
 
-/**
- * Parses one `docker run` command. Returns undefined if it does not start ZooKeeper, or uses shell variables for
- * ZooKeeper's settings.
- *
- * @param first the number of the first line
- * @param hasNetworkConnect whether `docker network connect` adds containers to a network later
- */
+/** Undefined if the command does not start ZooKeeper, or uses shell variables for its settings. */
 function parseCommand(
   lines: readonly string[],
   first: number,
@@ -85,7 +73,7 @@ function parseCommand(
   const ports: string[] = [];
   const volumes: string[] = [];
   const outside: Unevaluated[] = [];
-  // Whether all of the container's ports are reachable: all are published, or the container has its own IP address.
+  // All ports are published, or the container has its own IP address.
   let areAllPortsOpen = false;
   let hasMountedConfig = false;
   let isScripted = false;
@@ -106,8 +94,7 @@ function parseCommand(
     if (option === "-p" || option === "--publish") ports.push(value);
     areAllPortsOpen ||= /^(?:-[dhitP]*P[dhitP]*|--publish-all|--ip)$/.test(option);
     const [, key, content] = /^(\w+)(?:=(.*))?$/s.exec(value) ?? [];
-    // `docker run -e NAME` without `=value` takes the value from the user's shell. That value is unknown here, so store
-    // a placeholder.
+    // `-e NAME` takes its value from the user's shell.
     if ((option === "-e" || option === "--env") && key !== undefined)
       variables.set(key, { value: content ?? `\${${key}}`, line });
   }

@@ -1,11 +1,9 @@
-/** Reads the environment files of a Compose project: `.env`, and the files that `env_file` names. */
-
 import { interpolate } from "./compose-variable-interpolation.ts";
 
-/** The contents of a Compose project's env files, keyed by the file name that the Compose file uses. */
+/** The contents, by the file name that the Compose file uses. */
 export type EnvFiles = ReadonlyMap<string, string>;
 
-/** Returns `.env`, plus the file names in a Compose file that look like env files, such as `zk.env` or `.env.prod`. */
+/** `.env`, and names such as `zk.env` or `.env.prod`. */
 export function findEnvFileNames(text: string): string[] {
   const named = text.match(/(?<![\w./-])(?:\.\/)?(?:[\w-][\w.-]*\/)*[\w.-]*\.env(?:\.[\w-]+)?(?![\w/])/g) ?? [];
   return [...new Set([".env", ...named.map(stripDotSlash)])];
@@ -15,17 +13,13 @@ export function stripDotSlash(name: string): string {
   return name.replace(/^\.\//, "");
 }
 
-/** Matches `NAME=value`, `NAME: value` or only `NAME`. A quoted value may span several lines. */
+/** `NAME=value`, `NAME: value` or only `NAME`. A quoted value may span several lines. */
 const entry =
   /^[ \t]*(?:export +)?([\w.-]+)[ \t]*(?:[=:][ \t]*(?:"((?:[^"\\]|\\[\s\S])*)"|'((?:[^'\\]|\\[\s\S])*)'|(.*))|$)/gm;
 
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $: "$$" };
 
-/**
- * Parses an env file (Compose Specification, "Env_file format").
- *
- * @param outer variables defined elsewhere, which the file can use as `${NAME}`
- */
+/** Compose Specification, "Env_file format". The file can use the `outer` variables. */
 export function parseEnvFile(text: string, outer: ReadonlyMap<string, string> = new Map()): Map<string, string> {
   const own = new Map<string, string>();
   const known = new Map(outer);

@@ -1,12 +1,10 @@
-/** The value of a container's environment variable, and the input line that sets it. */
-
 export interface Variable {
   readonly value: string;
   readonly line: number;
 }
 
 export class Variables {
-  /** The line number of the container's definition. An error about a missing variable points to this line. */
+  /** An error about a missing variable points to this line. */
   readonly definitionLine: number;
   readonly #all: ReadonlyMap<string, Variable>;
 
@@ -23,13 +21,13 @@ export class Variables {
     return this.#all.has(name);
   }
 
-  /** Returns the first of these variables that is set. */
+  /** Returns the first that is set. */
   get(...names: readonly string[]): Variable | undefined {
     return names.flatMap((name) => this.#all.get(name) ?? [])[0];
   }
 }
 
-/** Returns the unexpanded placeholders in a value. Example: `$HOST:{{ .port }}` gives `HOST` and `{{ .port }}`. */
+/** `$HOST:{{ .port }}` gives `HOST` and `{{ .port }}`. */
 export function findPlaceholders(value: string): string[] {
   return Array.from(value.matchAll(/\$[{(]?(\w*)|\{\{[^{}]*(?:\}\})?/g), ([whole, name]) => name || whole);
 }

@@ -1,5 +1,3 @@
-/** Looks up what is known about a container image. */
-
 import { type ImageProfile, type ImageVariables, imageProfiles } from "./images.ts";
 
 export type { ImageVariables };
@@ -12,19 +10,13 @@ export function variablesOfImage(image: string): ImageVariables | undefined {
   return findImageProfile(image)?.variables;
 }
 
-/** Finds an image by the name of its server id variable. Example: ZOO_SERVER_ID gives Bitnami's image. */
 export function findProfileByIdVariable(id: string | undefined): ImageProfile | undefined {
   return id ? imageProfiles.find(({ variables }) => variables.id === id) : undefined;
 }
 
 const settingsInFixes = ["tickTime", "initLimit", "syncLimit", "maxClientCnxns", "quorumListenOnAllIPs"];
 
-/**
- * Maps zoo.cfg settings to a Docker image's environment variables, such as `tickTime` to ZOO_TICK_TIME. Suggested fixes
- * for containers use these names.
- *
- * @param id the environment variable for the server id, such as ZOO_MY_ID, which identifies the image
- */
+/** Maps the settings in suggested fixes to the variables of the image whose id variable is `id`. */
 export function imageSettingsFor(id: string): Readonly<Record<string, string>> | undefined {
   const profile = findProfileByIdVariable(id);
   return (
@@ -51,15 +43,12 @@ export function describeSetup({ variables }: ImageProfile, read: (name: string) 
 }
 
 export interface ImageVersion {
-  /** The ZooKeeper version in an image's tag: "3.5.6", or "3.5" if the tag has no patch number. */
+  /** "3.5.6", or "3.5" if the tag has no patch number. */
   readonly text: string;
   readonly line: number;
 }
 
-/**
- * Reads the ZooKeeper version from a tag such as `zookeeper:3.8.0-debian-10`. Confluent's tags are not ZooKeeper
- * versions.
- */
+/** As in `zookeeper:3.8.0-debian-10`. Confluent's tags are not ZooKeeper versions. */
 export function parseImageVersion(image: string, line: () => number): ImageVersion | undefined {
   const [, text] = /(?:^|\/)zookeeper:(\d+\.\d+(?:\.\d+)?)(?![\d.])/.exec(image) ?? [];
   return text === undefined ? undefined : { text, line: line() };

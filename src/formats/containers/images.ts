@@ -1,5 +1,3 @@
-/** How each known container image turns environment variables into zoo.cfg and myid. */
-
 /**
  * The names of the main environment variables that configure a ZooKeeper Docker image. Some images have no such
  * variables and can only run a standalone server. For those, every field is an empty string.
@@ -17,47 +15,27 @@ export interface ImageVariables {
 }
 
 export interface ImageProfile {
-  /**
-   * Matches the Docker image's published name, such as `zookeeper:3.9`. The pattern is deliberately narrow, because an
-   * image with a similar name, such as `acme/zookeeper`, may behave differently.
-   */
+  /** Deliberately narrow, because a similar image, such as `acme/zookeeper`, may behave differently. */
   readonly image: RegExp;
   readonly variables: ImageVariables;
-  /** The format in which the image expects its server list variable. See `parse-server-list-env-variable.ts`. */
   readonly listFormat?: "lines" | "lines-without-client-port" | "addresses" | "semicolons";
   readonly dataDir: string;
-  /** For each zoo.cfg setting, the name of the image's environment variable that sets it. */
+  /** The variable for each zoo.cfg setting. */
   readonly settings: Readonly<Record<string, string>>;
-  /** The default zoo.cfg values that the Docker image uses for environment variables that are not set. */
   readonly defaults: Readonly<Record<string, string>>;
-  /**
-   * The boolean zoo.cfg settings whose environment variables accept "yes" and "1" as well as "true". Any other value
-   * means false.
-   */
+  /** Settings whose variables accept "yes" and "1" as well as "true". Any other value means false. */
   readonly yesNoSettings?: readonly string[];
-  /** The name of the variable for extra zoo.cfg lines, such as ZOO_CFG_EXTRA. Whitespace separates the lines. */
+  /** The variable for extra zoo.cfg lines, which whitespace separates. */
   readonly extraLines?: string;
-  /**
-   * The prefix of the Docker image's environment variables for arbitrary zoo.cfg settings. Example: with the prefix
-   * `ZOO_CFG_`, `ZOO_CFG_a_b` sets `a.b`.
-   */
+  /** With the prefix `ZOO_CFG_`, `ZOO_CFG_a_b` sets `a.b`. */
   readonly extraPrefix?: string;
-  /**
-   * The environment variables that expand to numbered zoo.cfg settings. Example: `ZOOKEEPER_GROUPS=1:2;3:4` becomes
-   * `group.1=1:2` and `group.2=3:4`.
-   */
+  /** `ZOOKEEPER_GROUPS=1:2;3:4` becomes `group.1=1:2` and `group.2=3:4`. */
   readonly numberedSettings?: Readonly<Record<string, string>>;
-  /** Whether the image reads the value of a variable `NAME` from the file that `NAME_FILE` points to. */
+  /** `NAME_FILE` points to a file with the value of `NAME`. */
   readonly readsValuesFromFiles?: true;
-  /**
-   * True if the Docker image refuses to start without a variable for the client port. In an ensemble, such an image
-   * also requires the variable for the server id.
-   */
+  /** The image refuses to start without a client port and, in an ensemble, a server id. */
   readonly requiresIdAndPort?: true;
-  /**
-   * The name of the image's own variable for the JVM heap size. Undefined if the image uses the usual variables of
-   * zkServer.sh.
-   */
+  /** Undefined if the image uses the usual variables of zkServer.sh. */
   readonly heapVariable?: string;
 }
 
@@ -74,10 +52,7 @@ const officialSettings = {
   "autopurge.snapRetainCount": "ZOO_AUTOPURGE_SNAPRETAINCOUNT",
 };
 
-/**
- * How the official `zookeeper` image is configured. It writes no `clientPort`. Based on 3.9.4/docker-entrypoint.sh and
- * 3.9.4/Dockerfile of 31z4/zookeeper-docker.
- */
+/** From 3.9.4/docker-entrypoint.sh and 3.9.4/Dockerfile of 31z4/zookeeper-docker. It writes no `clientPort`. */
 export const officialImage: ImageProfile = {
   image: /^(?:docker\.io\/)?(?:library\/)?zookeeper(?:[:@]|$)/,
   variables: { id: "ZOO_MY_ID", list: "ZOO_SERVERS", commands: "ZOO_4LW_COMMANDS_WHITELIST" },
@@ -88,10 +63,7 @@ export const officialImage: ImageProfile = {
   extraLines: "ZOO_CFG_EXTRA",
 };
 
-/**
- * How the official image for ZooKeeper 3.3 and 3.4 is configured. Only images built before June 2019 read `ZOO_PORT`.
- * Based on 3.4.14/docker-entrypoint.sh of 31z4/zookeeper-docker.
- */
+/** From 3.4.14/docker-entrypoint.sh of 31z4/zookeeper-docker. Only images built before June 2019 read `ZOO_PORT`. */
 const official34Image: ImageProfile = {
   ...officialImage,
   image: /^(?:docker\.io\/)?(?:library\/)?zookeeper:3\.[34](?!\d)/,
@@ -100,10 +72,7 @@ const official34Image: ImageProfile = {
   defaults: { ...officialImage.defaults, clientPort: "2181" },
 };
 
-/**
- * How Bitnami's image is configured. Based on libzookeeper.sh and zookeeper-env.sh of bitnami/containers, in
- * bitnami/zookeeper/3.9/debian-12.
- */
+/** From libzookeeper.sh and zookeeper-env.sh of bitnami/containers, in bitnami/zookeeper/3.9/debian-12. */
 export const bitnamiImage: ImageProfile = {
   image: /(?:^|\/)bitnami(?:legacy)?\/zookeeper(?:[:@]|$)/,
   variables: { id: "ZOO_SERVER_ID", list: "ZOO_SERVERS", commands: "ZOO_4LW_COMMANDS_WHITELIST" },
@@ -125,10 +94,7 @@ export const bitnamiImage: ImageProfile = {
   heapVariable: "ZOO_HEAP_SIZE",
 };
 
-/**
- * How Confluent's cp-zookeeper image is configured. Based on `configure` and zookeeper.properties.template of
- * confluentinc/kafka-images v7.6.0.
- */
+/** From `configure` and zookeeper.properties.template of confluentinc/kafka-images v7.6.0. */
 export const confluentImage: ImageProfile = {
   image: /(?:^|\/)cp-zookeeper(?:[:@]|$)/,
   variables: { id: "ZOOKEEPER_SERVER_ID", list: "ZOOKEEPER_SERVERS", commands: "KAFKA_OPTS" },
@@ -153,7 +119,7 @@ export const confluentImage: ImageProfile = {
   heapVariable: "KAFKA_HEAP_OPTS",
 };
 
-/** Docker images that ignore environment variables and run a standalone server with ZooKeeper's sample zoo.cfg. */
+/** These ignore variables, and run a standalone server with ZooKeeper's sample zoo.cfg. */
 const standaloneImages: ImageProfile = {
   image: /(?:^|\/)(?:wurstmeister|jplock)\/zookeeper\b/,
   variables: { id: "", list: "", commands: "" },
@@ -162,7 +128,5 @@ const standaloneImages: ImageProfile = {
   defaults: { tickTime: "2000", initLimit: "10", syncLimit: "5", clientPort: "2181" },
 };
 
-/**
- * All known ZooKeeper images. The first one whose pattern matches an image's name is used, so specific ones come first.
- */
+/** The first match wins, so specific ones come first. */
 export const imageProfiles = [bitnamiImage, confluentImage, official34Image, officialImage, standaloneImages];

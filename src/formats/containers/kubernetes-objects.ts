@@ -1,5 +1,3 @@
-/** Parses Kubernetes manifests into objects, and finds the containers that they start. */
-
 import { splitLines } from "../../text/line-and-column.ts";
 import { fieldsOf } from "../object-type-guards.ts";
 import { readYaml } from "../yaml.ts";
@@ -12,14 +10,10 @@ type Path = readonly (string | number)[];
 
 export interface KubernetesObject {
   readonly fields: Fields;
-  /**
-   * Returns the line number of the YAML value at `path`. If `key` is given, returns the line of that key within the
-   * value.
-   */
+  /** The line of the value at `path`, or of its `key`. */
   lineOf(path: Path, key?: string): number;
 }
 
-/** Returns the objects in all YAML documents of a text, including the items of a List. */
 export async function parseKubernetesObjects(text: string): Promise<KubernetesObject[]> {
   const found = await Promise.all(
     splitDocuments(text).map(async (document) => {
@@ -38,9 +32,7 @@ export async function parseKubernetesObjects(text: string): Promise<KubernetesOb
   return found.flat();
 }
 
-/**
- * Splits a text into YAML documents. Adds empty lines above each document, so that line numbers match the whole text.
- */
+/** Adds empty lines above each document, so that line numbers match the whole text. */
 function splitDocuments(text: string): string[] {
   const lines = splitLines(text);
   const ends = lines.flatMap((line, at) => (/^---/.test(line) ? [at] : []));
@@ -50,21 +42,13 @@ function splitDocuments(text: string): string[] {
 export interface Container {
   readonly image: string;
   readonly variables: Variables;
-  /** True if the Kubernetes manifest overrides the container's start command with `command` or `args`. */
+  /** The manifest has `command` or `args`. */
   readonly isScripted: boolean;
-  /**
-   * Whether the container may get settings or a myid file from `envFrom`, an init container, a lifecycle hook or a
-   * volume.
-   */
+  /** From `envFrom`, an init container, a lifecycle hook or a volume. */
   readonly mayHaveMoreSettings: boolean;
 }
 
-/**
- * Returns the containers of a Kubernetes object, with their environment variables. A ConfigMap can hold such variables
- * too, so it is returned as one container with an unknown image.
- *
- * @param part a variable in a manifest has a `name:` line and a `value:` line; this selects which line number to record
- */
+/** A ConfigMap counts as one container with an unknown image. `part` selects the line of each variable to record. */
 export function extractContainers(
   { fields: { kind, data, spec }, lineOf }: KubernetesObject,
   part: "name" | "value" = "name",
@@ -83,8 +67,7 @@ export function extractContainers(
     const own = [...path, "containers", index];
     const list = (Array.isArray(env) ? env : []).map(fieldsOf);
     const all = list.map(
-      // A variable with `valueFrom` has no value in the manifest, because Kubernetes looks it up when the pod starts.
-      // Use the placeholder `$(NAME)`.
+      // Kubernetes looks up `valueFrom` when the pod starts.
       ({ name, valueFrom, value = valueFrom === undefined ? "" : `$(${name})` }, at) =>
         [String(name), { value: String(value), line: lineOf([...own, "env", at], part) }] as const,
     );
@@ -98,10 +81,6 @@ export function extractContainers(
   });
 }
 
-/**
- * Checks whether a Kubernetes container may get settings that its manifest does not show, for example from a start
- * script. If so, returns one entry for the report's list of things that were not checked.
- */
 export function findOutsideSources(name: string, { isScripted, mayHaveMoreSettings }: Container): Unevaluated[] {
   return isScripted || mayHaveMoreSettings ? [{ kind: "script", name }] : [];
 }

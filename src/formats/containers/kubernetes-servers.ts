@@ -1,5 +1,3 @@
-/** Finds ZooKeeper servers in Kubernetes manifests. */
-
 import { fieldsOf } from "../object-type-guards.ts";
 import type { ComposeServer } from "./compose-servers.ts";
 import { buildContainerServer, serverIdVariables, serverListVariables } from "./docker-entrypoint-config.ts";
@@ -12,16 +10,13 @@ import {
   parseKubernetesObjects,
 } from "./kubernetes-objects.ts";
 
-/**
- * Returns the ZooKeeper servers defined in Kubernetes manifests. It includes only two kinds: servers whose id is known,
- * and servers that definitely have no server list.
- */
+/** Returns only the servers whose id is known, and those that definitely have no server list. */
 export async function readManifest(text: string): Promise<ComposeServer[]> {
   const objects = await parseKubernetesObjects(text);
   return objects.flatMap((object) => serversOf(object, (one) => hasKnownId(one) || cannotGetServerList(one)));
 }
 
-/** Returns the ZooKeeper servers with a known id. Most manifests have none, because a script computes the id. */
+/** Most manifests have no server with a known id, because a script computes it. */
 export function findKubernetesServers(objects: readonly KubernetesObject[]): ComposeServer[] {
   return objects.flatMap((object) => serversOf(object, hasKnownId));
 }
@@ -46,10 +41,7 @@ function serversOf(object: KubernetesObject, isWanted: (one: Container) => boole
     });
 }
 
-/**
- * Returns true if a Kubernetes container will definitely start without a list of ZooKeeper servers. It uses a known
- * image, sets no variable such as `ZOO_SERVERS`, and has no script or other source of settings.
- */
+/** True only if it is certain: the image is known, and no variable, script or other source gives a list. */
 function cannotGetServerList({ image, variables, isScripted, mayHaveMoreSettings }: Container): boolean {
   return (
     !isScripted &&
@@ -59,7 +51,6 @@ function cannotGetServerList({ image, variables, isScripted, mayHaveMoreSettings
   );
 }
 
-/** Returns whether a container's server id is known, from a numeric variable or from the image's default. */
 export function hasKnownId({ image, variables, isScripted, mayHaveMoreSettings }: Container): boolean {
   const id = variables.get(...serverIdVariables);
   const hasImageAndList = /zookeeper/i.test(image) && variables.get(...serverListVariables) !== undefined;

@@ -1,5 +1,3 @@
-/** Reads the StatefulSets and Services that give ZooKeeper servers their names and settings. */
-
 import { splitLines } from "../../text/line-and-column.ts";
 import type { Property } from "../java-properties.ts";
 import { fieldsOf } from "../object-type-guards.ts";
@@ -14,42 +12,27 @@ import { hasPlaceholder } from "./env-variables.ts";
 import { variablesOfImage } from "./find-image.ts";
 import { extractContainers, type KubernetesObject, parseKubernetesObjects } from "./kubernetes-objects.ts";
 
-/** The labels or the selector of a Kubernetes object. `line` is the line number of the first label. */
+/** `line` is that of the first label. */
 interface Labels {
   readonly all: Readonly<Record<string, string>>;
   readonly line: number;
 }
 
-/** A StatefulSet that runs ZooKeeper. */
 export interface StatefulSet {
   readonly name: string;
   readonly namespace: string | undefined;
-  /** The name of the Service that gives the pods their DNS names. */
+  /** The Service that gives the pods their DNS names. */
   readonly service: string;
   readonly labels: Labels;
-  /** The zoo.cfg settings that come from the containers' variables. */
   readonly settings: readonly Property[];
   readonly unevaluated: readonly Unevaluated[];
-  /** The name of the environment variable with the server id, if the StatefulSet sets one. */
   readonly idVariable: string | undefined;
-  /**
-   * Set if the server id variable takes its value from a pod field that is never a number. Example: `metadata.name`
-   * gives the pod name `zk-0`.
-   */
+  /** Set if the id comes from a pod field that is never a number, such as `metadata.name`. */
   readonly wrongId: { readonly field: string; readonly text: string; readonly line: number } | undefined;
   readonly line: number;
-  /**
-   * The pods that the StatefulSet creates.
-   *
-   * - `count`: how many there are.
-   * - `start`: the number in the first pod's name, such as 0 for `zk-0`.
-   * - `line`: the line number of the `replicas:` field in the manifest.
-   */
+  /** `start` is the number in the first pod's name. `line` is that of `replicas:`. */
   readonly pods: { readonly count: number; readonly start: number; readonly line: number };
-  /**
-   * Set if the pods' start script computes the server id from the pod number (the 0 in `zk-0`). `from` is the server id
-   * of pod 0.
-   */
+  /** Set if the start script computes the id from the pod number. `from` is the id of pod 0. */
   readonly numbered: { readonly from: number; readonly line: number } | undefined;
 }
 
@@ -67,24 +50,19 @@ export interface KubernetesWorkloads {
 }
 
 const kinds = /^[ \t{"-]*kind"?\s*:\s*"?(?:StatefulSet|Service|List)\b/m;
-/** Matches a shell command, such as `$ kubectl get sts -o yaml`, that was pasted along with the manifests. */
+/** A command that was pasted along with the manifests. */
 const commandLine = /^(?:[$#%>] ?(?:kubectl|helm|oc|cat)\b|\[?[\w.-]+@[\w.-]+).*$/gm;
 
-/**
- * Returns the ZooKeeper StatefulSets and the Services in Kubernetes manifests. Both lists are empty if there are none,
- * or if the text is not YAML.
- */
 export async function readWorkloads(text: string): Promise<KubernetesWorkloads> {
   if (!kinds.test(text)) return { sets: [], services: [] };
   const found = (await parseKubernetesObjects(text.replace(commandLine, ""))).map(readWorkload);
   const sets = found.flatMap((one) => one.sets);
-  // Look for a script that computes the server id from the pod's name. The search covers the whole text, so it is done
-  // only if there is a single StatefulSet to which the script can belong.
+  // The search covers the whole text, so the script can be assigned only to a single StatefulSet.
   const numbered = sets.length === 1 ? findIdOffset(text) : undefined;
   return { sets: sets.map((set) => ({ ...set, numbered })), services: found.flatMap(({ services }) => services) };
 }
 
-/** Recognizes a script that derives the id from the pod's name, such as `echo $((ORD+1)) > /data/myid`. */
+/** Recognizes a script such as `echo $((ORD+1)) > /data/myid`. */
 function findIdOffset(text: string): StatefulSet["numbered"] {
   const lines = splitLines(text);
   const tutorialScriptIndex = lines.findIndex((line) => /\bstart-zookeeper\b/.test(line));
@@ -97,10 +75,7 @@ function findIdOffset(text: string): StatefulSet["numbered"] {
   return others.length > 0 || Number.isNaN(from) ? undefined : { from, line: at + 1 };
 }
 
-/**
- * Returns the `server.N` settings that `start-zookeeper --servers=N` writes. That script comes from the Kubernetes
- * tutorial for ZooKeeper.
- */
+/** What `start-zookeeper --servers=N` from the Kubernetes tutorial writes. */
 function tutorialServerLines(template: unknown, { name }: { readonly name: string }, service: string, line: number) {
   const [, count = "0"] = /start-zookeeper\b.*?--servers[= ](\d{1,3})\b/.exec(JSON.stringify(template ?? "")) ?? [];
   return Array.from({ length: Number(count) }, (_, at): Property => {
@@ -127,7 +102,7 @@ function readWorkload(object: KubernetesObject): KubernetesWorkloads {
   const { name } = nameOf(metadata);
   const { start } = fieldsOf(ordinals);
   const containers = extractContainers(object, "value");
-  // Skip sidecar containers. They often mention ZooKeeper too, but set none of its variables.
+  // Sidecars often mention ZooKeeper too, but set none of its variables.
   const servers = containers
     .filter(({ variables }) => containers.length === 1 || variables.all.some((one) => one.name.startsWith("ZOO")))
     .map(({ image, variables }) => buildContainerServer(name, image, variables, [{ kind: "script", name }]));
@@ -161,10 +136,8 @@ function readWorkload(object: KubernetesObject): KubernetesWorkloads {
   return { sets: [set], services: [] };
 }
 
-/** Matches the Kubernetes pod fields that are never a number, such as `metadata.name`. */
 const nonNumericFields = /^(?:metadata\.(?:name|namespace|uid)|status\.\w+|spec\.\w+)$/;
 
-/** Finds a server id variable that takes its value from a non-numeric pod field, such as `metadata.name`. */
 function findNonNumericId(object: KubernetesObject): StatefulSet["wrongId"] {
   const template = fieldsOf(fieldsOf(fieldsOf(object.fields["spec"])["template"])["spec"]);
   const { containers } = template;
@@ -190,7 +163,7 @@ function nameOf(metadata: unknown): { readonly name: string; readonly namespace:
   return { name: String(name), namespace: namespace === undefined ? undefined : String(namespace) };
 }
 
-/** Returns the zoo.cfg settings that come from a container's environment variables, without the image's defaults. */
+/** Without the image's defaults. */
 function settingsOf(server: ContainerServer): Property[] {
   const settings = selectCertainSettings(server);
   return settings.filter(({ key, value }) => key !== "dataDir" && !hasPlaceholder(value));

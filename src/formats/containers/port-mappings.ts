@@ -1,13 +1,8 @@
-/** Parses the port mappings of Compose and `docker run`. */
-
 import { fieldsOf } from "../object-type-guards.ts";
 
-/** Maximum number of ports that are read from one range. */
 const maxPorts = 10_000;
 
-/**
- * Returns the container ports in `2181:2181`, `127.0.0.1:2181:2181`, `2888-2890:2888-2890/tcp` or `{ target: 2181 }`.
- */
+/** The container ports in `2181:2181`, `127.0.0.1:2181:2181`, `2888-2890:2888-2890/tcp` or `{ target: 2181 }`. */
 export function parsePublishedPorts(ports: unknown): number[] {
   return (Array.isArray(ports) ? ports : []).flatMap((port) => {
     const target = String(fieldsOf(port)["target"] ?? port).replace(/^.*:|\/\w+$/g, "");
@@ -16,7 +11,7 @@ export function parsePublishedPorts(ports: unknown): number[] {
   });
 }
 
-/** Maps each host port to its container port, for `20001:2888` or `{ published: 20001, target: 2888 }`. */
+/** By host port, from `20001:2888` or `{ published: 20001, target: 2888 }`. */
 export function parsePortMappings(ports: unknown): Map<number, number> {
   const pairs = (Array.isArray(ports) ? ports : []).flatMap((port): [number, number][] => {
     const { published, target } = fieldsOf(port);

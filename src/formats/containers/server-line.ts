@@ -1,9 +1,6 @@
-/** Parses the value of a `server.N` line of zoo.cfg (QuorumPeer.QuorumServer, initializeWithAddressString). */
-
-/** The syntax of a `server.N` line's value, as shown in error messages. */
 export const serverAddressForm = "host:port:port[:participant|observer][;[address:]clientPort]";
 
-/** One of the addresses of a server; an IPv6 host is in brackets. */
+/** An IPv6 host is in brackets. */
 export interface Endpoint {
   readonly host: string;
   readonly quorumPort: number;
@@ -12,24 +9,20 @@ export interface Endpoint {
 
 export interface ServerAddress {
   readonly role: "participant" | "observer";
-  /** The server's addresses. There is at least one. */
+  /** At least one. */
   readonly endpoints: readonly Endpoint[];
-  /** The client port after the `;` in a `server.N` line, or null if there is none. */
   readonly clientPort: number | null;
-  /** The address before the client port in a `server.N` line (`;0.0.0.0:2181`), if there is one. */
+  /** As in `;0.0.0.0:2181`. */
   readonly clientHost?: string;
 }
 
 const maxPort = 65535;
-/** Matches `host:quorumPort:electionPort[:role]`. The host may be an IPv6 address in brackets. */
 const address = /^(\[[0-9a-fA-F:.%\w]+\]|[^\s:;|[\]]+):(\d+):(\d+)(?::(\w+))?$/;
 const client = /^(?:(\[[0-9a-fA-F:.%\w]+\]|[^\s:;|[\]]+):)?(\d+)$/;
 
-/**
- * Parses the value of a `server.N` line, such as `host:2888:3888:observer;2181`. Returns undefined if it is malformed.
- */
+/** Parses a value such as `host:2888:3888:observer;2181` (QuorumPeer.QuorumServer, initializeWithAddressString). */
 export function parseServerAddress(value: string): ServerAddress | undefined {
-  // Ignore semicolons at the end of the value, as Java's `split` does.
+  // Java's `split` ignores semicolons at the end.
   const [quorum = "", ...clients] = value
     .replace(/(?<!;);+$/, "")
     .split(";")
@@ -62,7 +55,7 @@ function isPort(port: number): boolean {
   return port <= maxPort;
 }
 
-/** Returns whether a value starts with an IPv6 address that lacks its brackets, as in `2001:db8::1:2888:3888`. */
+/** As in `2001:db8::1:2888:3888`. */
 export function isBareIpv6(value: string): boolean {
   return /^[\da-f]{0,4}(?::[\da-f]{0,4}){4,}/i.test(value);
 }

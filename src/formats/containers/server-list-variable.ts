@@ -1,14 +1,8 @@
-/** Parses a container's server list variable, such as ZOO_SERVERS. Its format differs between images. */
-
 import { hasPlaceholder } from "./env-variables.ts";
 import type { ImageProfile } from "./images.ts";
 import { parseServerAddress } from "./server-line.ts";
 
 interface ListEntry {
-  /**
-   * A Docker image turns each entry of a variable such as ZOO_SERVERS into a line of zoo.cfg. This is the part before
-   * the "=", such as "server.1".
-   */
   readonly key: string;
   readonly value: string;
 }
@@ -17,26 +11,18 @@ interface ListEntry {
 export type ListProblem = "list-format" | "bare-addresses" | "client-port-suffix" | "empty-entry";
 
 interface ServerList {
-  /**
-   * The zoo.cfg settings, such as `server.1`, parsed from an environment variable such as ZOO_SERVERS. Empty if an
-   * unresolved placeholder makes the list unreadable.
-   */
+  /** Empty if a placeholder makes the list unreadable. */
   readonly entries: readonly ListEntry[];
   readonly problem: ListProblem | undefined;
 }
 
-/**
- * Parses the value of a server list variable such as ZOO_SERVERS into zoo.cfg settings, and checks that the image can
- * use it.
- *
- * @param format the image's list format; undefined accepts the formats of all images
- */
+/** Parses a variable such as ZOO_SERVERS. An undefined `format` accepts the formats of all images. */
 export function parseServerList(list: string, format: ImageProfile["listFormat"]): ServerList {
   const entries = splitList(list, format).map(dropUnknownClientPort);
   const hasUnknownValue = entries.some(({ key, value }) => hasPlaceholder(key + value) && !isComplete({ key, value }));
   if (hasUnknownValue || list.includes("{{")) return { entries: [], problem: undefined };
   const problem = findListProblem(list, entries, format);
-  // Bitnami's image runs standalone, and writes no `server.N` line, if its list has only one server.
+  // Bitnami's image runs standalone if its list has only one server.
   const isStandalone = format === "addresses" && entries.length === 1 && isComplete(entries[0]) && !problem;
   return { entries: isStandalone ? [] : entries, problem };
 }
@@ -45,10 +31,7 @@ function isComplete(entry: ListEntry | undefined): boolean {
   return entry !== undefined && !hasPlaceholder(entry.key) && parseServerAddress(entry.value) !== undefined;
 }
 
-/**
- * Removes a client port that is a variable, such as `;${PORT}` in `zk1:2888:3888;${PORT}`. The rest of the entry can
- * then be validated.
- */
+/** Without a client port such as `;${PORT}`, the rest of the entry can be validated. */
 function dropUnknownClientPort({ key, value }: ListEntry): ListEntry {
   return { key, value: value.replace(/;[^;]*\$[^;]*$/, "") };
 }
@@ -57,12 +40,11 @@ const namedEntry = /\bserver\.[^\s=:]+=/;
 
 function splitList(list: string, format: ImageProfile["listFormat"]): ListEntry[] {
   if (format === "semicolons") return splitAtSemicolons(list);
-  // The official Docker image splits the list only at whitespace, so commas do not separate its entries.
+  // The official image splits only at whitespace.
   const namedSeparator = format?.startsWith("lines") ? /\s+/ : /[\s,]+/;
   const parts = list.split(namedEntry.test(list) ? namedSeparator : /[\s,;]+/).filter(Boolean);
   return parts.map((part, index) => {
-    // The official Docker image copies every word of ZOO_SERVERS into zoo.cfg. So the list may also contain other
-    // settings, such as `tickTime=2000`.
+    // The official image copies every word into zoo.cfg, even `tickTime=2000`.
     const [, key, value = ""] = /^([\w.]+|server\.[^=]+)=(.*)$/.exec(part) ?? [];
     if (key !== undefined) return { key, value };
     const [, address = part, id = index + 1] = /^(.*?)(?:::(\d+))?$/.exec(part) ?? [];
@@ -92,10 +74,7 @@ function findListProblem(
   return format === "lines-without-client-port" && hasClientPort ? "client-port-suffix" : undefined;
 }
 
-/**
- * Checks a server list as `zookeeper_validate` in Bitnami's image does: all entries are `host:port:port`, and either
- * all or none end with `::ID`.
- */
+/** As Bitnami's `zookeeper_validate`: all entries are `host:port:port`, and either all or none end with `::ID`. */
 function isAddressList(list: string): boolean {
   const entry = list.includes("::")
     ? /^[^=]+:\d+:\d+(?::observer|:participant)?::\d+$/

@@ -1,18 +1,14 @@
-/**
- * The error messages of clients: ZooKeeper's Java and C clients, Curator, ZkClient, and the Python, Go and JavaScript
- * clients.
- */
+/** Errors of ZooKeeper's Java and C clients, Curator, ZkClient, and the Python, Go and JavaScript clients. */
 import type { ClientTrouble } from "../../model/finding-types/client-problems.ts";
 
-/** Matches a client's error about an oversized response, and captures the length (ClientCnxnSocket.readLength). */
+/** ClientCnxnSocket.readLength. */
 export const packetTooLongPattern = /Packet len ?(-?\d+) is out of range/;
 export const connectionSuspendedPattern = /State change: (?:SUSPENDED|LOST)/;
 
-/** Matches a failed name lookup, as Java, C, Go, JavaScript and the operating system report it. */
+/** As Java, C, Go, JavaScript and the operating system report it. */
 const unresolved =
   /UnknownHostException|Unresolved ?Address|Unable to resolve address|\bnot resolvable\b|Name or service not known|failure in name resolution|nodename nor servname|No address associated with hostname|no such host\b|\bgetaddrinfo\b|\bgaierror\b|\bHost not found\b|Not found address of host|\bCannot resolve \S/i;
 
-/** Captures the host name in a message about a failed name lookup. */
 export const unresolvedHostPattern =
   /(?:UnknownHostException:|\blookup|\bCannot resolve|\bENOTFOUND|\bEAI_AGAIN|Host not found:|address of host:) ([\w-]+(?:\.[\w-]+)*)/;
 
@@ -20,28 +16,23 @@ const connectError =
   "timed out|TIMEOUTconnect|i/o timeout|Layer4 timeout|refused|no route to host|network is unreachable|host is unreachable";
 const clientPort = ":(?:2181|2182|2281)\\b";
 
-/**
- * Matches a failed connection to port 2181, 2182 or 2281 in the log of any program. Examples are proxies (stunnel,
- * HAProxy, nginx, socat), exporters and probes.
- */
+/** In the log of any program, such as a proxy, an exporter or a probe. */
 export const connectFailedPattern = new RegExp(
   `${clientPort}.*(?:${connectError})|(?:${connectError}).*${clientPort}`,
   "i",
 );
 
-/** The log pattern for each kind of client problem. If several match, the first in this list is reported. */
+/** The first match wins, so specific errors come before generic ones. */
 export const clientErrorPatterns: readonly (readonly [ClientTrouble, RegExp])[] = [
-  // Strimzi's operator logs this message after it has asked every pod and found no leader.
+  // Strimzi's operator has asked every pod and found no leader.
   ["leaderless", /[Zz]ookeeper leader could not be found/],
-  // The first matching pattern wins, so specific client errors such as this one come before generic connection errors.
   ["too-long", packetTooLongPattern],
   [
     "unknown-user",
     /KeeperErrorCode = AuthFailed|state changed \(AuthFailed\)|cannot authenticate using the |SASL authentication .*failed(?:: | using login context)|\bAuthFailedError\b|\bzk: authentication failed/,
   ],
   ["forbidden", /KeeperErrorCode = (?:NoAuth|InvalidACL)\b|\bkazoo\S*\.NoAuthError\b|\bzk: not authenticated/],
-  // The client uses a feature that is too new for the server, such as container or TTL nodes (added in 3.5). The server
-  // then answers "Unimplemented" (UnimplementedRequestProcessor).
+  // For a feature such as container or TTL nodes, added in 3.5 (UnimplementedRequestProcessor).
   ["too-new", /KeeperErrorCode = Unimplemented\b|\bkazoo\S*\.UnimplementedError\b/],
   ["unresolved", unresolved],
   ["refused", /connection refused|ECONNREFUSED/i],
@@ -58,7 +49,7 @@ export const clientErrorPatterns: readonly (readonly [ClientTrouble, RegExp])[] 
     /^\[zk: \S+\(CONNECTING\) \d+\]|have not heard from server|Timed out waiting (?:for connection|to connect)|exceeded timeout by|ookeeper not connected|Unable to connect to zookeeper server|Connection was not ready in|Could not connect to ZooKeeper|\bzk: could not connect to a server|KazooTimeoutError|\bzk-ready \S.*FAILED/,
   ],
   ["closed", /Session 0x0 for .*closing socket/i],
-  // The client library Curator logs SUSPENDED or LOST when an established connection ends.
+  // Curator logs this when an established connection ends.
   ["closed", connectionSuspendedPattern],
   [
     "silent",

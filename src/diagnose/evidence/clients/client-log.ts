@@ -1,8 +1,3 @@
-/**
- * Reads the log of a ZooKeeper client, such as Kafka, HBase, Mesos, ClickHouse, or a Python or Go program. Finds the
- * client's problem, and the servers that it tried to reach.
- */
-
 import { translateOsMessages } from "../../../logs/os-messages.ts";
 import { findTimestamps } from "../../../logs/time/parse-timestamp.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
@@ -22,22 +17,15 @@ import { findLostSessionIds } from "./expired-sessions.ts";
 
 export interface ClientLog {
   readonly trouble: ClientTrouble;
-  /** The addresses of the servers that the client connects to, as written in the client's log. */
+  /** As written in the client's log. */
   readonly servers: readonly string[];
-  /** The protocol of the reply, such as HTTP, if the client reached something other than ZooKeeper. Otherwise null. */
+  /** The protocol of the reply, if the client reached something other than ZooKeeper. */
   readonly speaks: ForeignProtocol | null;
   readonly hadSession: boolean;
-  /**
-   * The longest time that the client process was frozen, in ms. Null unless such a pause lasted at least the session
-   * timeout.
-   */
+  /** Null unless the client was frozen for at least the session timeout. */
   readonly pausedMs: number | null;
   /** The sessions whose connection the client lost. */
   readonly sessions: ReadonlySet<string>;
-  /**
-   * The line of the client's log to quote: the one that shows the problem or, without a problem, the client's first
-   * line.
-   */
   readonly evidence: Evidence;
 }
 
@@ -48,50 +36,37 @@ const address = "[\\w.-]+(?:\\/[\\w.:-]+|\\([\\w.:]+\\))?:\\d+";
 const server = new RegExp(
   `(?:connection to server |connection established to |for server|error occurred:|resolve address:|Socket \\[?|[Cc]onnect(?:ing)? to|refused \\() ?(${address}|[\\w.-]+\\/[\\w.:-]+)`,
 );
-/** Captures the last `host:port` in a line where the port is 2181, 2182 or 2281. */
 const anyServer = /^.*(?<![\w.-])([\w.-]+:(?:2181|2182|2281))\b/;
-/** Matches the message that the Java client logs when it starts to connect (ClientCnxn). */
 const opening = /Opening socket connection to server/;
 const opened = /Socket connection established/;
-/** Matches an established session, in the Java, C, Python and Go clients and in Curator. */
+/** In the Java, C, Python and Go clients and in Curator. */
 const established =
   /session establishment complete on server|State change: (?:RE)?CONNECTED|Zookeeper connection established|\bAuthenticated: id=\d/i;
 
-/**
- * Matches text that identifies a ZooKeeper server's log, such as `[myid:1]`. Since 3.5, clients log `[myid:` too, but
- * followed by an address instead of a number.
- */
+/** Since 3.5, clients log `[myid:` too, but with an address instead of a number. */
 const serverMarker =
   /\[myid[:=]\d+\]|Welcome to the Bitnami zookeeper container|\*\* Starting ZooKeeper(?: setup)? \*\*|zookeeper\.server\b|\b(?:QuorumPeer|NIOServerCnxn|ZooKeeperServer|SessionTrackerImpl)\b/;
 
-/** Returns whether a text is the log of a ZooKeeper server, even if it shows no election. */
 export function isServerLog(text: string): boolean {
-  // zkCli.sh logs `[myid:` too, so check for messages that only a client logs.
+  // zkCli.sh logs `[myid:` too.
   const hasClientLines = clientMarker.test(text) || /Client environment:|Initiating client connection/.test(text);
   return serverMarker.test(text) || (/\[myid[:=]/.test(text) && !hasClientLines);
 }
 
-/** Returns whether a text contains lines that a server logged. */
 export function hasServerLines(text: string): boolean {
   return /\d:\d\d:\d\d.{0,200}\b(?:DEBUG|INFO|WARN|ERROR)\b/.test(text) && isServerLog(text);
 }
 
-/** The maximum number of lines to search above an exception for the log message that it belongs to. */
 const nearLines = 20;
 
-/** Matches the first line of a log message, of a server or a client. */
 const messageStart = /\[myid[:=]|\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
 
-/**
- * Keeps the client lines of a log and replaces all other lines with empty ones. Used for logs that mix servers and
- * clients, such as Docker Compose output.
- */
+/** Blanks all other lines, for logs that mix servers and clients. */
 export function keepClientLines(text: string): string {
   let isInClientMessage = false;
   let isInServerMessage = false;
   const lines = splitLines(text).map((line) => {
-    // A log message can span several lines, as with a stack trace. Its first line shows whether a server wrote it.
-    // Remember that for the remaining lines.
+    // The first line of a message shows who wrote the rest, such as a stack trace.
     if (messageStart.test(line)) isInServerMessage = serverMarker.test(line);
     if (isInServerMessage) isInClientMessage = false;
     else if (messageStart.test(line) || isClientLine(line))
@@ -101,21 +76,17 @@ export function keepClientLines(text: string): string {
   return lines.join("\n");
 }
 
-/**
- * Reads the end of a client's log. Returns undefined if the text is not from a client.
- *
- * @param isWhole whether the text is the whole log, so that its line numbers are known
- */
+/** Undefined if the text is not from a client. Line numbers are known only if `isWhole`. */
 export function readClientLog(file: string, text: string, isWhole: boolean): ClientLog | undefined {
   const lines = splitLines(translateOsMessages(text));
   if (!lines.some(isClientLine)) return undefined;
   const isFromOtherProgram = (line: string) => !clientMarker.test(line) && connectFailedPattern.test(line);
-  // A proxy logs the client's address first and the server's address last, so use the last address of such a line.
+  // A proxy logs the client's address first and the server's address last.
   const parseServer = (line: string) => (isFromOtherProgram(line) ? anyServer : server).exec(line)?.[1];
   const servers = new Set(lines.flatMap((line) => parseServer(line) ?? []));
   const pause = findLongestPause(lines);
   const { trouble, at } = pause ? { trouble: "paused" as const, at: pause.at } : findTrouble(lines);
-  // An exception has no timestamp, so use the one of the log message above it.
+  // An exception has no timestamp, so use that of the message above it.
   const time = lines.slice(Math.max(0, at - nearLines), at + 1).flatMap((line) => findTimestamps(line).slice(0, 1));
   const message = (lines[at] ?? "").trim();
   const speaks = detectProtocol(packetTooLongPattern.exec(message)?.[1] ?? "", 4) ?? null;
@@ -136,10 +107,8 @@ export function readClientLog(file: string, text: string, isWhole: boolean): Cli
   };
 }
 
-/** Returns the most specific problem in a client's log, and the index of the line that shows it. */
 function findTrouble(lines: readonly string[]): { readonly trouble: ClientTrouble; readonly at: number } {
-  // Ignore errors before the last session was established. For example, localhost is first tried at ::1, which may
-  // fail.
+  // Ignore errors before the last session. For example, localhost is first tried at ::1, which may fail.
   const from = lines.findLastIndex((line) => established.test(line)) + 1;
   for (const [trouble, pattern] of clientErrorPatterns) {
     const at = lines.findIndex((line, at) => at >= from && pattern.test(line));
@@ -148,7 +117,6 @@ function findTrouble(lines: readonly string[]): { readonly trouble: ClientTroubl
   return { trouble: "none", at: lines.findIndex(isClientLine) };
 }
 
-/** Returns whether the last connection attempt in these lines did not succeed. */
 function isOpening(lines: readonly string[]): boolean {
   const last = lines.findLast((line) => opening.test(line) || opened.test(line));
   return last !== undefined && opening.test(last);

@@ -1,24 +1,20 @@
-/**
- * Finds connect strings with several servers, such as `zk1:2181,zk2:2181`. They show that a client expects an ensemble.
- */
-
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface ConnectString {
-  /** The servers in a client's connect string, each as `zk1:2181` or as a host name without a port. */
+  /** Each as `zk1:2181`, or as a host name without a port. */
   readonly servers: readonly string[];
   readonly evidence: Evidence;
 }
 
-/** Matches a list of servers with ports, as in `zookeeper.connect=zk1:2181,zk2:2181/kafka` or `zkCli.sh -server …`. */
+/** As in `zookeeper.connect=zk1:2181,zk2:2181/kafka` or `zkCli.sh -server …`. */
 const withPorts =
   /(?:zoo_?keeper|\bzk|connect_?string)[^\s=:,]*(?:<\/name>\s*<value>| -server |\s*[=:] ?)\s*["']?((?:[\w.-]+:\d{2,5}, ?)+[\w.-]+:\d{2,5})/gi;
-/** Matches `<name>hbase.zookeeper.quorum</name><value>zk1,zk2`. HBase has a separate setting for the port. */
+/** As in `<name>hbase.zookeeper.quorum</name><value>zk1,zk2`. HBase has a separate setting for the port. */
 const quorumSetting = /zookeeper[._]quorum(?:<\/name>\s*<value>|\s*[=:])\s*["']?((?:[\w.-]+, ?)+[\w.-]+)/gi;
 
-/** Maximum number of connect strings that are read from one text. A client logs its string again for each session. */
+/** A client logs its string again for each session. */
 const maxConnectStrings = 20;
 
 export function readConnectStrings({ file, text }: Document): ConnectString[] {

@@ -1,7 +1,3 @@
-/**
- * Finds expired sessions in server logs, and matches them with the sessions that clients lost. Long logs are not
- * searched, because only their last lines are kept in memory.
- */
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 import type { TailBuffer } from "../server-log/log-end.ts";
@@ -17,16 +13,12 @@ interface DisconnectedClient {
   readonly evidence: Evidence;
 }
 
-/**
- * Matches a server's message about an expired session, and captures the session id and its timeout
- * (ZooKeeperServer.expire).
- */
+/** ZooKeeperServer.expire. */
 const expiryMessage = /Expiring session (0x[\da-f]{1,16}), timeout of (\d+) ?ms exceeded/;
 const connectionLost =
   /(?:likely server has closed socket|have not heard from server|Connection reset by peer|socket connection broken|closing socket connection)/;
 const sessionId = /session ?id:? ?=? ?(0x[1-9a-f][\da-f]{0,15})/i;
 
-/** Returns the session ids that a client's log mentions in messages about a lost connection. */
 export function findLostSessionIds(lines: readonly string[]): ReadonlySet<string> {
   return new Set(lines.flatMap((line) => (connectionLost.test(line) ? (sessionId.exec(line)?.[1] ?? []) : [])));
 }
@@ -40,10 +32,7 @@ export function readExpiredSessions(file: string, { text, isWhole }: TailBuffer)
   });
 }
 
-/**
- * Checks whether a session that a client lost is also reported as expired in a server's log. Returns that session. If
- * there are several, prefers the session that the client's error message names.
- */
+/** Prefers the session that the client's error names. */
 export function matchExpiredSession(
   { sessions, evidence }: DisconnectedClient,
   expired: readonly ExpiredSession[],

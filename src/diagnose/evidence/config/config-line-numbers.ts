@@ -8,21 +8,16 @@ export interface NamedText {
   readonly text: string;
 }
 
-/**
- * Maps the line numbers of a parsed configuration back to its source files, so that a report can quote them.
- *
- * A Docker Compose file may have an override file. Its lines are numbered as if it were appended to the main file.
- */
+/** Maps line numbers back to their files. The lines of a Compose override file are numbered as if it were appended. */
 export class SourceText {
   readonly #parts: readonly { readonly file: string; readonly lines: readonly string[] }[];
 
   constructor(main: NamedText, override?: NamedText) {
-    // Hide passwords before the text is split into lines, because a key and its secret value can be on different lines.
+    // Mask before splitting, because a key and its secret value can be on different lines.
     const texts = override ? [main, override] : [main];
     this.#parts = texts.map(({ file, text }) => ({ file, lines: splitLines(maskSecrets(text)) }));
   }
 
-  /** Returns the file, line number and text of a configuration line, with secrets masked. */
   locate(line: number): { readonly file: string; readonly line: number; readonly text: string } {
     const [main, override] = this.#parts;
     const mainLength = main?.lines.length ?? 0;

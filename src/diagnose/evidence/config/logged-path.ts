@@ -1,23 +1,18 @@
-/** Reads the path of the configuration that a server loads at startup. */
-
 import { type ImageVariables, variablesOfImage } from "../../../formats/containers/find-image.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface LoadedConfigPath {
   readonly path: string;
-  /**
-   * The environment variables of the Docker image that generated the configuration file, or undefined if no known image
-   * did.
-   */
+  /** Undefined unless a known image generated the file. */
   readonly image: ImageVariables | undefined;
   readonly evidence: Evidence;
 }
 
-/** Matches the startup message that names the configuration file (QuorumPeerConfig.parse). */
+/** QuorumPeerConfig.parse. */
 const readingMessage = /Reading configuration from: (\S+)/;
 
-/** Returns the configuration file that the server loaded at its last start, as a list of at most one entry. */
+/** Returns only the file of the last start. */
 export function readLoadedConfigPaths(document: Document): LoadedConfigPath[] {
   const { lines } = document;
   const at = lines.findLastIndex((line) => readingMessage.test(line));

@@ -1,6 +1,3 @@
-/**
- * Detects a zoo.cfg that is still an Ansible, Puppet, Helm or envsubst template, with placeholders instead of values.
- */
 import { splitLines } from "../../../text/line-and-column.ts";
 import { looksLikeConfig } from "./zoo-cfg.ts";
 
@@ -10,10 +7,9 @@ export interface UnrenderedPlaceholder {
   readonly text: string;
 }
 
-/** Matches Jinja, Go and ERB placeholders, and a shell variable in a server line. */
+/** Jinja, Go and ERB placeholders, and a shell variable in a server line. */
 const placeholder = /\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|^\s*server\.[^#]*?(\$\{\w+\})/;
 
-/** Returns the first placeholder in a zoo.cfg. Returns undefined if there is none, or if the text is not a zoo.cfg. */
 export function findUnrenderedPlaceholder(text: string): UnrenderedPlaceholder | undefined {
   if (!looksLikeConfig(text)) return undefined;
   const lines = splitLines(text);

@@ -1,5 +1,3 @@
-/** This file parses zoo.cfg and dynamic configuration files. Invalid lines are kept, so that they can be reported. */
-
 import type { Neighbours } from "../../../formats/containers/compose-servers.ts";
 import type { IgnoredVariable } from "../../../formats/containers/docker-entrypoint-config.ts";
 import { parseServerAddress, type ServerAddress } from "../../../formats/containers/server-line.ts";
@@ -19,7 +17,6 @@ export interface ConfigServer extends ServerAddress {
   readonly evidence: Evidence;
 }
 
-/** A parsed `group.N` line of zoo.cfg. */
 interface ConfigGroup {
   readonly group: number;
   readonly ids: readonly number[];
@@ -37,7 +34,6 @@ interface Setting {
   readonly evidence: Evidence;
 }
 
-/** One `key=value` line of zoo.cfg. `raw` is its text before parsing. */
 export interface ConfigLine {
   readonly key: string;
   readonly value: string;
@@ -48,84 +44,64 @@ export interface ConfigLine {
 export interface ConfigFile {
   readonly file: string;
   readonly lines: readonly ConfigLine[];
-  /** The servers by id. If several lines have the same id, the last line wins, as it does in ZooKeeper. */
+  /** If several lines have the same id, the last wins, as in ZooKeeper. */
   readonly servers: ReadonlyMap<number, ConfigServer>;
-  /** The server ids that have more than one `server.N` line, with those lines. */
   readonly duplicateIds: readonly { readonly id: number; readonly evidence: readonly Evidence[] }[];
   readonly groups: readonly ConfigGroup[];
   readonly weights: ReadonlyMap<number, number>;
   readonly badLines: readonly BadLine[];
   readonly settings: ReadonlyMap<string, Setting>;
-  /** The first setting that ends with CRLF. Undefined if there is none, or if CRLF is harmless, as on Windows. */
+  /** The first setting that ends with CRLF, unless that is harmless, as on Windows. */
   readonly crlfLine?: Evidence | undefined;
-  /** The first setting of the file, which is quoted when a finding is about the whole file. */
+  /** Quoted when a finding is about the whole file. */
   readonly firstSetting: Evidence;
-  /**
-   * The path and host of the configuration file, if its content was found inside a longer input such as a terminal
-   * session.
-   */
+  /** Set if the content was found inside a longer text. */
   readonly shown?: LineContext | undefined;
-  /** For a container, the name of the input that defines it, such as a Compose file or a Kubernetes manifest. */
+  /** For a container, the input that defines it. */
   readonly origin?: string;
-  /**
-   * The host names that this server's container can resolve. Undefined if the server is not in a container, or if the
-   * container may use the host network.
-   */
+  /** The names that the container can resolve. Undefined without a container, or if it may use the host network. */
   readonly neighbours?: Neighbours | undefined;
-  /** For a container, the ports that other hosts can reach. Undefined if they are not known. */
+  /** The container's ports that other hosts can reach, if known. */
   readonly published?: readonly number[] | undefined;
-  /** For a container, maps each published port of the host to the port in the container. */
+  /** The container's port for each published port of the host. */
   readonly forwarded?: ReadonlyMap<number, number> | undefined;
-  /** Whether the container may get more settings from a file or command that is not in the input. */
+  /** The container may get more settings from a file or command that is not in the input. */
   readonly isOpen?: boolean;
-  /** Whether some settings of the container may be missing here, because the input does not show their values. */
+  /** Some settings may be missing, because the input does not show their values. */
   readonly isPartial?: boolean;
   readonly container?: {
     readonly name: string;
-    /** The line that defines the container. */
     readonly evidence: Evidence;
-    /** The profiles of a Compose service. Undefined for other containers. */
+    /** Only for a Compose service. */
     readonly profiles: readonly string[] | undefined;
-    /** The names of containers in the same file that share no network with this one. */
+    /** The containers in the same file that share no network with this one. */
     readonly onOtherNetworks: readonly string[];
   };
-  /**
-   * Environment variables that have no effect, because the container's Docker image expects other names. Each entry
-   * also gives the expected name.
-   */
+  /** Variables that have no effect, because the image expects other names. */
   readonly ignored?: readonly (Omit<IgnoredVariable, "line"> & { readonly evidence: Evidence })[];
-  /** For a container, the ZooKeeper version of its image. */
   readonly image?: { readonly version: string; readonly evidence: Evidence } | undefined;
 }
 
 const commonSetting = /^\s*(?:server\.\d+|clientPort|dataDir|tickTime|initLimit|syncLimit|dynamicConfigFile)\s*[=:]/;
 
-/**
- * Returns whether a text looks like a zoo.cfg. It must have a typical key such as `dataDir` or `server.N`. Most lines
- * must also be settings, so that a log that quotes a few settings does not count.
- */
+/** Most lines must be settings, so that a log that quotes a few does not count. */
 export function looksLikeConfig(text: string): boolean {
   const lines = splitLines(text).filter((line) => /^\s*[^\s#!]/.test(line));
   const settings = lines.filter((line) => /^\s*[\w.-]+\s*[=:]/.test(line) && !/^\s*(?:\d{4}-|\d\d:\d\d:)/.test(line));
   return lines.some((line) => commonSetting.test(line)) && settings.length * 2 > lines.length;
 }
 
-/**
- * Returns whether a file has a name such as zoo.cfg or zoo.cfg.dynamic. An empty file can be recognised only by its
- * name.
- */
+/** An empty file can be recognized only by its name. */
 export function isConfigName(file: string): boolean {
   return /(?:^|[/\\])[^/\\]*(?:\.dynamic(?:\.[0-9a-f]{1,16})?|\.cfg|\.conf)$/.test(file);
 }
 
-/** Returns whether a configuration is a dynamic file, in which a server stores the member list. */
 export function isDynamic(config: ConfigLocation): boolean {
   return dynamicFileSuffix.test(pathOf(config));
 }
 
 type ConfigLocation = Pick<ConfigFile, "file" | "shown">;
 
-/** Returns the configuration's path on the server if known, and otherwise the name of the input file. */
 function pathOf({ file, shown }: ConfigLocation): string {
   return shown?.path || file;
 }
@@ -134,16 +110,11 @@ export function readConfigFile(file: string, original: string): ConfigFile {
   const text = restoreLineEndings(original);
   const config = parseConfig(file, new SourceText({ file, text }), readProperties(text, "java"));
   const isOnWindows = /^[A-Za-z]:|\\/.test(config.settings.get("dataDir")?.value ?? "");
-  // Windows line endings are a problem only when a Unix shell script, zkServer.sh, reads the file. That does not happen
-  // on Windows, or with Kafka's `.properties` files.
+  // Only zkServer.sh stumbles over CRLF. It is not used on Windows, or with Kafka's `.properties` files.
   return isOnWindows || file.endsWith(".properties") ? config : { ...config, crlfLine: findCrlfLine(file, text) };
 }
 
-/**
- * Builds a configuration from its properties.
- *
- * @param name a label that distinguishes this configuration from others in the same file
- */
+/** Invalid lines are kept, so that they can be reported. `name` tells apart the configurations in one file. */
 export function parseConfig(name: string, source: SourceText, properties: readonly Property[]): ConfigFile {
   const lastByKey = new Map(properties.map((property) => [property.key, property]));
   const lines: ConfigLine[] = [];
@@ -155,16 +126,15 @@ export function parseConfig(name: string, source: SourceText, properties: readon
   const settings = new Map<string, Setting>();
   for (const property of properties) {
     const { key } = property;
-    // If a key is repeated, ZooKeeper uses only the last line. Keep repeated `server.N` lines anyway, to report them.
+    // ZooKeeper uses only the last line of a key. Repeated `server.N` lines are kept to be reported.
     if (lastByKey.get(key) !== property && !key.startsWith("server.")) continue;
     const raw = source.locate(property.line).text;
-    // Guess whether this setting comes from a container's environment variable. In that case, the source line has a
-    // name such as ZOO_TICK_TIME instead of the zoo.cfg key `tickTime`.
+    // A container's source line has a name such as ZOO_TICK_TIME instead of `tickTime`.
     const isVariable = !/^(?:server|group|weight)\./.test(key) && raw.includes(`_`) && !raw.includes(key);
     const named = evidenceOf(source, property);
     const evidence = isVariable && raw.includes(property.value) ? { ...named, text: raw.trim() } : named;
     lines.push({ key, value: property.value, raw, evidence });
-    // Use the value without its trailing comment. The `misread-value` rule reports the comment itself.
+    // The `misread-value` rule reports the comment itself.
     const value = stripTrailingComment(property.value);
     const [, kind, digits] = /^(server|group|weight)\.(.*)$/.exec(key) ?? [];
     const id = /^\d{1,15}$/.test(digits ?? "") ? Number(digits) : undefined;
@@ -214,19 +184,13 @@ const dynamicFileSuffix = /\.dynamic(?:\.([0-9a-f]{1,16}))?$/;
 
 type Versioned = ConfigLocation & Partial<Pick<ConfigFile, "settings">>;
 
-/**
- * Returns the version of the member list, from the file name or the `version` setting. Returns 0 if neither has a
- * version.
- */
+/** From the file name or the `version` setting, or else 0. */
 export function versionOf(config: Versioned): bigint {
   const inside = /^[0-9a-f]{1,16}$/.exec(config.settings?.get("version")?.value ?? "");
   return BigInt(`0x${dynamicFileSuffix.exec(pathOf(config))?.[1] ?? inside?.[0] ?? "0"}`);
 }
 
-/**
- * Each reconfiguration writes a new zoo.cfg.dynamic.N file and leaves the old ones on disk. Drops the old ones, because
- * the server no longer reads them.
- */
+/** Each reconfiguration leaves its old zoo.cfg.dynamic.N on disk, which the server no longer reads. */
 export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]): T[] {
   const latestOn = (host: string | undefined) => {
     const own = configs.filter(({ shown }) => shown?.host === host);
@@ -236,20 +200,16 @@ export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]):
     const versions = [...own.map(versionOf), ...named.map((version) => BigInt(`0x${version ?? "0"}`))];
     return versions.reduce((highest, each) => (each > highest ? each : highest), 0n);
   };
-  // Keep only the newest dynamic configuration file of each host. Hosts may have different configuration versions.
+  // Hosts may have different versions.
   return configs.filter((config) => !isDynamic(config) || versionOf(config) === latestOn(config.shown?.host));
 }
 
-/** Returns whether an address is 0.0.0.0 or [::], which mean all addresses of a host. */
 export function isWildcard(host: string): boolean {
   return host === "0.0.0.0" || host === "[::]";
 }
 
 /**
- * Returns the id of the server that uses this configuration file. Takes the id from the first of these that exists:
- * 1. The server's myid file.
- * 2. The only `server.N` line with the address 0.0.0.0.
- * 3. A name such as zoo-3.cfg or zk3/zoo.cfg.
+ * Takes the id from the myid file, or else the only `server.N` line with 0.0.0.0, or else a name such as zk3/zoo.cfg.
  */
 export function findConfigOwner(
   config: ConfigFile,
@@ -267,15 +227,11 @@ export function findConfigOwner(
   return sid !== undefined && config.servers.has(sid) ? sid : undefined;
 }
 
-/** Returns the host name or file name of a configuration, from which the server id may be guessed. */
 function nameOf({ file, shown }: ConfigFile): string {
   return shown?.host || file;
 }
 
-/**
- * Finds the myid file that belongs to a zoo.cfg in a pasted terminal session. The user must have printed both files on
- * the same host. Returns undefined unless exactly one myid file fits.
- */
+/** Undefined unless a terminal session printed exactly one myid file on the same host. */
 function myidShownOnSameHost({ shown, firstSetting }: ConfigFile, myids: readonly MyidFile[]): MyidFile | undefined {
   const near = myids.filter(
     (one) => shown !== undefined && one.host === shown.host && one.evidence.file === firstSetting.file,
@@ -283,12 +239,7 @@ function myidShownOnSameHost({ shown, firstSetting }: ConfigFile, myids: readonl
   return near.length === 1 ? near[0] : undefined;
 }
 
-/**
- * Returns whether a myid file and a configuration belong to the same server. One of these must be true:
- * - Both come from the same container.
- * - The myid file is in `dataDir`.
- * - The configuration is the only one in its folder, and the myid file is in or below that folder.
- */
+/** True for the same container, for a myid in `dataDir`, and for one in or below the folder of a lone configuration. */
 export function myidBelongsToConfig(myid: MyidFile, config: ConfigFile, configs: readonly ConfigFile[]): boolean {
   if (myid.file === config.file) return true;
   const dataDir = config.settings.get("dataDir")?.value.replace(/\/+$/, "");
@@ -302,12 +253,11 @@ export function myidBelongsToConfig(myid: MyidFile, config: ConfigFile, configs:
   );
 }
 
-/** The result has only forward slashes, so that folders can be compared. */
+/** Has only forward slashes, so that folders can be compared. */
 export function folderOf(file: string): string {
   return file.split(/[/\\]/).slice(0, -1).join("/");
 }
 
-/** Returns a server's own `server.N` line in its configuration, such as `server.2=…` in the zoo.cfg of server 2. */
 export function findOwnServerLine(
   config: ConfigFile,
   myids: readonly MyidFile[],
@@ -317,7 +267,6 @@ export function findOwnServerLine(
   return owner === undefined ? undefined : config.servers.get(owner)?.evidence;
 }
 
-/** Returns whether a server lists itself with the address 0.0.0.0 in its configuration. */
 export function isOwnWildcard(config: ConfigFile, myids: readonly MyidFile[], configs: readonly ConfigFile[]): boolean {
   const owner = findConfigOwner(config, myids, configs);
   const own = owner === undefined ? undefined : config.servers.get(owner);

@@ -1,4 +1,3 @@
-/** Recognizes snapshots and transaction logs. Their names contain a zxid. */
 import type { Evidence } from "../../model/finding.ts";
 
 export interface DataFile {
@@ -6,37 +5,28 @@ export interface DataFile {
   /** The last zxid of a snapshot, or the first zxid of a transaction log. */
   readonly zxid: bigint;
   readonly isEmpty: boolean;
-  /** The file name without its folder, such as "log.100000001". */
   readonly name: string;
   readonly evidence: Evidence;
 }
 
 const dataFileName = /(?:^|[/\\])(snapshot|log)\.([0-9a-f]{1,16})(?:\.(?:gz|snappy))?$/;
 
-/**
- * Returns whether a file is named like a snapshot or a transaction log. Note that `log.1` may also be a rotated text
- * log.
- */
+/** `log.1` may also be a rotated text log. */
 export function isDataFileName(file: string): boolean {
   return dataFileName.test(file);
 }
 
-/** Parses the name of a snapshot or a transaction log. Returns undefined for any other name. */
 export function parseDataFileName(file: string, isEmpty: boolean): DataFile | undefined {
   const [, which, digits] = dataFileName.exec(file) ?? [];
   if (!which || !digits) return undefined;
-  // Parse the zxid as a signed number. An empty database can have the zxid -1, which a file name shows as
-  // ffffffffffffffff.
+  // An empty database can have the zxid -1, which a file name shows as ffffffffffffffff.
   const zxid = BigInt.asIntN(64, BigInt(`0x${digits}`));
   const evidence = { file, line: 1, at: null, ms: null, text: isEmpty ? "(empty)" : "" };
   const baseName = file.replace(/^.*[/\\]/, "");
   return { which: which === "log" ? "log" : "snapshot", zxid, isEmpty, name: baseName, evidence };
 }
 
-/**
- * Detects the text output of LogFormatter, zkTxnLogToolkit.sh or SnapshotFormatter. Returns the kind of file that was
- * dumped: "log" or "snapshot".
- */
+/** Detects the text output of LogFormatter, zkTxnLogToolkit.sh or SnapshotFormatter. */
 export function detectDataDump(text: string): DataFile["which"] | undefined {
   if (/^ZooKeeper Transactional Log File with dbid /m.test(text)) return "log";
   return /^ZNode Details \(count=\d+\):/m.test(text) ? "snapshot" : undefined;

@@ -1,19 +1,14 @@
-/**
- * Finds empty transaction logs in directory listings. A full disk can leave such a file behind, and the server's error
- * does not name the file.
- */
-
 import type { Document } from "../pasted-text/split-into-lines.ts";
 import type { DataFile } from "./data-files.ts";
 import { parseDataFileName } from "./data-files.ts";
 
-/** Matches a file in the output of `ls -l` or `dir`, and captures its size and name. */
+/** Capture the size and name of a file in `ls -l` or `dir`. */
 const rows: readonly RegExp[] = [
   /^-[rwxsStT-]{9}\S?\s+\d+\s+\S+\s+\S+\s+(\d+)\s.*\s(\S+)$/,
   /^\d[\d/.-]+\s+\d+:\d\d(?:\s?[AP]M)?\s+(\d[\d,.]*)\s+(\S+)$/i,
 ];
 
-/** Returns the newest transaction log in each directory listing, if its size is 0. */
+/** A full disk can leave the newest transaction log empty, and the server's error does not name the file. */
 export function findEmptyTransactionLogs(document: Document): DataFile[] {
   if (!/\bversion-2\b|\bsnapshot\.[\da-f]/.test(document.text)) return [];
   const found: DataFile[] = [];

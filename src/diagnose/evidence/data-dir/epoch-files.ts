@@ -1,4 +1,3 @@
-/** Reads the files currentEpoch and acceptedEpoch of a data directory. */
 import { splitLines } from "../../../text/line-and-column.ts";
 import type { Evidence } from "../../model/finding.ts";
 

@@ -1,9 +1,7 @@
-/** Reads the modification times of myid files. */
-
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
-/** Returns the lines of `ls -l` and `stat` output that show when a myid file was modified. */
+/** Reads `ls -l` and `stat`. */
 export function readMyidTimes(document: Document): Evidence[] {
   let isOfMyid = false;
   return document.lines.flatMap((line, at): Evidence[] => {

@@ -1,14 +1,12 @@
-/** Parses `df` output for full disks, garbage collection logs for long pauses, and `ping` output for packet loss. */
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 interface OnHost {
-  /** The host on which the command ran, or "" if it is not named. */
+  /** Where the command ran, or "" if the host is not named. */
   readonly host: string;
   readonly evidence: Evidence;
 }
 
-/** A file system without free space or inodes, according to `df -h` or `df -i`. */
 export interface FullDisk extends OnHost {
   readonly mount: string;
 }
@@ -22,10 +20,7 @@ export interface Ping extends OnHost {
   readonly isReachable: boolean;
 }
 
-/**
- * Matches a row of `df` that is 100% full, and captures the mount point. Skips optical discs and images, which are
- * always full.
- */
+/** A row of `df`. Optical discs and images are always full. */
 const fullDiskRow =
   /^\s*(?!\/dev\/(?:sr|loop|cd|dvd)|\S*iso)(?:\/dev\/\S+|overlay|[\w.-]+:\/\S*)\s+\S+\s+\S+\s+\S+\s+100%\s+(\/\S*)\s*$/;
 
@@ -36,11 +31,11 @@ export function readFullDisks(document: Document): FullDisk[] {
   });
 }
 
-/** Captures a pause in seconds, from a GC log of Java 8 or older, or from -XX:+PrintGCApplicationStoppedTime. */
+/** From a GC log of Java 8 or older, or from -XX:+PrintGCApplicationStoppedTime. */
 const pauseInSeconds = /\breal=(\d+(?:[.,]\d+)?) secs|threads were stopped: (\d+(?:\.\d+)?) seconds/;
-/** Captures a pause in ms, from a GC log of Java 9 or later. */
+/** From a GC log of Java 9 or later. */
 const pauseInMs = /\bPause (?:Full|Young|Remark|Cleanup)\b.* (\d+(?:\.\d+)?)ms\s*$/;
-/** The shortest garbage collection pause that is reported, in ms. Shorter pauses also happen on a healthy server. */
+/** Shorter pauses also happen on a healthy server. */
 const minPauseMs = 4000;
 
 export function readGcPauses(document: Document): GcPause[] {
@@ -68,14 +63,11 @@ export function readPings(document: Document): Ping[] {
 
 const mentionsHostLoad = /100% +\/|\breal=|\bstopped: |\bPause |ping statistics/;
 
-/**
- * Calls `parse` on each line of a host's command output. Returns the results, each with its source line and host name.
- */
 function parseLines<T>(document: Document, parse: (line: string) => T | undefined): (OnHost & T)[] {
   if (!mentionsHostLoad.test(document.text)) return [];
   let host = "";
   return document.lines.flatMap((line, index) => {
-    // "--- zk2 ping statistics ---" looks like a heading for output from zk2, but zk2 is only the host being pinged.
+    // "--- zk2 ping statistics ---" looks like a heading for output from zk2, but zk2 is only being pinged.
     if (!pingStatistics.test(line)) host = document.targetAt(index)?.host ?? host;
     const parsed = parse(line);
     return parsed === undefined ? [] : [{ host, evidence: document.evidenceAt(index), ...parsed }];

@@ -1,5 +1,3 @@
-/** Reads the state and the rules of firewalld, ufw and iptables. */
-
 import type { Evidence } from "../../model/finding.ts";
 import type { FirewallTool } from "../../model/finding-types/host-problems.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
@@ -7,20 +5,14 @@ import { allowsPort, type Chain, parseIptablesRule } from "./iptables.ts";
 
 export interface Firewall {
   readonly by: FirewallTool;
-  /** The host that the firewall runs on, or "" if the input does not name it. */
+  /** "" if the host is not named. */
   readonly host: string;
   readonly isOn: boolean;
-  /** Whether the firewall was switched off at some point. It may have blocked connections until then. */
+  /** It may have blocked connections until it was stopped. */
   readonly wasStopped: boolean;
-  /**
-   * Set if the firewall is only assumed to have been on, because the user ran a command such as `systemctl stop
-   * firewalld`.
-   */
+  /** Only assumed to have been on, because of a command such as `systemctl stop firewalld`. */
   readonly isGuessed?: true;
-  /**
-   * Returns true if the firewall lets other hosts connect to the port, and false if it blocks them. Returns undefined
-   * if the input does not show this.
-   */
+  /** Undefined if the input does not show it. */
   readonly isPortOpen: (port: number) => boolean | undefined;
   readonly evidence: Evidence;
 }
@@ -35,10 +27,7 @@ const stopCommand =
 const unknown = () => undefined;
 const open = () => true;
 
-/**
- * Returns the state of each firewall on each host. A later state usually replaces an earlier one. But if the user
- * stopped a firewall, its earlier state is kept, because the firewall may have caused the problem.
- */
+/** Reads firewalld, ufw and iptables. A stopped firewall keeps its earlier state, which may have caused the problem. */
 export function readFirewalls(document: Document): Firewall[] {
   if (!mentionsFirewall.test(document.text)) return [];
   const found: Firewall[] = [];
@@ -63,15 +52,11 @@ export function readFirewalls(document: Document): Firewall[] {
   return keepLatest(found);
 }
 
-/**
- * Removes outdated firewall states, in case the user checked the same firewall several times. A state that includes the
- * firewall's rules is not replaced by a later state that only says "running".
- */
+/** A state with rules is not replaced by a later one that only says "running". */
 function keepLatest(found: readonly Firewall[]): Firewall[] {
   return found.filter((one, at) => {
     const later = found.slice(at + 1).filter(({ host, by }) => host === one.host && by === one.by);
-    // Drop a "stopped" state if the input also shows this host's firewall running. The firewall may have caused the
-    // problem before the user stopped it.
+    // The firewall may have caused the problem before the user stopped it.
     if (!one.isOn && one.wasStopped && found.some(({ host, isOn }) => host === one.host && isOn)) return false;
     return !later.some(({ isOn, wasStopped, isPortOpen: laterIsPortOpen }) =>
       isOn ? laterIsPortOpen !== unknown || one.isPortOpen === unknown : !wasStopped,
@@ -100,7 +85,7 @@ function parseState(document: Document, at: number): State | undefined {
   }
   const unit = /^\s*Active: (active \(running\)|inactive)(.*)$/.exec(line);
   if (unit && /\bfirewalld\.service\b/.test(lines.slice(Math.max(0, at - 6), at).join("\n")))
-    // "inactive (dead) since …" means that the firewall was running earlier and has been stopped.
+    // "inactive (dead) since …" means that the firewall ran earlier.
     return unit[1] === "inactive"
       ? { ...off("firewalld"), wasStopped: / since /.test(unit[2] ?? "") }
       : on("firewalld");
@@ -124,7 +109,7 @@ function parsePortRanges(listed: string): Firewall["isPortOpen"] {
   return (port) => ranges.some(([from = 0, to = -1]) => from <= port && port <= to);
 }
 
-/** Parses a zone in the output of `firewall-cmd --list-all`, starting at its "target" line. */
+/** Parses a zone of `firewall-cmd --list-all`, from its "target" line. */
 function parseFirewalldZone(
   document: Document,
   at: number,
@@ -136,7 +121,7 @@ function parseFirewalldZone(
   const settingOf = (key: string) =>
     zoneLines.flatMap((line) => new RegExp(`^\\s+${key}: *(.*)$`).exec(line)?.[1] ?? [])[0] ?? "";
   const [head = ""] = lines.slice(Math.max(0, at - 1), at);
-  // If `firewall-cmd` lists several zones, skip those that are not marked "active".
+  // Of several zones, only the active ones count.
   if (!/\bactive\b/.test(head) && lines.filter((line) => /^\s+target: \S/.test(line)).length > 1) return undefined;
   const rules = zoneLines.filter((line) => /\brule\b.*\baccept\b/.test(line));
   const listed = parsePortRanges(settingOf("ports"));
@@ -159,7 +144,7 @@ function parseFirewalldZone(
 
 const maxRowLength = 300;
 
-/** Parses the rules below the status line of ufw, such as `2181/tcp  ALLOW  Anywhere`. */
+/** Parses rules such as `2181/tcp ALLOW Anywhere`. */
 function parseUfwRules(lines: readonly string[], at: number): Firewall["isPortOpen"] {
   const below = lines.slice(at + 1).filter(({ length }) => length < maxRowLength);
   const rows = below.flatMap((line) => {
@@ -191,7 +176,6 @@ function parseUfwRules(lines: readonly string[], at: number): Firewall["isPortOp
   };
 }
 
-/** Parses the chains of iptables, starting at the INPUT chain. */
 function parseIptablesChains(
   document: Document,
   at: number,
@@ -220,8 +204,7 @@ function parseIptablesChains(
   const acceptsEverything = [...chains.values()].every(
     ({ rules, policy }) => rules.length === 0 && (policy ?? "ACCEPT") === "ACCEPT",
   );
-  // An iptables chain named INPUT_ZONES shows that firewalld generates the rules. The user must then change the rules
-  // with `firewall-cmd`, not with `iptables`.
+  // INPUT_ZONES shows that firewalld generates the rules, so they must be changed with `firewall-cmd`.
   const by = chains.has("INPUT_ZONES") ? "firewalld" : "iptables";
   return acceptsEverything ? off("iptables") : on(by, (port) => allowsPort(port, chains));
 }

@@ -1,52 +1,36 @@
-/** Evaluates iptables rules for a new connection from another host. */
 import { parsePort } from "../../parse/addresses.ts";
 
 interface Rule {
   readonly target: string;
-  /** The destination ports that this iptables rule applies to, as ranges. Undefined if it applies to all ports. */
+  /** Undefined for all ports. */
   readonly ports: readonly (readonly [from: number, to: number])[] | undefined;
-  /**
-   * Whether this iptables rule may apply only to some connections. It names certain hosts or network interfaces, or it
-   * has an option that this parser does not know.
-   */
+  /** The rule names certain hosts or interfaces, or has an unknown option, so it may not match every connection. */
   readonly isPartial: boolean;
-  /** True if the rule comes from `iptables -L` without `-v`, which does not print a rule's network interface. */
+  /** Without `-v`, `iptables -L` does not print the interface. */
   readonly isInterfaceHidden?: true;
 }
 
 export interface Chain {
-  /**
-   * The action, such as ACCEPT or DROP, for a packet that matches no rule. Undefined for a user-defined chain, which
-   * has no such default.
-   */
+  /** Undefined for a user-defined chain. */
   policy: string | undefined;
   readonly rules: Rule[];
 }
 
-/**
- * Matches rules that do not affect new connections from other hosts: rules for established connections, invalid
- * packets, the loopback interface or source ports.
- */
+/** Rules that do not affect new connections from other hosts. */
 const irrelevantRule =
   /(?<!\bNEW,[A-Z,]{0,40})ESTABLISHED(?!.*\bNEW\b)|ctstate INVALID|\bstate INVALID|(?:^| )-i lo(?: |$)|\bspts?:|--sports? /;
 
 const row = /^\s*(?:\d+\s+)?([\w-]+)\s+(\w+)\s+(?:--|-f|!f)\s+(\S+)\s+(\S+)\s*(.*)$/;
-/** Matches a rule in the output of `iptables -L -v`, which has extra columns for counters and interfaces. */
+/** A row of `iptables -L -v`. */
 const verboseRow =
   /^\s*(?:\d+\s+)?\d+[KMGT]?\s+\d+[KMGT]?\s+([\w-]+)\s+(\w+)\s+(?:--|-f|!f)\s+(\S+)\s+\S+\s+(\S+)\s+\S+\s*(.*)$/;
 const anywhere = /^(?:0\.0\.0\.0\/0|anywhere|::\/0)$/;
 
-/**
- * Matches the iptables options that this parser understands, such as `--dport`. An unknown option may be an extra
- * condition, so a rule with such an option is not assumed to match every connection.
- */
+/** Any other option may be an extra condition. */
 const commonOptions =
   /\/\*.*?\*\/|\b(?:tcp )?dpts?:\S+|\bmultiport dports \S+|\b(?:ct)?state \S*NEW\S*|\breject-with \S+|\[goto\]|(?:^| )(?:-p|-m|-j|-g|--dports?|--(?:ct)?state|--reject-with|--comment) (?:"[^"]*"|\S+)/g;
 
-/**
- * Parses one firewall rule in the output of `iptables -L` or `iptables -S`. Returns undefined if the line is not a
- * rule. The result has `rule: null` if the rule is irrelevant to new TCP connections, as a UDP rule is.
- */
+/** Parses a line of `iptables -L` or `-S`. `rule` is null if it is irrelevant to new TCP connections. */
 export function parseIptablesRule(
   line: string,
 ): { readonly chain: string | undefined; readonly rule: Rule | null } | undefined {
@@ -78,13 +62,10 @@ function ruleOf(target: string, protocol: string, options: string, isPartial: bo
   return { target, ports, isPartial: isPartial || /\S/.test(options.replace(commonOptions, "")) };
 }
 
-/** Maximum nesting of iptables chains. It stops the evaluation if chains call each other in a loop. */
+/** Chains may call each other in a loop. */
 const maxChainDepth = 10;
 
-/**
- * Returns true if the iptables rules accept a connection to the port, and false if they block it. Returns undefined if
- * the listed rules do not decide.
- */
+/** For a new connection from another host. Undefined if the listed rules do not decide. */
 export function allowsPort(
   port: number,
   chains: ReadonlyMap<string, Chain>,
@@ -102,9 +83,7 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
   if (!chain || depth > maxChainDepth) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
   for (const [at, { target, ports, isPartial, isInterfaceHidden }] of chain.rules.entries()) {
     if (ports && !ports.some(([from, to]) => from <= port && port <= to)) continue;
-    // Without `-v`, `iptables -L` hides the interface, so a loopback-only ACCEPT rule seems to accept everything. A
-    // real accept-all rule would make all later rules useless. So if more rules follow, assume that this one is
-    // loopback-only.
+    // A real accept-all rule would make later rules useless. So if more follow, assume a hidden loopback interface.
     const seemsLoopback = isInterfaceHidden && !ports && !isPartial && at + 1 < chain.rules.length;
     if (target === "ACCEPT" && seemsLoopback) continue;
     if (target === "ACCEPT") return isPartial ? "unsure" : "open";
@@ -113,8 +92,7 @@ function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: s
       return "shut";
     }
     if (target === "RETURN") {
-      // This RETURN rule applies only to some connections, such as those from certain hosts. It is unknown whether that
-      // includes connections from the other ZooKeeper servers.
+      // It is unknown whether this rule applies to the other servers.
       if (isPartial) return "unsure";
       break;
     }

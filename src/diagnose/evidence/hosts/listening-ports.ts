@@ -1,5 +1,3 @@
-/** Reads listening ports from the output of netstat, ss and lsof. */
-
 import type { Evidence } from "../../model/finding.ts";
 import { parsePort } from "../../parse/addresses.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
@@ -7,34 +5,24 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 interface Listener {
   readonly address: string;
   readonly port: number;
-  /** The name of the listening program, such as "java", or "" if it is not shown. */
+  /** "" if it is not shown. */
   readonly program: string;
   readonly pid: string;
   readonly evidence: Evidence;
 }
 
-/** The listening ports that one run of netstat, ss or lsof shows. */
 export interface PortListing {
-  /** The host on which the command ran, or "" if it is not named. */
+  /** Where the command ran, or "" if the host is not named. */
   readonly host: string;
   readonly listeners: readonly Listener[];
-  /**
-   * Returns whether the output would include `port` if a program listened on it. A filter such as `grep 2181` hides
-   * other ports.
-   */
+  /** Whether the output would show a listener on `port`. A filter such as `grep 2181` hides other ports. */
   readonly coversPort: (port: number) => boolean;
-  /**
-   * The input line to quote for this port listing: the netstat, ss or lsof command, or else its first line of output.
-   */
+  /** The command, or else its first line of output. */
   readonly evidence: Evidence;
 }
 
-/**
- * Patterns for a listening socket in the output of netstat, ss and lsof. Their named groups are the fields of
- * `Listener`.
- */
 const rows: readonly RegExp[] = [
-  // The four patterns below are for netstat on Linux and macOS, netstat on Windows, ss, and lsof.
+  // For netstat on Linux and macOS, netstat on Windows, ss, and lsof.
   /^\s*tcp\w*\s+\d+\s+\d+\s+(?<address>\S+)[:.](?<port>[\w-]+)\s+\S+\s+LISTEN\b\s*(?:(?<pid>\d+)\/(?<program>[\w.-]+))?/,
   /^\s*TCP\s+(?<address>\S+):(?<port>\d+)\s+\S+\s+LISTENING\s+(?<pid>\d+)/,
   /^\s*(?:tcp\s+)?LISTEN\s+\d+\s+\d+\s+(?<address>\S+):(?<port>[\w-]+)\s+\S+(?:\s+users:\(\("(?<program>[^"]+)",(?:pid=)?(?<pid>\d+))?/,
@@ -43,9 +31,9 @@ const rows: readonly RegExp[] = [
 
 const command = /(?:^|[#$>|] *|\bsudo )((?:netstat|ss|lsof)\b.*)$/;
 
-/** Matches commands that list listening sockets: lsof, and netstat or ss with an option such as -l or -a. */
+/** lsof, and netstat or ss with an option such as -l or -a. */
 const includesListeners = /^lsof\b|^\w+(?:\.exe)?(?: [^|]*?)? (?:-[a-z46]*[al]|--all\b|--listening\b|\/a)/i;
-/** Matches shell pipelines that may hide listening sockets, for example `| grep ESTABLISHED`, `| wc` or `| head`. */
+/** Pipelines that may hide listening sockets, such as `| grep ESTABLISHED` or `| head`. */
 const filtersRows =
   /\b(?:ESTAB(?:LISHED)?|(?:TIME|CLOSE|FIN)[-_]\w+|SYN[-_]\w+)\b|\| *(?:sudo )?(?:awk|cut|uniq|wc|head|tail)\b|\bgrep\b[^|]* (?:-[a-zA-Z]*[co]|--count\b)|\bgrep\b[^|]* -[a-zA-Z]*v[^|]*LISTEN/i;
 
@@ -57,8 +45,7 @@ export function readPortListings(document: Document): PortListing[] {
   let listeners: Listener[] | undefined;
   let firstLine: Evidence | undefined;
   const endListing = (isWhole: boolean) => {
-    // A command such as `netstat` with no output can mean that nothing listens, or that the user did not paste the
-    // output. Trust the empty output only if the next shell prompt follows it.
+    // The user may not have pasted the output. Trust an empty one only if the next prompt follows it.
     if (firstLine && listeners && (isWhole || listeners.length > 0))
       found.push({ host, listeners, coversPort: coveredPorts(commandLine, listeners), evidence: firstLine });
     [commandLine, listeners, firstLine] = [undefined, undefined, undefined];
@@ -91,10 +78,6 @@ function parseListener(line: string, evidence: Evidence): Listener | undefined {
   return undefined;
 }
 
-/**
- * Returns a function that tells whether a command would show a listener on a given port. For example, `lsof -i:2181`
- * would show port 2181 but not 3888.
- */
 function coveredPorts(commandLine: string | undefined, listeners: readonly Listener[]): PortListing["coversPort"] {
   const words =
     commandLine === undefined
@@ -105,8 +88,7 @@ function coveredPorts(commandLine: string | undefined, listeners: readonly Liste
         );
   const kept = words.filter((word) => !/(?:^| )-v\b|LISTEN/i.test(word)).join(" ");
   const numbers: readonly string[] = kept.match(/\d+/g) ?? [];
-  // A port that is absent from the output counts as closed only if the command (such as `netstat -l`) lists all
-  // listening ports.
+  // An absent port counts as closed only if the command lists all listening ports.
   const listsAllListeners =
     commandLine !== undefined && includesListeners.test(commandLine) && !filtersRows.test(commandLine);
   if (!listsAllListeners) return (port) => listeners.some((one) => one.port === port);

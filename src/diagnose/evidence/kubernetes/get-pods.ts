@@ -1,5 +1,3 @@
-/** Reads the output of `kubectl get pods`: which pods form an ensemble, and how many of them are ready. */
-
 import { groupBy } from "../../../trace/lists.ts";
 import type { PodEnsemble } from "../../model/finding-types/process-problems.ts";
 import { workloadOf } from "../pasted-text/container-names.ts";
@@ -9,34 +7,22 @@ import { parsePodRow } from "./pod-row.ts";
 export interface ListedPod {
   readonly namespace: string;
   readonly name: string;
-  /**
-   * How many pods in this pod's ensemble are ready. Null if the `kubectl` output is filtered or lists only this pod.
-   */
+  /** Null if the output is filtered or lists only this pod. */
   readonly ensemble: PodEnsemble | null;
 }
 
-/** Matches pod states that are only temporary, such as Pending or Terminating. */
 const transientState =
   /^(?:Pending|ContainerCreating|PodInitializing|Init:\d|Terminating|ErrImagePull|ImagePullBackOff|Completed)/;
-/** Captures the namespace in `kubectl -n NAMESPACE`, whose output has no namespace column. */
+/** With `kubectl -n NAMESPACE`, the output has no namespace column. */
 const namespaceOption = /\b(?:kubectl|oc)\b.* (?:-n|--namespace)[ =]?([\w-]+)/;
-/**
- * Matches a kubectl or oc command that is piped to grep or awk, so its output may lack some of the servers. Does not
- * match if the filter contains "zoo" or "zk".
- */
+/** The output may lack servers, unless the filter is for "zoo" or "zk". */
 const filteredCommand = /\b(?:kubectl|oc)\b.*\| *(?:grep|awk)\b(?!.*(?:zoo|zk))/i;
 
-/**
- * `kubectl get pods -w` prints a new row whenever a pod changes. This is the maximum number of older rows that are kept
- * for each pod.
- */
 const maxRowsPerPod = 20;
 
 /**
- * Returns the line indexes of outdated rows in `kubectl get pods -w`, which prints a new row whenever a pod changes. A
- * row is outdated in two cases:
- * - It shows a temporary state such as Pending, and the pod is listed again.
- * - A later row of the pod has a lower restart count, so the pod was replaced.
+ * `kubectl get pods -w` prints a row for each change. A row is outdated if it shows a transient state and the pod is
+ * listed again, or if a lower restart count shows that the pod was replaced.
  */
 export function findOutdatedRows(document: Document): Set<number> {
   const outdated = new Set<number>();
@@ -55,7 +41,7 @@ export function findOutdatedRows(document: Document): Set<number> {
   return outdated;
 }
 
-/** Returns the ZooKeeper pods in the output of `kubectl get pods`, by line index. */
+/** By line index. */
 export function readPodLists(document: Document): Map<number, ListedPod> {
   const rows: { at: number; namespace: string; name: string; isReady: boolean; isWhole: boolean }[] = [];
   let namespace = "";
@@ -70,7 +56,6 @@ export function readPodLists(document: Document): Map<number, ListedPod> {
   const ensembles = groupBy(rows, (one) => `${one.namespace}/${workloadOf(one.name)}`);
   return new Map(
     ensembles.flatMap((group) => {
-      // If a pod is listed twice, use its last row.
       const last = new Map(group.map((one) => [one.name, one]));
       const ready = [...last.values()].filter((one) => one.isReady).length;
       const isKnown = last.size > 1 && group.every((one) => one.isWhole);

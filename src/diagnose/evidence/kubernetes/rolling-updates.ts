@@ -1,25 +1,18 @@
-/**
- * Finds rolling updates that go too fast, in the output of `kubectl get pods -w`. Example: Kubernetes stops zk-1 before
- * the restarted zk-2 has rejoined the ensemble.
- */
-
 import type { Evidence } from "../../model/finding.ts";
 import { areDeploymentsZeroBased } from "../pasted-text/container-names.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 import { parsePodRow } from "./pod-row.ts";
 
 export interface UnsafeRollingUpdate {
-  /** The pod that the rolling update had just restarted when Kubernetes stopped the next pod. */
+  /** The pod that had just restarted when Kubernetes stopped the next one. */
   readonly started: { readonly name: string; readonly sid: number | undefined };
   readonly ended: { readonly name: string; readonly sid: number | undefined };
-  /** The age of the restarted pod when Kubernetes reported it as ready, in seconds. */
+  /** The age at which the restarted pod was ready, in seconds. */
   readonly age: number;
   readonly evidence: Evidence;
 }
 
-/**
- * A pod up to this age, in seconds, has probably not joined the ensemble yet, even if Kubernetes reports it as ready.
- */
+/** A younger pod has probably not joined the ensemble yet, even if Kubernetes reports it as ready. */
 const maxJoiningAgeSeconds = 20;
 
 export function readUnsafeRollingUpdates(document: Document): UnsafeRollingUpdate[] {

@@ -1,18 +1,15 @@
-/** Reads the desired number of pods of a StatefulSet, from kubectl or from a manifest. */
-
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface ReplicaCount {
-  /** The name of the StatefulSet. */
   readonly set: string;
-  /** The namespace of the StatefulSet, or "" if it is not shown. */
+  /** "" if it is not shown. */
   readonly namespace: string;
   readonly count: number;
   readonly evidence: Evidence;
 }
 
-/** Matches a row of `kubectl get statefulset`. The namespace column is optional. */
+/** A row of `kubectl get statefulset`. */
 const row =
   /^\s*(?:([a-z\d][\w-]*) +)?(?:statefulset(?:\.apps)?\/)?([a-z\d][\w.-]*) +\d+\/(\d+) +(?:\d+[smhdy])+(?:\s|$)/;
 const namespaceOption = /\b(?:kubectl|oc)\b.*? (?:-n|--namespace)[ =]?([\w-]+)/;
@@ -20,14 +17,10 @@ const kubectl = /\b(?:kubectl|oc)\b/;
 const scaleCommand =
   /\bscale\b.* (?:statefulsets?(?:\.apps)?|sts)[ /]([\w.-]+).* --replicas[ =](\d+)|\bscale\b.* --replicas[ =](\d+).* (?:statefulsets?(?:\.apps)?|sts)[ /]([\w.-]+)/;
 
-/**
- * Returns the replica count of each StatefulSet in a document. If a StatefulSet appears several times, its last count
- * is used.
- */
+/** Reads kubectl and manifests. The last count of each StatefulSet wins. */
 export function readReplicaCounts(document: Document): ReplicaCount[] {
   const found = new Map<string, ReplicaCount>();
   let namespace = "";
-  // The `metadata.name` of the Kubernetes object that is being read.
   let name: string | undefined;
   let isStatefulSet = false;
   let isList = false;
@@ -47,8 +40,7 @@ export function readReplicaCounts(document: Document): ReplicaCount[] {
     const [, column, set = "", count] = row.exec(line) ?? [];
     if (count !== undefined) record(set, count, column);
     const [, indent = "", key, kind] = /^([ -]*)(apiVersion|kind|metadata|spec|status): *(\S*)/.exec(line) ?? [];
-    // Detect the start of the next Kubernetes object. A nested object, such as a volume claim, also has `apiVersion`
-    // but does not count.
+    // A nested object, such as a volume claim, also has `apiVersion`.
     const startsNewObject = key === "apiVersion" && (isList || indent.length <= (topIndent ?? 0));
     if (/^---/.test(line) || startsNewObject)
       [name, isStatefulSet, isList, namespace, topIndent] = ["", false, false, "", undefined];

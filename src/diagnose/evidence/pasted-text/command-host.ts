@@ -1,42 +1,33 @@
-/**
- * Finds the host that a command, a prompt or a heading refers to. The output below such a line belongs to that host.
- */
-
 import { parsePromptHost } from "../../../text/detect-shell-prompt.ts";
 import { isLocalTarget } from "../../parse/addresses.ts";
 
-/**
- * The host or Kubernetes pod that a command, prompt or heading refers to. `host` is "" for an unnamed local machine.
- */
+/** The host or pod of a command, prompt or heading, and so of the output below it. "" is an unnamed local machine. */
 export interface CommandTarget {
   readonly host: string;
   readonly isPod: boolean;
 }
 
-/** Captures the host in `echo srvr | nc zk1 2181`, `FourLetterWordMain zk1 2181 srvr` and `curl http://zk1:8080/…`. */
+/** As in `echo srvr | nc zk1 2181`, `FourLetterWordMain zk1 2181 srvr` and `curl http://zk1:8080/…`. */
 const networkCommand =
   /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*(\S+) \d+|\bFourLetterWordMain +(\S+) +\d+|\bcurl\b.*?https?:\/\/(?:[^@/\s]*@)?([^:/\s]+)/;
-/**
- * Captures the tool and the host name in `kubectl exec zk-0 -- …`, `docker exec zoo1 …` and `ssh zk2 …`. The host name
- * must end with a number.
- */
+/** As in `kubectl exec zk-0 -- …`, `docker exec zoo1 …` and `ssh zk2 …`. The name must end with a number. */
 const remoteCommand = /\b(kubectl|oc|docker|podman|ssh)\b[^|]*? ((?:[a-z][\w.-]*-)?[a-z]*\d+)(?= |$)/i;
-/** Captures the pod in `kubectl exec -n NAMESPACE POD -c CONTAINER -- …`, even if its name has no number. */
+/** Here the pod's name needs no number. */
 const kubectlExec =
   /\b(?:kubectl|oc)\b(?: -n \S+)? exec(?: (?:-[nc]|--namespace|--container) \S+| -\S+)* ([a-z][\w.-]*)(?= .*-- )/;
-/** Captures the host in a heading such as `--- zk1 ---` or `== alpha`. Does not match a plain word or a port number. */
+/** As in `--- zk1 ---` or `== alpha`, but not a plain word or a port number. */
 const heading = /^(?:\W*(?=[a-z]*[\d.-])|[=#*-]{2,} *)((?=[a-z\d])(?!\d{4,}(?![\w.-]))[\w.-]+)(?::\d+)?\W*$/i;
-/** Matches a heading with several words, such as `---------- zookeeper hadoop102 状态 ----------`. */
+/** As in `---------- zookeeper hadoop102 状态 ----------`. */
 const framedHeading = /^\s*([=#*~-]{3,})(?=[^=#*~-])(.+?)[=#*~-]{3,}\s*$/;
 const hostWord = /(?<![\w.-])(?:[a-z][\w.-]*\d|\d{1,3}(?:\.\d{1,3}){3})(?![\w.-])/gi;
-/** Matches `zk1 | CHANGED | rc=0 >>`, which Ansible prints above the output of a host. */
+/** As in `zk1 | CHANGED | rc=0 >>`. */
 const ansibleHeading = /^(\S+) \| (?:CHANGED|SUCCESS|FAILED|UNREACHABLE)\b/;
-/** Matches a heading such as `ZK: zookeeper-0`, which a shell loop may print before each server's response. */
+/** As in `ZK: zookeeper-0`, which a shell loop may print before each response. */
 const echoedHeading = /^[A-Za-z]+: +((?=[a-z])[\w.-]*[a-z][-_.]?\d{1,3})$/;
-/** Matches the port in a command, or in an error message of nc. */
+/** In a command, or in an error message of nc. */
 const portPattern = /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*\S+ (\d+)|\bport (?:found: )?(\d+)|^\S+ \[[\d.]+\] (\d+)/;
 
-/** Matches host names in a prompt that could be any machine: "localhost", or the "192" in `[root@192 ~]#`. */
+/** These could be any machine: "localhost", or the "192" in `[root@192 ~]#`. */
 const genericHostName = /^(?:localhost(?:\.localdomain)?|\d{1,3})$/;
 
 export function commandTarget(line: string): CommandTarget | undefined {
@@ -55,7 +46,6 @@ export function commandTarget(line: string): CommandTarget | undefined {
   return host === undefined ? undefined : { host: "", isPod: false };
 }
 
-/** Returns the port that a command connects to, or that an error message names. */
 export function commandPort(line: string): number | undefined {
   const [, ...ports] = portPattern.exec(line) ?? [];
   const port = ports.find(Boolean);

@@ -1,4 +1,4 @@
-/** Finds files inside a longer text. Users paste configurations into issues and emails, next to their logs. */
+/** Users paste configurations into issues and emails, next to their logs. */
 
 import { containsFullPrompt } from "../../../text/detect-shell-prompt.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
@@ -7,66 +7,56 @@ import { buildLineContexts, codeFencePattern, type Document, type LineContext, s
 
 export interface EmbeddedFile {
   readonly kind: "config" | "compose" | "manifest" | "myid";
-  /** The line (counted from 1) of the pasted text at which this embedded file starts. */
+  /** Counted from 1. */
   readonly line: number;
-  /**
-   * The content of the embedded file. Except for a myid file, empty lines are added at the top, so that its line
-   * numbers match those of the pasted text.
-   */
+  /** Except for a myid file, empty lines are added at the top, so that line numbers match the pasted text. */
   readonly text: string;
-  /** Where a pasted zoo.cfg comes from: its host and path, taken from a line above it such as `ssh zk1 cat zoo.cfg`. */
+  /** For a zoo.cfg: its host and path, from a line such as `ssh zk1 cat zoo.cfg`. */
   readonly shown?: LineContext;
-  /** The host that a pasted myid file comes from, or "" if the text names no host. Set only for myid files. */
+  /** For a myid file: its host, or "" if the text names none. */
   readonly host?: string;
 }
 
-/** Matches markup for a code block in Markdown, Jira or HTML, such as `{code}` or `<pre>`. */
 const codeMarkup = /^[ \t>]*(?:```|~~~|\{(?:code|noformat)\b|<pre\b)/m;
 const logLine = /\[myid[:=]\d*\]|^[ \t[]*\d{4}-\d\d-\d\d .{0,200}\b(?:INFO|WARN|ERROR)\b/m;
 
-/** Returns whether the input contains Markdown or Jira code blocks, log lines, or commands such as `cat zoo.cfg`. */
 export function hasSurroundingText(text: string): boolean {
   return looksPasted(text) || splitLines(text).some(showsFile);
 }
 
-/** Returns whether a text contains code blocks, log lines or shell prompts. A plain shell script has none of these. */
+/** A plain shell script has no code blocks, log lines or prompts. */
 export function looksPasted(text: string): boolean {
   return codeMarkup.test(text) || logLine.test(text) || containsFullPrompt(text);
 }
 
-/** Returns whether a text contains several configurations, such as those of all servers of an ensemble. */
 export function hasMultipleConfigs(text: string): boolean {
   return findConfigs(stripLinePrefixes(splitLines(text))).length > 1;
 }
 
 const setting = /^\s*([A-Za-z][\w.-]*)\s*=\s*\S/;
 const commonKey = /^(?:server\.\d+|clientPort|dataDir|tickTime|initLimit|syncLimit|dynamicConfigFile)$/;
-/** Keys that occur once per configuration. A second occurrence starts the next configuration. */
+/** A second occurrence starts the next configuration. */
 const uniqueKey = /^(?:clientPort|dataDir|tickTime)$/;
-/**
- * Minimum number of typical settings, such as `dataDir`, for pasted text to count as a zoo.cfg. Fewer are enough if a
- * file name or host name above the text marks it as a configuration.
- */
+/** Fewer are enough if a file name or host name above marks the text as a configuration. */
 const minSettings = 3;
 
 export function findEmbeddedFiles(document: Document): EmbeddedFile[] {
   const lines = stripLinePrefixes(document.lines);
   const compose = findYamlBlocks(lines, /^(\s*)services\s*:\s*$/, "compose");
   const manifests = findYamlBlocks(lines, /^(\s*)apiVersion\s*:/, "manifest");
-  // Use the original lines here. `stripLinePrefixes` would mistake the server ids 1, 2, 3 for line numbers.
+  // `stripLinePrefixes` would mistake the server ids 1, 2, 3 for line numbers.
   const myids = readPrintedMyids(document).map((one): EmbeddedFile => ({ kind: "myid", ...one }));
   return [...findConfigs(lines), ...compose, ...manifests, ...myids];
 }
 
-/** Matches the first line of a log message that lists the servers, one `server.N=…` per line. */
+/** The first line of a log message that has one `server.N=…` per line. */
 const memberListMessage = /^[\s#]*[^\s#].*\bserver\.\d+=/;
 
-/** Removes line numbers, and the `>` of a quoted email or of a shell's continuation prompt. */
+/** Removes line numbers, and the `>` of a quoted email or a continuation prompt. */
 function stripLinePrefixes(lines: readonly string[]): string[] {
   return stripLineNumbers(lines.map((line) => line.replace(/^(?:> ?)+/, "")));
 }
 
-/** Removes the line numbers that `cat -n` and editors add. */
 function stripLineNumbers(lines: readonly string[]): string[] {
   const numbered = lines.map((line) => /^\s*(\d+)(?:\t| {2}|$)(.*)$/.exec(line));
   const numberAt = (at: number) => Number(numbered[at]?.[1] ?? Number.NaN);
@@ -76,15 +66,13 @@ function stripLineNumbers(lines: readonly string[]): string[] {
   });
 }
 
-/** Matches a line such as `server.2=zk2:2888:3888:participant`, which servers log since 3.5. */
+/** Servers log such lines since 3.5. */
 const loggedMember = /^(?:server\.\d+=\S+:(?:participant|observer)(?:;\S+)?|version=[\da-f]+\)?)?\s*$/;
 
 const nearLines = 3;
 
-/** Matches the name of a configuration file, such as zoo.cfg. */
 const configName = /\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?)$/;
 
-/** Finds blocks of consecutive zoo.cfg settings. A block may include comments and empty lines. */
 function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   const configs: EmbeddedFile[] = [];
   const contexts = buildLineContexts(lines);
@@ -92,8 +80,6 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   let from = 0;
   const end = (to: number) => {
     const context = contexts[from];
-    // True if the pasted zoo.cfg settings are the only content of a code block, and the text above names their host.
-    // Fewer settings are then enough to recognize a zoo.cfg.
     const fillsCodeBlock =
       context !== undefined &&
       context.host !== "" &&
@@ -106,7 +92,7 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
     keys = [];
   };
   for (const [at, line] of lines.entries()) {
-    // End the current zoo.cfg at a heading such as `# zk2/zoo.cfg`, even though the heading looks like a comment.
+    // A heading such as `# zk2/zoo.cfg` ends the configuration, although it looks like a comment.
     if (contexts[at]?.from === at) end(at);
     const key = setting.exec(line)?.[1];
     if (key === undefined) {
@@ -115,20 +101,17 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
     }
     if (uniqueKey.test(key) && keys.includes(key)) end(at);
     if (keys.length === 0) from = at;
-    // Count every `server.N` on the line. A user may have written all servers on one line by mistake.
+    // A user may have written all servers on one line by mistake.
     keys.push(...(key.startsWith("server.") ? (line.match(/\bserver\.\d+(?=\s*=)/g) ?? [key]) : [key]));
   }
   end(lines.length);
   return configs;
 }
 
-/** Returns whether the `server.N` lines between `from` and `to` belong to a log message rather than a zoo.cfg. */
+/** Whether the `server.N` lines belong to a log message rather than a zoo.cfg. */
 function belongsToMemberList(lines: readonly string[], from: number, to: number): boolean {
-  // A server can log its member list as one message with several `server.N` lines. Collect the non-empty lines above
-  // the `server.N` lines, to look for the start of such a message.
   const above = lines.slice(0, from).filter((line) => /\S/.test(line));
-  // A pasted log can start in the middle of a message that lists the members. The text then begins with `server.N`
-  // lines, directly followed by the next log line.
+  // A pasted log can start in the middle of that message.
   if (
     above.length === 0 &&
     logLine.test(lines[to] ?? "") &&
@@ -138,7 +121,6 @@ function belongsToMemberList(lines: readonly string[], from: number, to: number)
   return [...above.slice(-nearLines), lines[to] ?? ""].some((line) => memberListMessage.test(line));
 }
 
-/** Finds YAML files in pasted text by a top-level key such as `services:`. */
 function findYamlBlocks(lines: readonly string[], key: RegExp, kind: "compose" | "manifest"): EmbeddedFile[] {
   return lines.flatMap((line, at) => {
     const indent = key.exec(line)?.[1]?.length;
@@ -153,7 +135,7 @@ function findYamlBlocks(lines: readonly string[], key: RegExp, kind: "compose" |
   });
 }
 
-/** Replaces tab indentation, which YAML forbids, with the indentation of a neighbouring line. */
+/** YAML forbids tabs, so use the indentation of a neighbouring line. */
 function replaceTabs(lines: readonly string[]): string[] {
   const indentOf = (line = "") => /^ */.exec(line)?.[0] ?? "";
   return lines.map((line, at) => {

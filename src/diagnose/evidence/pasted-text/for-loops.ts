@@ -1,4 +1,4 @@
-/** Parses a shell loop and its output, such as `for h in zk1 zk2 zk3; do ssh $h zkServer.sh status | tail -1; done`. */
+/** Parses a shell loop and its output, such as `for h in zk1 zk2; do ssh $h zkServer.sh status; done`. */
 
 import { expandLoopItems } from "../../../formats/shell-commands.ts";
 import { parsePromptCommand } from "../../../text/detect-shell-prompt.ts";
@@ -7,24 +7,14 @@ import { commandTarget } from "./command-host.ts";
 const loop = /\bfor (\w+) in ([^;]+?) *; *do\b(.*)$/;
 
 export interface ShellLoop {
-  /**
-   * One entry per iteration. For `for h in zk1 zk2`, the first `item` is "zk1", and its `commands` have zk1 in place of
-   * `$h`.
-   */
+  /** `commands` have the item in place of the loop's variable. */
   readonly iterations: readonly { readonly item: string; readonly commands: string }[];
-  /**
-   * The output of a shell loop, split by iteration. This works only if each iteration starts by printing a heading, as
-   * with `echo $h`. Otherwise it is undefined. `heading` and `below` are line indexes.
-   */
+  /** Line indexes. Undefined unless each iteration starts by printing a heading, as with `echo $h`. */
   readonly outputByIteration: readonly { readonly heading: number; readonly below: readonly number[] }[] | undefined;
-  /** The output of a pasted `for` command, as indexes of the lines below that command. */
   readonly outputLines: readonly number[];
 }
 
-/**
- * Parses the shell `for` loop on line `at`. Returns undefined if there is no loop, or if its items cannot be determined
- * without running a shell.
- */
+/** Undefined if there is no loop, or if only a shell could determine its items. */
 export function parseShellLoop(lines: readonly string[], at: number): ShellLoop | undefined {
   const line = lines[at] ?? "";
   const [, name = "", list = "", body = ""] = (line.includes("for ") && loop.exec(line)) || [];
@@ -32,7 +22,6 @@ export function parseShellLoop(lines: readonly string[], at: number): ShellLoop 
   if (items.length === 0) return undefined;
   const variable = new RegExp(`\\$(?:\\{${name}\\}|${name}\\b)`, "g");
   const iterations = items.map((item) => ({ item, commands: body.replace(variable, () => item) }));
-  // Everything between the `for` command and the next shell prompt is the command's output.
   const end = lines.findIndex((one, next) => next > at && parsePromptCommand(one) !== undefined);
   const outputLines = [...lines.keys()].slice(at + 1, end < 0 ? undefined : end);
   return { iterations, outputByIteration: splitOutput(lines, outputLines, iterations), outputLines };
@@ -40,7 +29,6 @@ export function parseShellLoop(lines: readonly string[], at: number): ShellLoop 
 
 const echo = /\becho +(?!-)(?:"([^"]*)"|'([^']*)'|([^;|&"']*))(?! *[|>])/;
 
-/** Splits the output of a loop into iterations, using the heading that each iteration prints with `echo`. */
 function splitOutput(
   lines: readonly string[],
   all: readonly number[],
@@ -50,8 +38,7 @@ function splitOutput(
   for (const { commands } of turns) {
     const [, ...texts] = echo.exec(commands) ?? [];
     const heading = texts.find((text) => text !== undefined)?.trim();
-    // A shell loop may print the headings "1", "2" and "3", each followed by a result that is also a number. So do not
-    // take the line directly below a numeric heading as the next heading.
+    // The line directly below a numeric heading is its result, even if it looks like the next heading.
     const minDistance = /^\d+$/.test(heading ?? "") ? 2 : 1;
     const from = starts.length === 0 ? 0 : (starts.at(-1) as number) + minDistance;
     const start = heading ? all.findIndex((at, place) => place >= from && lines[at]?.trim() === heading) : -1;
@@ -64,12 +51,7 @@ function splitOutput(
   }));
 }
 
-/**
- * Works out which host sent each response in the output of a loop such as `for h in zk1 zk2; do …`. Returns the hosts
- * by line index. Skips a loop unless it printed exactly one response per iteration.
- *
- * @param isAnswer returns whether a line is a response
- */
+/** Returns the host of each response by line index, if a loop printed exactly one per iteration. */
 export function assignLoopHosts(
   lines: readonly string[],
   isAnswer: (line: string) => boolean,
@@ -89,10 +71,7 @@ export function assignLoopHosts(
   return hosts;
 }
 
-/**
- * Returns the host that one iteration of a pasted shell `for` loop connects to. Example: in `for i in 1 2; do ssh zk$i
- * …`, the second iteration gives "zk2".
- */
+/** In `for i in 1 2; do ssh zk$i …`, the second iteration gives "zk2". */
 function hostOfIteration({ item, commands }: ShellLoop["iterations"][number]): string | undefined {
   const withoutEchoes = commands.replace(/\b(?:echo|printf) (?:"[^"]*"|'[^']*'|[^;|&]*)(?! *\|)/g, "");
   return withoutEchoes.split(/[^\w.-]+/).find((word) => word.includes(item));

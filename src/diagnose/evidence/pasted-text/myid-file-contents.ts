@@ -1,4 +1,3 @@
-/** Finds the contents of myid files in terminal output, such as that of `cat myid` on one or several hosts. */
 import { translateOsMessages } from "../../../logs/os-messages.ts";
 import { parsePromptCommand } from "../../../text/detect-shell-prompt.ts";
 import { commandTarget } from "./command-host.ts";
@@ -6,25 +5,21 @@ import { parseShellLoop, type ShellLoop } from "./for-loops.ts";
 import type { Document } from "./split-into-lines.ts";
 
 export interface PrintedMyid {
-  /** The number of the input line that shows the myid file's content, starting at 1. */
+  /** Counted from 1. */
   readonly line: number;
-  /** The content of the myid file, or the "No such file" error that was printed instead. */
+  /** The content, or the "No such file" error that was printed instead. */
   readonly text: string;
-  /** The host that this myid file is on, or "" if the terminal session does not name the host. */
+  /** "" if the host is not named. */
   readonly host: string;
 }
 
-/** Matches a command such as `cat myid`, also as part of a longer command such as `ssh zk1 "cat myid"`. */
 const printsMyid = /\b(?:cat|more|type|head|tail|grep)\b[^|;&]*\bmyid\b["'\s)]*(?:[;&].*)?$/;
-/** Matches a server id after a host or folder name: "zk1: 1" from pdsh, or "zk1/myid:1" from grep. */
+/** "zk1: 1" from pdsh, or "zk1/myid:1" from grep. */
 const idWithHost = /^([\w.@/-]+?)(?:\/myid)?: ?(\d{1,15})$/;
-/** Matches the notices that kubectl and ssh print before the output. */
+/** kubectl and ssh print these before the output. */
 const toolNotice = /^(?:Defaulted container|Defaulting container|Unable to use a TTY|Warning: |Use 'kubectl)/i;
 
-/**
- * Finds the output of commands such as `cat myid` in a pasted terminal session. A "No such file" error is returned too,
- * unless a later command on the same host shows the file.
- */
+/** A "No such file" error is returned too, unless a later command on the same host shows the file. */
 export function readPrintedMyids(document: Document): PrintedMyid[] {
   const { lines } = document;
   const shown = lines.flatMap((line, at): PrintedMyid[] => {
@@ -42,33 +37,28 @@ export function readPrintedMyids(document: Document): PrintedMyid[] {
     return own === undefined ? readIdsOfSeveralHosts(lines, below) : [{ line: (below[0] ?? 0) + 1, text: own, host }];
   });
   const isShownAgain = (one: PrintedMyid) => shown.some((later) => later.line > one.line && later.host === one.host);
-  // Keep one myid per line. The same line can match both as the output of `cat myid` and as text below a "myid:"
-  // heading.
+  // A line can match both as the output of `cat myid` and as text below a "myid:" heading.
   const once = [...new Map(shown.toReversed().map((one) => [one.line, one])).values()].toReversed();
   return once.filter((one) => !showsMissingMyid(one.text) || !isShownAgain(one));
 }
 
-/** Reads the server id that the user pasted below a heading such as "myid:". */
 function readBelowHeading(lines: readonly string[], from: number, host: string): PrintedMyid[] {
   const at = lines.findIndex((line, at) => at >= from && !/^\s*(?:```.*)?$/.test(line));
   const text = at - from > maxLinesBetween ? undefined : parseId(lines[at]);
   return text === undefined ? [] : [{ line: at + 1, text, host }];
 }
 
-/** Maximum number of empty lines and code fences between a heading such as "myid:" and the server id below it. */
+/** Empty lines and code fences between a heading such as "myid:" and the id. */
 const maxLinesBetween = 2;
 
-/** Returns the server id from the output of `cat myid`. If the output is a "No such file" error, returns that error. */
+/** Also accepts a "No such file" error. */
 function parseId(line = ""): string | undefined {
   const content = translateOsMessages(line.trim());
-  // Accept an id that is directly followed by a shell prompt, as happens if the myid file has no final line break.
+  // A prompt directly follows the id if the file has no final line break.
   return /^\d{1,15}(?=$|\[[\w.-]+@)/.exec(content)?.[0] ?? (showsMissingMyid(content) ? content : undefined);
 }
 
-/**
- * Returns the content of an invalid myid file, such as "zk1", from the output of `cat myid`. Returns undefined if the
- * output has several lines, or is a shell prompt or an error.
- */
+/** Undefined if the output has several lines, or is a prompt or an error. */
 function parseNonNumericContent(lines: readonly string[], at: number): string | undefined {
   const content = lines[at]?.trim() ?? "";
   const next = lines[at + 1] ?? "";
@@ -82,13 +72,9 @@ function parseNonNumericContent(lines: readonly string[], at: number): string | 
 }
 
 const printsSingleMyid = /^(?:sudo )?(?:cat|more|head) (?:-\S+ )*\S*myid$/;
-/** Matches messages of the shell or a tool, such as `cat: …`, `-bash: …`, `Error from server …` and `Password:`. */
+/** As in `cat: …`, `-bash: …`, `Error from server …` and `Password:`. */
 const shellMessage = /^[\w./-]+: |^(?:error|cannot|sudo|permission|password)\b/i;
 
-/**
- * Reads the server ids that a shell loop printed, one per host. Example of such a loop: `for h in zk1 zk2; do ssh $h
- * cat myid; done`.
- */
 function readLoopOutput(
   lines: readonly string[],
   { iterations, outputByIteration, outputLines }: ShellLoop,
@@ -105,7 +91,7 @@ function readLoopOutput(
   });
 }
 
-/** Reads the myid values of several hosts, printed as `zk1: 1` or with the host name on the line above. */
+/** Printed as `zk1: 1`, or with the host name on the line above. */
 function readIdsOfSeveralHosts(lines: readonly string[], below: readonly number[]): PrintedMyid[] {
   const shown: PrintedMyid[] = [];
   for (let at = 0; at < below.length; at++) {

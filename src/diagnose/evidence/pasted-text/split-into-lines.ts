@@ -1,4 +1,3 @@
-/** Splits a pasted text into lines, and works out which host and file each line comes from. */
 import { isHeadingDecoration, parseServerHeading } from "../../../logs/repair/server-headings.ts";
 import { containsTypedCommand } from "../../../text/detect-shell-prompt.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
@@ -6,10 +5,7 @@ import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 import { type CommandTarget, commandTarget } from "./command-host.ts";
 
-/**
- * Text that a user pasted, such as a terminal session, with the host and file that each line comes from. Line indexes
- * start at 0.
- */
+/** Pasted text, with the host and file that each line comes from. Line indexes start at 0. */
 export class Document {
   readonly file: string;
   readonly text: string;
@@ -29,36 +25,27 @@ export class Document {
     return this.#lines;
   }
 
-  /**
-   * A copy of this document in which most of ZooKeeper's log lines are replaced by empty lines. ERROR lines are kept.
-   * Line numbers stay the same.
-   */
+  /** ERROR lines and all line numbers are kept. */
   get withoutLogLines(): Document {
     if (!this.#withoutLogLines) {
       const blanked = blankOutLogLines(this.text);
-      // If blanking out the log lines left only whitespace, use an empty string. The parsers then have no lines to
-      // scan.
+      // An empty string leaves the parsers no lines to scan.
       const text = /\S/.test(blanked) ? blanked : "";
       this.#withoutLogLines = text === this.text ? this : new Document(this.file, text);
     }
     return this.#withoutLogLines;
   }
 
-  /**
-   * Returns the line at `index` as evidence for a finding. Pass `quoted` to show other text, such as only a part of the
-   * line.
-   */
   evidenceAt(index: number, quoted = this.lines[index]): Evidence {
     return evidenceAt(this.file, index, quoted);
   }
 
-  /** Returns the host name in the line at `index`, if any. Example: "zk1" in a shell prompt, a heading or `ssh zk1`. */
   targetAt(index: number): CommandTarget | undefined {
     this.#targets ??= this.lines.map(commandTarget);
     return this.#targets[index];
   }
 
-  /** Returns the most recent host name at or above the line `index`, or "" if there is none. */
+  /** The latest host at or above the line, or "". */
   hostAt(index: number): string {
     let host = "";
     this.#hosts ??= this.lines.map((_, line) => {
@@ -68,9 +55,6 @@ export class Document {
     return this.#hosts[index] ?? "";
   }
 
-  /**
-   * Returns which file and host the line at `index` comes from, for example after `cat zoo.cfg` in a terminal session.
-   */
   contextAt(index: number): LineContext | undefined {
     this.#contexts ??= buildLineContexts(this.lines);
     return this.#contexts[index];
@@ -78,41 +62,31 @@ export class Document {
 }
 
 export interface LineContext {
-  /**
-   * The host that the line comes from, as named by a prompt, a command or a heading such as "Server 2". Empty if
-   * unknown.
-   */
+  /** Named by a prompt, a command or a heading such as "Server 2". Empty if unknown. */
   readonly host: string;
   readonly isPod: boolean;
-  /** The path of the pasted file that this line belongs to, such as "zoo.cfg" after `cat zoo.cfg`. Empty if unknown. */
+  /** Such as "zoo.cfg" after `cat zoo.cfg`. Empty if unknown. */
   readonly path: string;
-  /** The index of the line that introduces the pasted file: a heading, or a command such as `cat zoo.cfg`. */
+  /** The index of the heading or command that introduces the file. */
   readonly from: number;
 }
 
 const maxHeadingLength = 160;
 
 const closingQuotes = "['\"`*)]*";
-/**
- * Matches a command that prints a file, such as `cat /conf/zoo.cfg` or `kubectl exec zk-0 -- cat …`, and captures the
- * path.
- */
+/** Captures the path in `cat /conf/zoo.cfg` or `kubectl exec zk-0 -- cat …`. */
 const printCommand = new RegExp(
   `^(?:[\\s\`*"'(>+]*|.*[#$>%❯➜] ?|.*\\b(?:exec|ssh|run)\\b.* ['"]?)(?:sudo )?(?:cat|more|less|type|head|tail|vim?|nano|Get-Content) (?:-\\S+ (?:\\d+ )?)*['"\`]?([^\\s'"\`*|<>;&]+)${closingQuotes}[:：]?\\s*$`,
 );
-/** Matches `cat > zoo.cfg <<EOF` and `tee zoo.cfg <<'EOF'`. The lines below are the content of the file. */
+/** As in `cat > zoo.cfg <<EOF` and `tee zoo.cfg <<'EOF'`. */
 const hereDocument = /\b(?:cat|tee)\b(?=.*<< ?-?['"]?\w+).*?(?:>{1,2} ?|tee (?:-a )?)['"]?([^\s'"<>|]+)/;
-/** Matches file names such as myid, zoo.cfg and zookeeper.properties. */
 const serverFileName =
   /(?<![\w./\\-])(?:[\w.~$@{}:\\/-]*[\\/])?(?:myid|[\w-]+(?:\.[\w-]+)*\.(?:cfg|conf|properties|dynamic(?:\.[\da-f]{1,16})?))(?![\w/\\-]|\.\w)/gi;
 
-/** Matches the start or end of a code block in Markdown, Jira or HTML. */
 export const codeFencePattern = /^\s*(?:```|~~~|\{(?:code|noformat)\b|<\/?pre\b)/;
 
-/** Matches a configuration line of the form `key=value`. */
 const setting = /[\w\]] ?= ?\S/;
 
-/** Returns the file and the host that each line belongs to. */
 export function buildLineContexts(lines: readonly string[]): LineContext[] {
   let context: LineContext = { host: "", isPod: false, path: "", from: 0 };
   let isFenced = false;
@@ -130,12 +104,10 @@ export function buildLineContexts(lines: readonly string[]): LineContext[] {
   });
 }
 
-/** Returns whether a line is a command that prints or writes a file. */
 export function showsFile(line: string): boolean {
   return line.length <= maxHeadingLength && (printCommand.test(line) || hereDocument.test(line));
 }
 
-/** Returns the file path in a command such as `cat zoo.cfg`, or in a heading such as `== zoo.cfg ==`. */
 function parseShownPath(line: string): string | undefined {
   const argument = (printCommand.exec(line) ?? hereDocument.exec(line))?.[1];
   if (argument !== undefined) return argument;
@@ -145,7 +117,7 @@ function parseShownPath(line: string): string | undefined {
   return isHeadingDecoration(rest) || parseServerHeading(rest) !== undefined ? name : undefined;
 }
 
-/** Returns the host that a line names. A bare number is the content of a myid file, not a host. */
+/** A bare number is the content of a myid file, not a host. */
 function parseShownHost(line: string): CommandTarget | undefined {
   if (/^\W*\d*\W*$/.test(line)) return undefined;
   const target = commandTarget(line);
@@ -154,15 +126,11 @@ function parseShownHost(line: string): CommandTarget | undefined {
   return host === undefined ? undefined : { host, isPod: pod !== undefined };
 }
 
-/** Strings that occur in ZooKeeper's log lines and in Java stack frames. */
 const logLineMarkers = [" - INFO  [", " - WARN  [", " - DEBUG [", " - TRACE [", "\tat "];
-/** Matches a log line that starts a multi-line list of `server.N` entries, which could be mistaken for a zoo.cfg. */
+/** Keeps the start of a logged list of `server.N` lines, which could otherwise be mistaken for a zoo.cfg. */
 const memberList = /\bserver\.\d+=/;
 
-/**
- * Replaces most of ZooKeeper's log lines with empty lines, but keeps ERROR lines. This speeds up the search for command
- * output in a long log.
- */
+/** Speeds up the search for command output in a long log. Keeps ERROR lines. */
 export function blankOutLogLines(text: string): string {
   let result = "";
   let copiedUpTo = 0;

@@ -1,7 +1,4 @@
-/**
- * Finds shell errors in environment files that a start script loads with `source`. After such an error, Bash still
- * starts the server, but the file's settings are missing.
- */
+/** After an error in a file that the start script sources, Bash still starts the server, but without its settings. */
 
 import { translateOsMessages } from "../../../logs/os-messages.ts";
 import type { Evidence } from "../../model/finding.ts";
@@ -15,10 +12,7 @@ export interface EnvScriptError {
 
 const shellError =
   /(?:^|[\s|])((?:\/|\.\.?\/)?[^\s:|]*(?:\.env|env\.sh|\/etc\/(?:default|sysconfig)\/[^\s:]+|profile|\.bashrc)): line \d+: (\S.*)$/;
-/**
- * Matches the messages that zkServer.sh or the server prints while starting. If a shell error appears above such a
- * message, the start continued despite the error.
- */
+/** Such a message below a shell error shows that the start continued. */
 const startContinues =
   /JMX enabled by default|^.{0,80}Using config: |Starting zookeeper \.\.\.(?!.*FAILED)|Reading configuration from: /;
 

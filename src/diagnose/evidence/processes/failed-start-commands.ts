@@ -1,8 +1,3 @@
-/**
- * Finds failed attempts to run a script such as zkServer.sh or zkCli.sh, for example with a wrong path or missing
- * arguments.
- */
-
 import { translateOsMessages } from "../../../logs/os-messages.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { FailedStartCause } from "../../model/finding-types/process-problems.ts";
@@ -10,9 +5,8 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface FailedStartCommand {
   readonly why: FailedStartCause;
-  /** The name of the start script that the user tried to run, such as `zkServer.sh`, without its folder. */
   readonly script: string;
-  /** The command that the user should have typed, such as `zkServer.sh start`. */
+  /** What the user should have typed, such as `zkServer.sh start`. */
   readonly call: string;
   readonly evidence: Evidence;
 }
@@ -26,14 +20,12 @@ const requiredArguments: readonly (readonly [RegExp, string])[] = [
   [/^kafka/i, "config/server.properties"],
 ];
 const usage = /^\s*(?:usage|用法) ?[:：]/i;
-/** The messages of cmd.exe for a wrong path. */
+/** From cmd.exe. */
 const pathNotFound =
   /^(?:The filename, directory name, or volume label syntax is incorrect|The system cannot find the (?:path|file) specified)[.。]?$/;
-/** The messages of cmd.exe and PowerShell for an unknown command. */
+/** From cmd.exe and PowerShell. */
 const commandNotFound = /is not recognized as (?:an internal or external command|(?:the|a) name of a cmdlet)/;
-/** Matches output which shows that a server or client did start. */
 const serverStarted = /\.\.\. ?STARTED\s*$|\bQuorumPeerMain\b|^Mode: |\b(?:INFO|WARN|ERROR)\b|\[zk: /;
-/** How many lines to search backwards from a Windows "path not found" error for the failed command. */
 const maxLinesAbove = 4;
 
 export function readFailedStartCommands(document: Document): FailedStartCommand[] {
@@ -44,8 +36,7 @@ export function readFailedStartCommands(document: Document): FailedStartCommand[
   return lines.flatMap((line, at): FailedStartCommand[] => {
     const why = at < last ? undefined : parseFailure(line);
     if (!why) return [];
-    // Find out which script, such as zkServer.cmd, the user tried to run. Windows' "path not found" error does not name
-    // the script, so for that error search the lines above.
+    // Windows' "path not found" error does not name the script, so search the lines above.
     const above =
       why === "path"
         ? lines

@@ -1,15 +1,9 @@
-/**
- * Finds failures of containers other than ZooKeeper, such as Kafka, in the output of Docker Compose or kubectl. The
- * container name at the start of a line shows whose error it is.
- */
-
 import { exitErrorPatterns } from "../../../logs/patterns/process-exit-errors.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { isServerLog } from "../clients/client-log.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface NeighbourFailure {
-  /** The name of the container in the line prefix, such as "kafka_1". */
   readonly name: string;
   readonly endedContainer: boolean;
   readonly evidence: Evidence;
@@ -18,7 +12,7 @@ export interface NeighbourFailure {
 /** The line prefixes of Docker Compose and `kubectl logs --prefix`. */
 const prefix = /^(?:([\w.@-]+) +\| ?|\[pod\/([\w.-]+)\/[\w.-]+\] ?)(?=\S)/;
 const zooKeeperName = /zoo|zk/i;
-/** Failures that ZooKeeper cannot have caused in another container, such as Kafka running out of memory. */
+/** Failures that ZooKeeper cannot have caused in another container. */
 const localFailures: ReadonlySet<string> = new Set([
   ...["no-jvm", "jvm-crashed", "script-failed", "out-of-memory", "disk-error", "thread-died"],
 ]);
@@ -30,8 +24,6 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
     return name === undefined ? [] : [{ name, at, said: line.slice(matched.length).replace(/^# /, "").trim() }];
   });
   const names = new Set(lines.map(({ name }) => name));
-  // ZooKeeper's containers are recognised by "zoo" or "zk" in their names. Report nothing if there is no such
-  // container.
   if (names.size < 2 || ![...names].some((name) => zooKeeperName.test(name))) return [];
   return [...names].flatMap((name): NeighbourFailure[] => {
     if (zooKeeperName.test(name)) return [];
@@ -45,8 +37,7 @@ export function readNeighbourFailures(document: Document): NeighbourFailure[] {
       if (entry?.kind !== "failure" || !localFailures.has(entry.signature)) return [];
       const isFatal = entry.signature === "no-jvm" || entry.signature === "jvm-crashed";
       const evidence = document.evidenceAt(at, message);
-      // Do not blame the container's exit on an error that mentions ZooKeeper. Such an error may come from a command
-      // that only waits for ZooKeeper, such as Confluent's `cub zk-ready`.
+      // An error that mentions ZooKeeper may come from a command that only waits for it, such as `cub zk-ready`.
       return [{ name, endedContainer: (ended || isFatal) && !zooKeeperName.test(message), evidence }];
     });
   });

@@ -1,35 +1,28 @@
-/** Reads process listings: the output of `jps`, `ps` and `docker ps`. */
-
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface HostProcesses {
-  /** The host or container whose processes are listed, or "" if it is not named. */
+  /** The host or container, or "" if it is not named. */
   readonly host: string;
   readonly isRunning: boolean;
-  /** The ports that a Docker container exposes but does not publish to the host. */
+  /** The ports that a container exposes but does not publish. */
   readonly closed?: readonly number[];
-  /**
-   * The line of the process listing that shows the ZooKeeper server, or the listing's last line if no server is
-   * running.
-   */
+  /** The server's line, or the listing's last line if no server runs. */
   readonly evidence: Evidence;
 }
 
-/** Matches a line of `jps` output, such as `2311 QuorumPeerMain`. */
 const jpsRow = /^\s*(?:[\w.-]+: +)?\d{1,7} (?:-- |(?:[a-z][\w$]*\.)*([A-Z][\w$]*|jar)?(?: |$))/;
-/** Matches the main classes of a ZooKeeper server, including HBase's HQuorumPeer and an embedded server. */
+/** Includes HBase's HQuorumPeer. */
 const serverClass = /QuorumPeer(?:Main)?$|ZooKeeperServerMain|ZooKeeperServerEmbedded/;
 const jpsCommand = /(?:^|[#$>/;&] *|\b)jps(?: +-[lmvV]+)*\s*"?'?\s*$/;
 
-/** Patterns for a running ZooKeeper container in the output of `docker ps` and `docker compose ps`. */
+/** A running ZooKeeper container in `docker ps` and `docker compose ps`. */
 const containerRows: readonly RegExp[] = [
   /^[\da-f]{4,64}\s.*zookeeper.*\bUp (?:\d|About|Less).*?(\S+)\s*$/i,
   /^([\w.-]+)\s+\S*zookeeper\S*\s.*\bUp (?:\d|About|Less)/i,
   /^([\w.-]+)\s+\S*docker-entrypoint\S* zk.*\s{2,}Up\b/,
 ];
 
-/** Returns the container name if a line of `docker ps` shows a running ZooKeeper server. */
 export function parseRunningContainer(line: string): string | undefined {
   return containerRows.flatMap((one) => one.exec(line)?.[1] ?? [])[0];
 }
@@ -44,10 +37,8 @@ function readRunningContainers(document: Document): HostProcesses[] {
 }
 
 /**
- * Translates a line of `ps | grep zookeeper` to the name that `jps` would print, such as "QuorumPeerMain".
- *
- * `grep` finds its own process, just as `jps` lists itself as "Jps". So the `grep` line becomes "Jps", which tells the
- * caller that the process list is complete.
+ * Returns the name that `jps` would print for a line of `ps | grep`. The grep line becomes "Jps", the sign of a
+ * complete list.
  */
 function parsePsProgram(line: string): string | undefined {
   const running = /^\s*\S+\s+\d+\s.*?\s[\d-]{0,4}\d{1,4}:\d\d(?::\d\d)?\s+(?!\?|pts|tty)(\S.*)$/.exec(line)?.[1];
@@ -56,10 +47,7 @@ function parsePsProgram(line: string): string | undefined {
   return /\bjava\b.*\b(?:QuorumPeerMain|ZooKeeperServerMain)\b/.test(running) ? "QuorumPeerMain" : undefined;
 }
 
-/**
- * Returns, for each host, whether its last `jps` or `ps` output shows a server. Also returns the running ZooKeeper
- * containers.
- */
+/** Reads the last `jps` or `ps` output of each host, and `docker ps`. */
 export function readHostProcesses(document: Document): HostProcesses[] {
   const running = /\bUp(?: (?:\d|About|Less)| {2})/.test(document.text) ? readRunningContainers(document) : [];
   if (!/\bjps\b|\bJps\b|\bps\b.*\bgrep\b/.test(document.text)) return running;
@@ -69,7 +57,6 @@ export function readHostProcesses(document: Document): HostProcesses[] {
   const endListing = () => {
     const own = rows.find(({ name }) => serverClass.test(name));
     const last = rows.at(-1);
-    // True if the `jps` output is complete: it includes `jps` itself and names every process.
     const isWhole = rows.some(({ name }) => name === "Jps") && rows.every(({ name }) => name !== "");
     if (own) found.set(host, { host, isRunning: true, evidence: own.evidence });
     else if (last && isWhole) found.set(host, { host, isRunning: false, evidence: last.evidence });
@@ -91,11 +78,10 @@ export function readHostProcesses(document: Document): HostProcesses[] {
 
 export interface ListedProcess {
   readonly pid: string;
-  /** The name of the program or its main class, such as "tuned" or "QuorumPeerMain". */
   readonly name: string;
 }
 
-/** Matches `root 812 1 0 Jun23 ? 00:01:10 /usr/sbin/tuned -l` and `812 Tue Jun 23 08:02:17 2026 /usr/sbin/tuned`. */
+/** As in `root 812 1 0 Jun23 ? 00:01:10 /usr/sbin/tuned -l` and `812 Tue Jun 23 08:02:17 2026 /usr/sbin/tuned`. */
 const psRow = /^\s*(?:[a-z_][\w+-]*\s+)?(\d{1,7})\s(?:.*\s)?\d+:\d\d(?::\d\d)?(?:\s\d{4})?\s+([^\s\d[]\S*.*)$/;
 const shortJpsRow = /^\s*(\d{1,7}) ([A-Z]\w+)\s*$/;
 const interpreters = /^(?:python[\d.]*|perl|ruby|node|bash|sh|java)$/;
@@ -108,7 +94,6 @@ export function readProcessList(document: Document): ListedProcess[] {
   });
 }
 
-/** Returns the name of the program, skipping an interpreter such as python. */
 function programName(command: string): string {
   const serverClass = /\b(?:QuorumPeerMain|ZooKeeperServerMain)\b/.exec(command)?.[0];
   const words = command.split(/\s+/).filter((word) => !word.startsWith("-"));

@@ -1,5 +1,3 @@
-/** Reads the logs of programs that start and stop a server: Exhibitor, Supervisor and Monit. */
-
 import { findTimestamps } from "../../../logs/time/parse-timestamp.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Supervisor } from "../../model/finding-types/process-problems.ts";
@@ -10,21 +8,15 @@ type Event = "stops" | "serves" | "down" | "list" | "other";
 export interface SupervisorReport {
   readonly by: Supervisor;
   readonly event: Event;
-  /** The file and host that this log line comes from. One pasted text may contain the logs of several hosts. */
+  /** One pasted text may contain the logs of several hosts. */
   readonly log: LineContext;
-  /**
-   * The new server list, if the log line announces one. Otherwise "". Only Exhibitor, a program that manages ZooKeeper
-   * servers, logs such lines.
-   */
+  /** The new server list that Exhibitor announces, or "". */
   readonly list: string;
   readonly evidence: Evidence;
 }
 
 const name = "'?[\\w.-]*(?:zoo|zk)[\\w.-]*'?";
-/**
- * Log patterns of the programs that start and stop ZooKeeper servers, such as Exhibitor and Monit. Each row has the
- * program, the event and the pattern. The first row that matches is used.
- */
+/** The first match wins. */
 const events: readonly (readonly [Supervisor, Event, RegExp])[] = [
   ["Exhibitor", "stops", /\bAttempting to stop instance\b/],
   ["Exhibitor", "serves", /\bState: serving\b/],

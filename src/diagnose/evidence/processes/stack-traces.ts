@@ -1,27 +1,22 @@
-/** Reads exceptions that were pasted without the log message above them. */
-
 import { failurePatterns } from "../../../logs/patterns/failures.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface StackTrace {
-  /** The innermost exception in the stack trace's "Caused by" chain. */
+  /** The innermost exception. */
   readonly evidence: Evidence;
-  /**
-   * Where the exception was thrown: in the server's startup code, elsewhere, or "untold" if the text does not show it.
-   */
+  /** "untold" if the text does not show where it was thrown. */
   readonly from: "start" | "elsewhere" | "untold";
 }
 
 const exceptionLine = /^\s*(?:Caused by: |Exception in thread "[^"]*" )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
-/** Matches exceptions that are assumed to come from a starting server, even without a stack trace. */
+/** These are assumed to come from a starting server, even without a stack trace. */
 const startupException =
   /DatadirException|QuorumPeerConfig[$.]ConfigException|data directory|\bmyid file is missing|not in the peer list|No snapshot found|SSL isn't supported/;
 const frame = /^\s*at |^\s*\.\.\. \d+ more/;
-/** Matches a stack trace line from the server's startup code. An exception thrown elsewhere may not stop the server. */
+/** An exception that is thrown elsewhere may not stop the server. */
 const startupFrame =
   /\bat org\.apache\.zookeeper\.server\.(?:quorum\.QuorumPeerMain|ZooKeeperServerMain|quorum\.QuorumPeer\.start)\b/;
-/** The prefix that journalctl adds to each line. */
 const journalPrefix = /^\S.{0,80}? [\w@.-]+\[\d+\]: (?=\S)/;
 const logLine = /\b(?:INFO|WARN|ERROR|DEBUG|FATAL)\b|\d:\d\d:\d\d/;
 const systemdLine = /\bsystemd\[\d+\]: /;
@@ -48,7 +43,6 @@ export function readStackTraces(document: Document): StackTrace[] {
   return found;
 }
 
-/** Returns whether a line is part of a log message, including the message's stack trace. */
 function belongsToLogMessage(line: string): boolean {
   if (systemdLine.test(line)) return false;
   return (

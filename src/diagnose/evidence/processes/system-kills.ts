@@ -1,7 +1,4 @@
-/**
- * Finds out why a server was killed or never started. The server cannot log this itself, so the reason comes from the
- * output of Kubernetes, Docker, systemd or the kernel.
- */
+/** A server cannot log why it was killed or never started. Kubernetes, Docker, systemd or the kernel reports it. */
 
 import { groupBy } from "../../../trace/lists.ts";
 import type { Evidence } from "../../model/finding.ts";
@@ -22,33 +19,24 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface SystemKill {
   readonly by: Killer;
-  /**
-   * The server id that the name of the pod or container suggests, such as 1 for the pod "zk-0". Undefined if the name
-   * suggests none.
-   */
+  /** What the name suggests, such as 1 for the pod "zk-0". */
   readonly sid: number | undefined;
-  /** The name of the pod or container, or "" if it is not shown. */
+  /** The pod or container, or "" if it is not shown. */
   readonly name: string;
-  /** The number of restarts, or null if it is not shown. */
   readonly restarts: number | null;
-  /** The process's exit code, or null if it is not one of the known `exitCodes`. */
+  /** Null if it is not one of `exitCodes`. */
   readonly code: ExitCode | null;
-  /** The name of the service, if systemd reports the exit. */
   readonly unit?: string;
   readonly evidence: Evidence;
-  /** The last line that the container printed before it exited, if the text contains it. */
+  /** The last line that the container printed. */
   readonly said?: Evidence | undefined;
-  /** The pod's entry in the output of `kubectl get pods`, if there is one. */
   readonly pod?: ListedPod | undefined;
 }
 
-/** Matches a container's line in the output of `docker compose up`, such as "zoo1  | …", except stack frames. */
+/** As in "zoo1 | …", except stack frames. */
 const containerOutput = /^([\w.-]+) +\| (?!\s*at |\s*\.\.\. \d)(?=.*\S)/;
 
-/**
- * Builds a regex source that matches a recent exit in the output of Docker, Kubernetes, systemd or Supervisor. `codes`
- * lists the exit codes, as in "126|127".
- */
+/** A recent exit in the output of Docker, Kubernetes, systemd or Supervisor. `codes` is like "126|127". */
 const exitCodePattern = (codes: string) =>
   `exited with code (?:${codes})\\b|Exited \\((?:${codes})\\) .*(?:second|minute|hour)s? ago|Restarting \\((?:${codes})\\) |` +
   `^\\s*Exit Code: +(?:${codes})\\b|"ExitCode": ?(?:${codes})\\b|^(?=.* Exit (?:${codes})\\s*$)\\S*(?:zoo|zk)|` +
@@ -59,7 +47,7 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
     "memory",
     /\bOOMKilled(?!"? ?: ?false)|(?:[Oo]ut of memory|oom).*Kill(?:ed)? process \d+ \(java\)|result 'oom-kill'|by the OOM killer/,
   ],
-  // Exit codes 134 and 139 mean SIGABRT and SIGSEGV, because a shell adds 128 to the number of a signal.
+  // SIGABRT and SIGSEGV: a shell adds 128 to the number of a signal.
   [
     "crashed",
     new RegExp(
@@ -75,11 +63,9 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
     "signal",
     /code=killed, status=9\b|exited with code 137\b|Exited \(137\)(?! \d+ (?:week|month|year)s? ago)|^\s*Exit Code: +137\b|"ExitCode": ?137\b|^(?=.* Exit 137\s*$)\S*(?:zoo|zk)/,
   ],
-  // Exit code 143 means that the container received SIGTERM. If `kubectl describe` shows this code, the usual reason is
-  // a failed liveness probe.
+  // SIGTERM. In `kubectl describe`, the usual reason is a failed liveness probe.
   ["probe", /^\s*Exit Code: +143\b/],
-  // Matches the detailed error for a Docker image that cannot be pulled. This pattern comes before the one for
-  // "ImagePullBackOff", so that the report quotes the more helpful line.
+  // Comes before "ImagePullBackOff", so that the report quotes the more helpful line.
   [
     "image",
     /Failed to pull image|trying and failing to pull image|manifest (?:for \S+ not found|unknown)|pull access denied/,
@@ -87,33 +73,28 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
   ["image", /\b(?:ImagePullBackOff|ErrImagePull|InvalidImageName)\b/],
   ["volume", /\b(?:FailedAttachVolume|FailedMount)\b|Multi-Attach error/],
   ["setup", /\b(?:CreateContainerConfigError|CreateContainerError|RunContainerError)\b/],
-  // A pod that is still being created after ten minutes is waiting for something, such as a volume or a ConfigMap.
+  // A pod that is still being created after ten minutes waits for something, such as a volume.
   ["setup", /^(?:pod\/)?\S+ +0\/\d+ +(?:ContainerCreating|PodInitializing|Init:\d+\/\d+) +0 +(?:\d\d+m|\d+[hd])/],
   ["forbidden", /\bFailedCreate\b.*\bpods? .*/i],
   ["pending", /\bFailedScheduling\b|nodes are available: /],
-  // Matches a row of `kubectl get pvc` for a pod that has no storage, such as "data-zk-1 Pending".
+  // A row of `kubectl get pvc`, such as "data-zk-1 Pending".
   [
     "pending",
     /^(?:persistentvolumeclaim\/)?(?=\S{0,100}(?:zoo|zk))[a-z\d][a-z\d.-]{0,200}-\d{1,4} +(?:Pending|Lost)\b(?!.* \d{1,2}s\b)/,
   ],
-  // Matches a pending pod, unless it is less than 20 seconds old.
+  // Unless the pod is less than 20 seconds old.
   ["pending", /^(?:pod\/)?\S+ +0\/\d+ +Pending\b(?! +\d+ +1?\ds\b)/],
-  // Matches Docker's or Podman's warning that an image was built for a different CPU architecture.
   [
     "emulated",
     /^(?:\W*\S*(?:zoo|zk)\S* |\W*WARNING:? )?\W*(?:The requested )?image(?:'s)? platform \(\S+\) does not match the (?:detected host|expected) platform/i,
   ],
   ["uncalled", new RegExp(exitCodePattern("126|127"))],
   ["stopped", /exited with code (?:130|143)\b/],
-  // Matches a pod that keeps crashing, in the output of `kubectl get pods`.
   ["itself", /^(?:pod\/)?\S+ +(\d+)\/(?!\1 )\d+ +(?:(?:Init:)?(?:CrashLoopBackOff|Error)|Running +(?:[5-9]|\d{2,}))\b/],
-  // Matches a failed container in `docker ps -a`. Exit codes 0, 130 and 143 are treated as a normal stop, not as a
-  // failure.
+  // Exit codes 0, 130 and 143 are a normal stop.
   ["itself", /\bExited \((?!0\)|130\)|143\))\d+\) .*(?:second|minute|hour)s? ago/],
   ["itself", /^(?=.* Exit (?!0|130|143)\d+\s*$)\S*(?:zoo|zk)/],
   ["itself", /\bRestarting \([1-9]\d*\) |exited with code [1-9]|exited: \S*(?:zookeeper|zk)\S* \(exit status [1-9]/],
-  // Matches systemd's report of a failed server. Exit codes 130 and 143 mean that the server was stopped on purpose, so
-  // they are not failures.
   ["itself", /(?:zoo|zk)\S*\.service: Main process exited, code=exited, status=(?!143|130)[1-9]/],
   ["itself", /gave up: \S*(?:zoo|zk)\S* entered FATAL state|^\S*(?:zoo|zk)\S* +(?:FATAL|BACKOFF) +Exited too quickly/],
   ["itself", /^\s*Active: failed \(Result: exit-code\)/],
@@ -123,19 +104,14 @@ const exitReasonPatterns: readonly (readonly [Killer, RegExp])[] = [
 ];
 
 const zooKeeperName = /zoo|zk/i;
-/** Matches the line in which `systemctl status` names the unit. */
 const unitHeading = /^[^\w\s]? ?([\w@.-]+)\.service(?: - |$)/;
 const systemdLine = /^\s*Active: |systemd\[\d+\]|\.service\b/;
 const startedAgain = /systemd\[\d+\]: Started .*(?:zoo ?keeper|\bzk)/i;
-/** Matches an INFO, WARN, DEBUG or TRACE line of ZooKeeper's own log. */
 const serverLogLine = / - (?:INFO|WARN|DEBUG|TRACE) +\[/;
-/** Maximum length of a line that is checked. System messages are shorter, and the patterns are slow on long lines. */
+/** System messages are shorter, and the patterns are slow on long lines. */
 const maxLineLength = 4000;
 
-/**
- * Minimum number of restarts at which a container's last exit code is reported. If a container rarely restarts, its
- * last exit may be months old and unrelated to the current problem.
- */
+/** If a container rarely restarts, its last exit may be months old. */
 const minRestartsToReport = 5;
 
 interface Line {
@@ -144,12 +120,7 @@ interface Line {
   readonly restartCountText?: string | undefined;
 }
 
-/**
- * Yields the lines of a pasted text, without outdated "Exit Code" lines of `kubectl describe`.
- *
- * kubectl shows a container's last exit even if it was months ago. A container that is failing now restarts often. So
- * an exit counts as outdated if the container's "Restart Count" is low.
- */
+/** Holds back each "Exit Code" of `kubectl describe` until its "Restart Count" shows that the exit is recent. */
 function* linesWithRestartCounts(document: Document): Generator<Line> {
   let exit: Line | undefined;
   for (const [at, line] of document.lines.entries()) {
@@ -162,8 +133,6 @@ function* linesWithRestartCounts(document: Document): Generator<Line> {
         : { at, line, restartCountText };
     if (restartCountText) exit = undefined;
   }
-  // The last "Exit Code" line was held back to wait for the container's "Restart Count" line. If the pasted text ends
-  // before that line, yield the exit code anyway.
   if (exit) yield exit;
 }
 
@@ -174,10 +143,7 @@ function parseExitCode(line: string): ExitCode | undefined {
   return exitCodes.find((one) => one === Number(code));
 }
 
-/**
- * Finds why processes ended, in the output of kubectl, docker, journalctl and dmesg. Returns the most informative
- * reason for each process.
- */
+/** Returns the most informative reason for each process. */
 export function readSystemKills(document: Document): SystemKill[] {
   const kills = new Map<string, SystemKill & { readonly rank: number }>();
   const restarts = new Map<string, number>();
@@ -188,11 +154,10 @@ export function readSystemKills(document: Document): SystemKill[] {
   const isFromZero = areDeploymentsZeroBased(document.text);
   const listed = readPodLists(document);
   const outdated = findOutdatedRows(document);
-  // Find the pod names that occur in more than one Kubernetes namespace.
   const sharedNames = groupBy([...listed.values()], ({ name }) => name).filter(
     (group) => new Set(group.map(({ namespace }) => namespace)).size > 1,
   );
-  // If any pod has "zoo" or "zk" in its name, other pods such as "pinot-server-0" are assumed not to run ZooKeeper.
+  // Then other pods, such as "pinot-server-0", are assumed not to run ZooKeeper.
   const hasZooKeeperPods = readPodNames(document.text).some((pod) => zooKeeperName.test(pod));
   const isShared = (name: string) => sharedNames.some(([one]) => one.name === name);
   for (const { at, line: raw, restartCountText } of linesWithRestartCounts(document)) {
@@ -209,8 +174,7 @@ export function readSystemKills(document: Document): SystemKill[] {
     const inspected = parseDockerInspectName(line);
     const before = inspected && kills.get("");
     if (before) {
-      // `docker inspect` prints a container's exit code before its name, so the exit was stored without a name. Now
-      // that the name is known, store the exit under it.
+      // `docker inspect` prints the exit code before the name, so the exit was stored without one.
       kills.delete("");
       if (inspected.sid !== undefined) kills.set(inspected.name, { ...before, ...inspected });
     }
@@ -223,11 +187,9 @@ export function readSystemKills(document: Document): SystemKill[] {
     if (code !== undefined) codes.set(place, code);
     const rank = exitReasonPatterns.findIndex(([, pattern]) => pattern.test(line));
     const by = exitReasonPatterns[rank]?.[0];
-    // Only one result is kept per key. A container can have both an exit reason and a warning that its image is for
-    // another CPU. Give the warning a separate key, so that both are kept.
+    // A container can have both an exit reason and this warning.
     const key = by === "emulated" ? `${place} ${by}` : place;
     if (!by || rank >= (kills.get(key)?.rank ?? exitReasonPatterns.length)) continue;
-    // Skip pods and containers that are not ZooKeeper servers.
     if (name !== "" && sid === undefined && !isZooKeeperWorkload(name)) continue;
     if (pod && hasZooKeeperPods && !zooKeeperName.test(name)) continue;
     const service = systemdLine.test(line) && { unit: /([\w@.-]+)\.service\b/.exec(line)?.[1] ?? unit };

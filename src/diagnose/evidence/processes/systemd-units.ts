@@ -1,13 +1,10 @@
-/** Reads how systemd and Supervisor are configured to start a server. */
-
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface ServiceUnit {
   readonly by: "systemd" | "supervisor";
-  /** Whether the start command exits immediately, which makes the service manager treat the server as stopped. */
+  /** The service manager then treats the server as stopped. */
   readonly exitsImmediately: boolean;
-  /** The `LimitNOFILE=` line of the systemd unit file, if there is one. It limits the number of open files. */
   readonly openFilesLimit: Evidence | undefined;
   readonly evidence: Evidence;
 }
@@ -15,10 +12,7 @@ export interface ServiceUnit {
 const startCommand =
   /^\s*(?:ExecStart|command)\s*=.*\b(?:zkServer\.sh|zookeeper-server-start(?:\.sh)?|QuorumPeerMain)\b/;
 const startsInBackground = /\bzkServer\.sh['"]?(?: +--config +\S+)? +(?:start|restart)\b(?!-)/;
-/**
- * Matches `Type=forking` or `RemainAfterExit=yes` in a systemd unit file. With either setting, systemd does not treat
- * the server as stopped when the start command exits.
- */
+/** With either setting, systemd does not treat the server as stopped when the start command exits. */
 const allowsForking = /^[^\S\n]*Type\s*=\s*forking\b|^[^\S\n]*RemainAfterExit\s*=\s*(?:yes|true|1|on)\b/im;
 
 export function readServiceUnits(document: Document): ServiceUnit[] {

@@ -1,11 +1,11 @@
-/** Detects containers in which Java cannot find ZooKeeper, because the start script was written for another image. */
+/** Java cannot find ZooKeeper, because the start script was written for another image. */
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface ImageMismatch {
   readonly file: string;
-  /** The container image, such as "zookeeper:3.4.13", or "" if the text does not show it. */
+  /** "" if the text does not show it. */
   readonly image: string;
-  /** The ZooKeeper path that the start script passes to Java with `-cp`, or "" if the input does not show it. */
+  /** The ZooKeeper path after `-cp`, or "". */
   readonly path: string;
 }
 
@@ -13,10 +13,7 @@ const mainClassMissing =
   /main class \S*(?:QuorumPeerMain|ZooKeeperServerMain)|加载主类 ?\S*(?:QuorumPeerMain|ZooKeeperServerMain)/;
 const mentionsContainer =
   /\b(?:kubectl|oc|docker|podman|nerdctl|crictl) (?:\S+ )*(?:logs|run|compose|get|describe|exec|start)\b|\bdocker-compose\b|^[\w.-]+ +\| |CrashLoopBackOff|\bkind: (?:StatefulSet|Deployment|Pod)\b|docker-entrypoint/m;
-/**
- * Matches the name of ZooKeeper's source package, which lacks the "-bin" suffix. That package cannot be run, and fails
- * with the same "main class not found" error as a wrong Docker image.
- */
+/** The source package fails with the same "main class not found" error. */
 const sourceRelease = /apache-zookeeper-\d+(?:\.\d+)+(?:-\w+)?(?<!-bin)(?:\.tar\.gz|\/)/;
 
 export function readImageMismatches({ file, text }: Document): ImageMismatch[] {

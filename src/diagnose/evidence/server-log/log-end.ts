@@ -1,5 +1,3 @@
-/** Summarises the last lines of a log: when it ends, and with which errors, including unrecognised ones. */
-
 import { shortenLongRuns } from "../../../logs/long-words.ts";
 import { readLog } from "../../../logs/read/read-log.ts";
 import type { Pattern } from "../../../logs/records.ts";
@@ -8,26 +6,21 @@ import { decodeBytes } from "../../../text/detect-encoding.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { unknownSid } from "../../model/member.ts";
 
-/** Number of bytes that are kept from the end of a log. */
 const tailBytes = 32 << 10;
 
-/** Maximum time between two logged errors that are treated as one incident, in ms. */
+/** Errors that are at most this far apart are one incident. */
 const burstGapMs = 1000;
 const maxBurstErrors = 20;
 const maxErrors = 200;
 
-/** An error near the end of a log. `reason` is the innermost exception in its stack trace. */
+/** `reason` is the innermost exception in the stack trace. */
 export interface LastError {
   readonly errorLine: Evidence;
   readonly reason: string | null;
-  /** Whether the error comes from ZooKeeper rather than from another program that writes to the same log. */
+  /** Another program may write to the same log. */
   readonly isFromZooKeeper: boolean;
 }
 
-/**
- * Matches signs that ZooKeeper wrote a log line: a ZooKeeper package name, a ZooKeeper class with a line number, or
- * `[myid:`.
- */
 const zooKeeperMarker =
   /org\.apache\.zookeeper|\bo\.a\.z\.|\[myid[:=]|\b(?:Quorum|Leader|Learner|Follower|Observer|File|ZooKeeper|ZK)\w*[@:]\d/;
 
@@ -36,38 +29,30 @@ export function isZooKeeperLine(line: string): boolean {
 }
 
 export interface TailSummary {
-  /** The time of the last line, in ms since 1970. */
+  /** The time of the last line. All times are in ms since 1970. */
   readonly ms: number;
-  /** Whether the end of the log contains INFO, DEBUG or TRACE lines. */
   readonly hasInfoLines: boolean;
-  /** Whether the log ends with a "Server environment:" line, which a server prints while starting. */
   readonly isStarting: boolean;
-  /**
-   * The time of the server's last "Reading configuration from" line, which it logs at startup, in ms since 1970. Only
-   * the end of the log is searched.
-   */
   readonly lastStartMs: number;
-  /** The last burst of errors near the end of the log, oldest first. */
+  /** The last burst of errors, oldest first. */
   readonly lastErrors: readonly LastError[];
-  /** The errors in the last `tailBytes` bytes of the log. Only the last `maxErrors` are kept. */
+  /** At most `maxErrors`. */
   readonly errors: readonly LastError[];
-  /** The container or pod name from a line prefix such as "zoo1_1  | ", if there is one. */
+  /** The container or pod in a line prefix such as "zoo1_1 | ". */
   readonly name: string | undefined;
-  /** The number of lines in the log. Undefined if the log is so long that only its end was kept. */
+  /** In lines. Undefined if only the end of the log was kept. */
   readonly length: number | undefined;
-  /** Whether the log is preceded by the startup banner of zkServer.sh or a Docker image. */
   readonly hasStartBanner: boolean;
-  /** When the server last established a client session, in ms since 1970. Only the end of the log is searched. */
   readonly lastSessionMs: number;
-  /** Whether the log looks like grep output, because all of its messages contain the same word. */
+  /** All messages contain the same word. */
   readonly isGrepOutput: boolean;
 }
 
-/** Remembers the last `tailBytes` bytes of a log while the log is being read. */
+/** Keeps the end of a log while the log is being read. */
 export class TailBuffer {
   #bytes = new Uint8Array(0);
   #text: string | undefined;
-  /** The total number of bytes read from the log so far, including those that are no longer in the buffer. */
+  /** Includes the bytes that are no longer in the buffer. */
   #length = 0;
 
   async *watch(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
@@ -88,7 +73,7 @@ export class TailBuffer {
     this.#bytes.set(end, length - end.length);
   }
 
-  /** The end of the log, starting at a complete line. For a short log, this is the whole text. */
+  /** Starts at a complete line. */
   get text(): string {
     if (this.#text === undefined) {
       const text = shortenLongRuns(decodeBytes(this.#bytes));
@@ -97,10 +82,7 @@ export class TailBuffer {
     return this.#text;
   }
 
-  /**
-   * The number of log lines per container, such as 100 after `--tail=100`. Null if the counts differ, and undefined if
-   * the log is too long to count.
-   */
+  /** Such as 100 after `--tail=100`. Null if the counts differ, and undefined if the log is too long to count. */
   get linesPerContainer(): number | null | undefined {
     if (!this.isWhole) return undefined;
     const counts = new Map<string, number>();
@@ -112,43 +94,35 @@ export class TailBuffer {
     return others.length === 0 ? (first ?? null) : null;
   }
 
-  /** Whether the whole log fits in the buffer. */
   get isWhole(): boolean {
     return this.#length <= tailBytes;
   }
 }
 
-/** Matches a server's message about a new client session (ZooKeeperServer.finishSessionInit). */
+/** ZooKeeperServer.finishSessionInit. */
 const sessionEstablished = /\bEstablished session 0x[1-9a-f]/;
 
-/** Matches the first message of a starting server (QuorumPeerConfig.parse). */
+/** The first message of a starting server (QuorumPeerConfig.parse). */
 const startMessage = /^Reading configuration from: /;
 
-/** Returns the prefix that Docker Compose or kubectl adds to a line. */
 function prefixOf(line: string): string {
   return /^(?:\[pod\/[^\]]*\]|[\w.-]+ +\|)/.exec(line)?.[0] ?? "";
 }
 
-/**
- * Matches the banner that zkServer.sh, the Bitnami image or the Confluent image prints at startup, at any log level.
- */
+/** zkServer.sh and the Bitnami and Confluent images print these at any log level. */
 const scriptStartMessage = /ZooKeeper JMX enabled by default|\*\* Starting ZooKeeper \*\*|===> Launching zookeeper/;
 
-/**
- * Returns whether a start script's banner appears above a server's first log line. `first` is the number of that line.
- */
 function hasStartBannerAbove(first: number, lines: readonly string[]): boolean {
   const prefix = prefixOf(lines[first - 1] ?? "");
   return lines.slice(0, first).some((line) => scriptStartMessage.test(line) && prefixOf(line) === prefix);
 }
 
-/** A server's log that has already been parsed. `last` is the last line that the parser recognised. */
+/** `last` is the last line that the parser recognized. */
 interface KnownLog {
   readonly sid: number;
   readonly last: Evidence;
 }
 
-/** A log pattern that matches every line with a log level. */
 const anyLevelPattern: Pattern = {
   words: ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "FATAL"],
   parse: (text) => ({ kind: "failure", signature: "any", args: { text } }),
@@ -160,15 +134,12 @@ interface TailLine {
   readonly sid: number;
   readonly ms: number;
   readonly at: string;
-  /**
-   * The line number, starting at 1. It counts from the start of the log's last part, which is kept in memory, not from
-   * the start of the file.
-   */
+  /** Counted from 1 within the tail, not the file. */
   readonly line: number;
   readonly text: string;
 }
 
-/** Summarises the last lines of a log file. If several servers log to the file, returns one summary for each. */
+/** Returns one summary for each server that logs to the file. */
 export async function summarizeTail<K extends KnownLog>(
   file: string,
   tail: TailBuffer,
@@ -190,13 +161,11 @@ export async function summarizeTail<K extends KnownLog>(
   }
   return logs.flatMap((log) => {
     const serverLines = logs.length === 1 ? tailLines : tailLines.filter(({ sid }) => sid === log.sid);
-    // Handle a log in which no line has a level such as INFO. This happens if the user copied only the message texts.
+    // No line has a level such as INFO if the user copied only the message texts.
     if (serverLines.length === 0)
       return isWhole && logs.length === 1 ? [{ log, signs: summarizeBareMessages(log.last, lines) }] : [];
     const offset = isWhole ? 0 : findLineOffset(log.last, lines);
-    // The times of the log's parsed records may have been corrected for clock skew, but the lines that were just read
-    // have their original times. Find one line that exists in both forms. The difference between its two times is the
-    // correction.
+    // The parsed records may be corrected for clock skew, but these lines are not. A line in both shows the correction.
     const known = serverLines.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
     const clockSkewMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
     const ms = serverLines.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - clockSkewMs;
@@ -227,7 +196,6 @@ export async function summarizeTail<K extends KnownLog>(
   });
 }
 
-/** Returns the last group of errors that were logged close together, at most `burstGapMs` apart. */
 function lastBurst(errors: readonly TailLine[]): readonly TailLine[] {
   const startsBurst = ({ ms }: TailLine, at: number) => at === 0 || ms - (errors[at - 1]?.ms ?? ms) > burstGapMs;
   const begin = errors.findLastIndex(startsBurst);
@@ -251,39 +219,31 @@ function summarizeBareMessages({ ms }: Evidence, lines: readonly string[]): Tail
   };
 }
 
-/**
- * Returns whether one word occurs in all of these log messages, as it does in grep output. Case and spaces are ignored
- * in the comparison.
- */
+/** Ignores case and spaces. */
 function haveCommonWord([first = "", ...others]: readonly string[]): boolean {
   const rest = others.map((text) => text.replace(/ /g, "").toLowerCase());
   const words = first.match(/[A-Z]?[a-z]{3,}|[A-Z]{4,}/g) ?? [];
   return rest.length > 0 && words.some((word) => rest.every((text) => text.includes(word.toLowerCase())));
 }
 
-/** Returns the pod or container name from a line prefix such as "zoo1  | ". */
 function containerNameOf({ line }: Evidence, offset: number | undefined, lines: readonly string[]): string | undefined {
   const whole = offset === undefined ? "" : (lines[line - offset - 1] ?? "");
   const [, pod, container] = /^(?:\[pod\/([\w.-]+)\/|([\w.-]+) +\|)/.exec(whole) ?? [];
   return pod ?? container;
 }
 
-/**
- * Counts the lines that one server wrote to a log file. If several servers share the file, only lines with a log level
- * are counted. Other lines, such as stack traces, are not assigned to a server.
- */
+/** If several servers share the file, only lines with a log level can be assigned to one. */
 function countLogLines(servers: number, lines: readonly string[], own: readonly TailLine[]): number {
   return servers === 1 ? lines.filter((line) => line !== "").length : own.length;
 }
 
-/** Returns the part of a log line before the message, which includes the log level. */
 function textBeforeMessage({ line, text }: TailLine, lines: readonly string[]): string {
   const whole = lines[line - 1] ?? "";
   const at = text === "" ? -1 : whole.indexOf(text);
   return at < 0 ? whole.slice(0, 200) : whole.slice(0, at);
 }
 
-/** Returns whether a line is an error. Excludes "Exiting JVM", which gives no reason. */
+/** "Exiting JVM" gives no reason. */
 function isError(one: TailLine, lines: readonly string[]): boolean {
   return /\b(?:ERROR|FATAL)\b/.test(textBeforeMessage(one, lines)) && !/^Exiting JVM with code/.test(one.text);
 }
@@ -310,7 +270,7 @@ function readError(
   };
 }
 
-/** Returns how many lines of the log file come before the excerpt `lines`, or undefined if that is unknown. */
+/** How many lines of the file come before `lines`, or undefined if unknown. */
 function findLineOffset({ line, at, text }: Evidence, lines: readonly string[]): number | undefined {
   const here = lines.findLastIndex((one) => at !== null && one.includes(at) && one.includes(text.slice(0, 12)));
   return here < 0 ? undefined : line - (here + 1);

@@ -1,80 +1,66 @@
-/** Tracks the starts and exits of one server's process across restarts. */
 import type { LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
 import { classifyDiskError } from "../../parse/java-errors.ts";
 
-/**
- * A failure of a server process: an exit with a non-zero code, or an error after which the process cannot continue
- * normally.
- */
+/** An exit with a non-zero code, or an error after which the process cannot continue normally. */
 export interface ProcessEnd {
   seen: Occurrence;
-  /** The type of the last error before the exit, such as "out-of-memory", or "" if none was logged. */
+  /** Of the last error, such as "out-of-memory", or "" if none was logged. */
   readonly signature: string;
   readonly errorLine: Evidence | null;
-  /** The innermost exception of the last error, or null if there is none. */
+  /** The innermost exception of the last error. */
   readonly reason: string | null;
   code: number | null;
-  /** Whether the server later ran without this problem. */
+  /** The server later ran without this problem. */
   isResolved: boolean;
-  /** Whether the error ended only a thread, and the server rejoined a quorum without a restart. */
+  /** Only a thread ended, and the server rejoined a quorum without a restart. */
   isSurvived?: boolean;
 }
 
-/** One start of a server. `wasLeader` is true if the server was the leader just before this restart. */
 export interface ProcessStart {
   readonly evidence: Evidence;
   readonly wasLeader: boolean;
 }
 
-/** Two starts of a server count as a restart loop only if they are at most this many ms apart. */
+/** Starts that are further apart are no restart loop. */
 const maxRestartGapMs = 3_600_000;
 
-/**
- * An error that is logged again within this many ms counts only once, because several threads may log the same failure.
- */
+/** Several threads may log the same failure. */
 const duplicateErrorWindowMs = 30_000;
 
 const maxOverlappingStarts = 10;
 
-/** The log timestamps of different threads in one process may be out of order by up to this many ms. */
+/** Threads log slightly out of order. */
 const maxOutOfOrderMs = 1000;
 
-/** The types of log message that mean that the server process, or one of its threads, has died. */
+/** The process, or one of its threads, has died. */
 const fatalSignatures: ReadonlySet<string> = new Set([
   ...["invalid-config", "aborted", "database", "cannot-go-on", "thread-died", "packet-error", "out-of-memory"],
   ...["listener-left", "not-in-list", "no-jvm", "jvm-crashed", "script-failed"],
 ]);
 
-/**
- * Matches general startup errors, such as "FAILED TO START". An earlier log line often gives a more specific reason.
- */
+/** An earlier line often gives a more specific reason. */
 const genericError =
   /^Command \[\S*ub ensure |Could not create the Java Virtual Machine|during initialization of VM|insufficient memory for the Java|FAILED TO START$/;
-/** The names of the errors that end a server process before its first election. */
 const preElectionErrors: ReadonlySet<string> = new Set(["invalid-config", "not-in-list", "no-jvm", "script-failed"]);
 const launchErrors: ReadonlySet<string> = new Set(["no-jvm", "script-failed"]);
 
-/** The names of the log messages that only a running server writes. */
 const runningServerMessages: ReadonlySet<string> = new Set([
   ...["start", "state", "look", "notification", "phase", "timeout", "stand-alone", "listens", "begins"],
 ]);
 
-/** Maximum number of exits and restarts that are tracked, which limits the memory used for a damaged log. */
+/** Limits the memory used for a damaged log. */
 const maxEntries = 100;
 
-/** A fatal error in a server's log. It is kept until the log shows whether the process exited. */
+/** A fatal error waits until the log shows whether the process exited. */
 interface PendingError {
   readonly signature: string;
   readonly errorLine: Evidence;
   reason: string | null;
-  /** Later log lines with the same error. They show that the process did not exit after the first one. */
+  /** Repeats show that the process did not exit after the first error. */
   repeats?: Occurrence;
-  /**
-   * Whether the server became a leader or follower after the error. In a new role, the server starts new request
-   * threads, so it recovers from a thread that died.
-   */
+  /** In a new role, the server starts new request threads, so it recovers from one that died. */
   hasNewRole?: boolean;
 }
 
@@ -82,28 +68,22 @@ export class ProcessTracker {
   readonly sid: number;
   readonly stream: number;
   readonly ends = new Map<string, ProcessEnd>();
-  /** The longest restart loop: a series of quick restarts without a logged exit. */
+  /** The longest series of quick restarts without a logged exit. */
   restarts: readonly ProcessStart[] = [];
-  /** Whether the server has exited and not started again. */
   hasExited = false;
-  /** The startup log lines of server processes that wrote to this log at the same time. */
+  /** The starts of processes that wrote to this log at the same time. */
   overlappingStarts: readonly Evidence[] = [];
-  /**
-   * Two server processes may have written to this log at the same time. This is how long they ran side by side, in ms.
-   * If that happened several times, it is the shortest such period.
-   */
+  /** How long such processes ran side by side. */
   shortestOverlapMs = 0;
   #start: Evidence | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
-  /** When the last process ended, in ms since 1970. */
   #exitMs = Number.NEGATIVE_INFINITY;
-  /** Whether the server logged an error that explains its last exit. */
   #isLastExitExplained = false;
   #pending: PendingError | undefined;
-  /** A logged warning about the configuration. It may give the reason for a later "Invalid config" error. */
+  /** May give the reason for a later "Invalid config". */
   #configWarning: PendingError | undefined;
   #hasRun = false;
-  /** Whether the log contains "Starting quorum peer". That message is missing if the log level is WARN. */
+  /** "Starting quorum peer" is missing at level WARN. */
   #hasStartLines = false;
   #currentRestartLoop: readonly ProcessStart[] = [];
   #isLeader = false;
@@ -147,23 +127,20 @@ export class ProcessTracker {
     this.#latestMs = Math.max(this.#latestMs, record.ms);
   }
 
-  /**
-   * Call this at the end of the log. If the server logged a fatal error but no exit, records that error as its exit.
-   */
+  /** At the end of the log, a fatal error counts as an exit. */
   finish(): void {
     if (this.#pending) this.#recordEnd(null, this.#pending.errorLine);
   }
 
-  /** Marks earlier startup errors as fixed, because a server that starts an election has accepted its configuration. */
+  /** A server that starts an election has accepted its configuration. */
   #markStartupErrorsResolved(): void {
     if (this.#pending) return;
     for (const end of this.ends.values()) end.isResolved ||= preElectionErrors.has(end.signature);
   }
 
-  /** Called when the server leads or follows successfully. Marks its earlier errors as resolved. */
   #recordServing(): void {
     const pending = this.#pending;
-    // Disk errors and out-of-memory errors are lasting: restarting a thread does not fix them.
+    // Restarting a thread does not fix these.
     const isLasting = classifyDiskError(pending?.reason ?? "") || /OutOfMemoryError/.test(pending?.reason ?? "");
     if (pending?.signature === "cannot-go-on" && pending.hasNewRole && !isLasting) {
       const end = this.#recordEnd(null, pending.errorLine);
@@ -205,7 +182,6 @@ export class ProcessTracker {
   }
 
   #recordExit(code: number | null, evidence: Evidence): void {
-    // An exit is a failure if its code is not zero, or if the server logged a fatal error first.
     if (code !== null && code !== 0) this.#recordEnd(code, evidence);
     else if (this.#pending) this.#recordEnd(null, evidence);
     else if (!this.hasExited) this.#isLastExitExplained = false;
@@ -233,14 +209,12 @@ export class ProcessTracker {
       !this.hasExited &&
       /ConfigException: /.test(args["cause"] ?? "")
     ) {
-      // A server that is embedded in another application does not log "Invalid config". It logs only the
-      // ConfigException, so treat that exception as the same error.
+      // An embedded server logs only the ConfigException, without "Invalid config".
       this.#pending = { signature: "invalid-config", errorLine: evidenceOf(record), reason: args["cause"] ?? null };
     } else if (signature === "caused-by" && this.#configWarning && informativeReason(args["cause"] ?? null) === null) {
-      // This "Caused by" line is uninformative, so keep the earlier configuration warning as the error's reason.
+      // This cause explains nothing, so keep the configuration warning as the reason.
     } else if (signature === "caused-by") {
-      // A "Caused by" line is usually the best reason for an error. But if Java cannot find the main class, keep the
-      // first message, because the ClassNotFoundException adds nothing to it.
+      // A cause is usually the best reason, but ClassNotFoundException adds nothing to a missing main class.
       if (this.#pending?.reason && !(this.#pending.signature === "no-jvm" && /ClassNotFound/.test(args["cause"] ?? "")))
         this.#pending.reason = args["cause"] ?? this.#pending.reason;
     } else if (
@@ -257,16 +231,15 @@ export class ProcessTracker {
       const before = reason === null ? this.#pending : undefined;
       const hasEarlierSpecificReason =
         signature === "invalid-config" && before?.reason && !genericError.test(before.reason);
-      // Choose the log line that the report quotes. Normally it is the current line. But "Invalid config" may give no
-      // reason, and an earlier line that gives the reason is then quoted instead.
+      // If "Invalid config" gives no reason, quote an earlier line that does.
       const quotedLine = (hint ?? (hasEarlierSpecificReason ? before : undefined))?.errorLine ?? evidenceOf(record);
-      // If an OutOfMemoryError follows another fatal error, treat it as the reason for that error.
+      // An OutOfMemoryError after another fatal error is its reason.
       if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;
-      // If the start script failed with a disk error, ignore later errors, which are only its consequences.
+      // Later errors are only consequences of the start script's disk error.
       else if (this.#pending?.signature === "script-failed" && classifyDiskError(this.#pending.reason ?? "")) return;
-      // Do not replace a specific startup error with a generic one such as "FAILED TO START".
+      // Do not replace a specific startup error with a generic one.
       else if (launchErrors.has(this.#pending?.signature ?? "") && genericError.test(reason ?? "")) return;
-      // Several threads may log the same error. Keep its first line, which is closest to the cause.
+      // Several threads may log the same error. The first line is closest to the cause.
       else if (
         !this.#pending ||
         (reason === null ? signature !== this.#pending.signature : reason !== this.#pending.reason)
@@ -282,8 +255,7 @@ export class ProcessTracker {
 
   #recordEnd(code: number | null, evidence: Evidence): ProcessEnd | undefined {
     const { signature = "", errorLine = null, reason = null, repeats } = this.#pending ?? {};
-    // Group the server's exits by error. Hexadecimal numbers such as zxids are removed, because they vary between
-    // repeats.
+    // Numbers such as zxids vary between repeats.
     const key = JSON.stringify([signature, (reason ?? errorLine?.text)?.replace(/0x[0-9a-f]+/g, "0x")]);
     const known = this.ends.get(key);
     this.#pending = undefined;
@@ -310,25 +282,20 @@ export class ProcessTracker {
   }
 }
 
-/**
- * Returns whether a log message reports the exception that ended the QuorumPeer thread. ZooKeeper logs this exception
- * only after "main thread exited", so it explains an exit that was already recorded.
- */
+/** ZooKeeper logs this exception only after "main thread exited", so it explains an exit that is already recorded. */
 function isMainThreadError(text = ""): boolean {
   return text.startsWith("Exception occurred from thread QuorumPeer");
 }
 
-/** Returns `reason` unchanged, or null if it explains nothing, as with a NullPointerException. */
 function informativeReason(reason: string | null): string | null {
   return /(?:NullPointer|IndexOutOfBounds)Exception|^[\w.$]+ConfigException: Error processing \S+$/.test(reason ?? "")
     ? null
     : reason;
 }
 
-/** The names of the error messages whose own text gives the reason, so that no stack trace is needed. */
 const selfExplanatoryErrors: ReadonlySet<string> = new Set(["out-of-memory", "no-jvm", "jvm-crashed", "script-failed"]);
 
-/** Returns the Java exception in a log message. Also handles a stack trace that was pasted without its line breaks. */
+/** Also handles a stack trace that was pasted without its line breaks. */
 function parseException(text: string, signature: string): string | null {
   if (selfExplanatoryErrors.has(signature))
     return text.replace(/^(?:Error: |# |keytool error: |ERROR +==> |Exception in thread "[^"]*" )/, "");

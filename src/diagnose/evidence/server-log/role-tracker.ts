@@ -12,19 +12,12 @@ import { LearnerAddresses } from "./learner-addresses.ts";
 
 /** A period in which a server led or followed. */
 interface RolePeriod {
-  /** When the server began to lead or follow, in ms since 1970. */
   readonly fromMs: number;
-  /** For a follower, whether it is in sync with its leader. For a leader, whether a quorum is in sync with it. */
+  /** For a leader: whether a quorum is in sync with it. */
   isSynchronised: boolean;
-  /**
-   * True while the follower is receiving the leader's snapshot. Tracked only for logs from before ZooKeeper 3.6, which
-   * lack "Peer state changed" lines.
-   */
+  /** Tracked only before 3.6, when logs lack "Peer state changed". */
   isLoadingSnapshot: boolean;
-  /**
-   * True if the error that ended this period of leading or following was already counted. A server can log the same
-   * error in several lines.
-   */
+  /** A server can log the error that ends the period in several lines. */
   isFailureRecorded: boolean;
 }
 
@@ -34,182 +27,125 @@ function newRolePeriod(state: PeerState | undefined, fromMs: number): RolePeriod
     : { fromMs, isSynchronised: false, isLoadingSnapshot: false, isFailureRecorded: false };
 }
 
-/**
- * A follower may join its leader and drop out again within seconds, over and over. Two such attempts belong to the same
- * series if they are less than this many ms apart.
- */
+/** Brief attempts to follow that are further apart start a new series. */
 const maxBriefFollowGapMs = 600_000;
 
-/** An attempt to follow a leader counts as brief if it lasts less than this many ms. */
 const briefMs = 5000;
 
-/** After following a leader for this many ms, a server is assumed to be in sync, even if the log does not say so. */
+/** A server that follows this long is in sync, even if the log does not say so. */
 const longSyncMs = 600_000;
 
 function isBrief({ fromMs }: RolePeriod, { ms }: Evidence): boolean {
   return (ms ?? 0) - fromMs < briefMs;
 }
 
-/** Describes a server that repeatedly joined the same leader and left again within seconds. */
+/** A server repeatedly joined the same leader and left again within seconds. */
 export interface BriefFollows {
   readonly seen: Occurrence;
   readonly leader: number;
-  /** The election round (electionEpoch) in which the server's leader was elected. */
+  /** The electionEpoch in which the leader was elected. */
   readonly round: number;
   readonly reason: string;
 }
 
-/**
- * A follower's log may not say which server was its leader. If a connection to a peer broke when the leader was lost,
- * that peer is assumed to be the leader. This is the maximum time between the two events, in ms.
- */
+/** If the log does not name the leader, it is the peer whose connection broke within this time of the loss. */
 const brokenConnectionWindowMs = 2000;
-/**
- * A leader may drop a slow follower, and then lose its quorum. The slow follower is reported as the cause if the two
- * events are less than this many ms apart.
- */
+/** A slow follower is blamed for a lost quorum if it was dropped less than this before. */
 const slowFollowerWindowMs = 30_000;
 
-/** The failed attempts of a server to follow a leader. All of them have the same cause. */
+/** Failed attempts to follow a leader, all with the same cause. */
 export interface FailedFollow {
   seen: Occurrence;
   reason: string;
   leader: number | null;
-  /** The ids of the leaders that the server tried and failed to follow. */
   readonly leaders: ReadonlySet<number>;
-  /**
-   * Whether the leader's quorum port seems to be blocked: connections to that port timed out, but the leader's votes
-   * still arrived.
-   */
+  /** Connections to the quorum port timed out, but the leader's votes still arrived. */
   isBlocked: boolean;
   address: string | undefined;
 }
 
-/** A period in which a server led with a quorum. `to` is undefined while it still leads. */
+/** A period in which a server led with a quorum. `to` is undefined while it lasts. */
 export interface LeaderTerm {
   readonly from: Evidence;
-  /** The ids of the servers that formed the leader's quorum, if its log lists them. */
+  /** The quorum, if the log lists it. */
   readonly sids: readonly number[];
-  /** The epoch that the leader started, or undefined if its log does not show it. */
   readonly epoch: number | undefined;
   to: number | undefined;
 }
 
-/** A follower is reported as reconnecting repeatedly if it connects this many times within `connectWindowMs`. */
+/** Within `connectWindowMs`. */
 const minReconnects = 5;
 const connectWindowMs = 3_600_000;
 const sameEventMs = 1000;
-/**
- * How long a follower is assumed to need for copying the leader's data, in ms. This is a rough stand-in for initLimit.
- * A timeout within this time after connecting is blamed on the copying.
- */
+/** A stand-in for initLimit: a timeout this soon after connecting is blamed on copying the leader's data. */
 const maxSyncMs = 60_000;
 
-/** Maximum number of leader terms that are kept, which limits the memory used for a damaged log. */
+/** Limits the memory used for a damaged log. */
 const maxTerms = 1000;
 const maxFollowers = 1000;
 
-/** The kinds of log record after which a server is no longer the leader. The state line "LEADING" is an exception. */
 const endsLeadership: ReadonlySet<string> = new Set(["start", "state", "left", "exit", "look"]);
 
-/** Tracks one server's periods as leader or follower, and the failures that ended them. */
 export class RoleTracker {
   readonly failedFollows = new Map<FollowCause, FailedFollow>();
-  /**
-   * The disk errors that disrupted leading or following, by type of error. Cleared whenever the server gets in sync
-   * with its leader or its followers.
-   */
+  /** Cleared whenever the server gets in sync. */
   readonly diskErrors = new Map<DiskProblem, Occurrence & { readonly reason: string }>();
-  /** How often the server has failed to follow a leader since it last followed or led successfully. */
+  /** Failed attempts to follow since the server was last in sync. */
   failures = 0;
-  /** The server's failed connections to its leader, counted since it began its current attempt to follow. */
+  /** In the current attempt to follow. */
   failedLeaderConnections: (Occurrence & { reason: string; address: string | undefined }) | undefined;
-  /** Whether votes from the leader arrived while connections to its quorum port were failing. */
+  /** Votes from the leader arrived while connections to its quorum port were failing. */
   #hasVotesFromLeader = false;
-  /**
-   * The elections that this server won without then getting a quorum of followers. `came` has the ids of the followers
-   * that did connect in the last attempt.
-   */
+  /** Elections won without then getting a quorum. `came` are the followers that connected in the last attempt. */
   neverSynchronised:
     | (Occurrence & { reason: string; came: readonly number[]; deserters: ReadonlyMap<number, number> })
     | undefined;
-  /**
-   * The times that this server lost its quorum while it was the leader. `late` is true if one of the losses came right
-   * after the leader dropped a follower for being too slow.
-   */
+  /** `late` is true if a loss came right after the leader dropped a slow follower. */
   quorumLost: (Occurrence & { reason: string; late: boolean }) | undefined;
   leaderTimeouts: (Occurrence & { leader: number | null }) | undefined;
-  /**
-   * The times that this follower lost the connection to its leader. Counted only if the log has no state lines such as
-   * "FOLLOWING". With state lines, the losses are classified in more detail instead.
-   */
+  /** Counted only if the log has no state lines. With them, losses are classified in more detail. */
   leaderLost: (Occurrence & { leader: number | null }) | undefined;
   briefFollows: BriefFollows | undefined;
-  /**
-   * Counts how often a follower of this leader timed out. `loading` lists the followers that were still copying the
-   * leader's data.
-   */
+  /** `loading` are the followers that were still copying the leader's data. */
   followerTimeouts:
     | (Occurrence & { followers: ReadonlySet<number>; loading: ReadonlySet<number>; late: boolean })
     | undefined;
-  /** Counts the connections to this leader's quorum port that ended before the other side sent its server id. */
+  /** Connections to the quorum port that ended before the other side sent its id. */
   unidentifiedConnections: (Occurrence & { readonly areSure: boolean }) | undefined;
   pause: (Occurrence & { longestMs: number }) | undefined;
   slowDisk: (Occurrence & { longestMs: number }) | undefined;
-  /** Followers that kept reconnecting to this leader, with the number of connections. */
   readonly reconnectingFollowers = new Map<number, Occurrence>();
   readonly terms: LeaderTerm[] = [];
   #period: RolePeriod | undefined;
-  /** The candidate that this server last voted for. */
   #vote: number | null = null;
   #reportedLeader: number | null = null;
-  /**
-   * The id of the peer whose vote said that it is LEADING, received while this server was LOOKING. A "Suggested leader"
-   * log line also sets this id.
-   */
+  /** From a LEADING vote that arrived while this server was LOOKING, or from "Suggested leader". */
   #selfDeclaredLeader: number | null = null;
-  /** The election round (electionEpoch) of the current leader, taken from the leader's own LEADING notification. */
   #selfDeclaredLeaderRound = 0;
   #hasPhases = false;
-  /** Whether the log has state lines such as "FOLLOWING". A log at level WARN has none. */
+  /** A log at level WARN has no lines such as "FOLLOWING". */
   #hasStates = false;
-  /** The followers that have connected since this server was elected. */
   readonly #connectedSinceElection = new Set<number>();
   readonly connectedFollowers = new Set<number>();
-  /** The followers that have disconnected while this server still leads. */
+  /** The followers that disconnected while this server still leads. */
   readonly departed = new Map<number, Occurrence>();
-  /** The followers that have acknowledged their synchronization since this server was elected. */
   readonly synchronised = new Set<number>();
-  /** The log lines of each follower's most recent connections to this leader, by server id. */
   readonly #recentConnections = new Map<number, Evidence[]>();
-  /** The peer and the time of the last election connection that broke. */
   #broken: { readonly to: number; readonly ms: number } | undefined;
-  /** When this leader last dropped a follower for acknowledging a write too slowly, in ms since 1970. */
   #slowFollowerDroppedMs = Number.NEGATIVE_INFINITY;
-  /** True between the leader's "timed out" error and the later log line that says which follower timed out. */
+  /** True between a timeout and the later line that says which follower it was. */
   #hasUnassignedTimeout = false;
   readonly droppedFollowers = new DroppedFollowers();
   readonly #learners = new LearnerAddresses();
-  /**
-   * The log line in which this follower rejected the leader's data because some transactions were missing. Cleared when
-   * the follower disconnects.
-   */
+  /** This follower rejected the leader's data because of a gap. Cleared when it disconnects. */
   #missingTransactionsLine: Evidence | undefined;
   /** The last vote of each LOOKING peer. */
   readonly #votes = new Map<number, LoggedVote>();
-  /**
-   * The peers that helped to elect this server and then voted for another server. Maps each peer's id to its new
-   * candidate.
-   */
+  /** The new candidate of each peer that helped to elect this server and then voted for another. */
   #deserters = new Map<number, number>();
   readonly #sid: number;
 
-  /**
-   * Starts tracking when server `sid` leads or follows.
-   *
-   * @param before the tracker of the server's previous log file. Pass it if the server did not restart between the
-   *   files.
-   */
+  /** @param before the tracker of the previous log file, if the server did not restart in between */
   constructor(sid: number, before?: RoleTracker) {
     this.#sid = sid;
     if (!before) return;
@@ -223,22 +159,15 @@ export class RoleTracker {
     if (term && term.to === undefined) this.terms.push(...before.terms.splice(-1));
   }
 
-  /** Returns the id of the follower at `host` that this leader lost, or undefined if the log does not show the id. */
   learnerAt(host: string): number | undefined {
     return this.#learners.sidAt(this.droppedFollowers.addressOf(host));
   }
 
-  /** Whether the server leads with a quorum, or is synchronized with its leader. */
   get isSynchronised(): boolean {
     return this.#period?.isSynchronised === true;
   }
 
-  /**
-   * The id of the leader that this server follows, or null if unknown. Taken from the first of these that exists:
-   * 1. A peer that reported itself as LEADING.
-   * 2. This server's last vote.
-   * 3. The leader that other peers named, which may be outdated.
-   */
+  /** The leader that other peers named comes last, because it may be outdated. */
   get leader(): number | null {
     return (
       this.#selfDeclaredLeader ??
@@ -273,17 +202,15 @@ export class RoleTracker {
         this.#selfDeclaredLeader = null;
         break;
       case "state":
-        // Remember whether the log shows state changes, such as "FOLLOWING".
         this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
         this.#period = newRolePeriod(entry.state, ms);
         if (entry.state === "LEADING") {
           this.#connectedSinceElection.clear();
           this.#deserters = new Map();
-          // This server has become the leader, so its earlier trouble with staying connected as a follower is over.
+          // The server now leads, so its trouble as a follower is over.
           this.briefFollows = undefined;
         }
-        // The server's state has changed, so forget the followers that it had. The size check saves time: clearing an
-        // empty Set or Map costs as much as creating a new one.
+        // Clearing an empty Set or Map costs as much as creating one.
         for (const all of [this.#recentConnections, this.connectedFollowers, this.departed, this.synchronised])
           if (all.size > 0) all.clear();
         break;
@@ -297,13 +224,12 @@ export class RoleTracker {
         this.#hasPhases = true;
         if (!this.#hasStates && (!this.#period || entry.state === "LOOKING"))
           this.#period = newRolePeriod(entry.state, ms);
-        // The follower has reached its leader, so forget the failed connection attempts.
+        // The follower has reached its leader.
         if (entry.phase === "synchronization") this.failedLeaderConnections = undefined;
         if (entry.phase === "broadcast") this.#markSynchronised();
         break;
       case "sync":
-        // Skip DIFF, TRUNC and SNAP lines if "Peer state changed" lines (since 3.6) already show when the follower is
-        // in sync.
+        // Since 3.6, "Peer state changed" shows when the follower is in sync.
         if (this.#hasPhases) break;
         if (entry.mode === "SNAP" && this.#period) this.#period.isSynchronised = this.#period.isLoadingSnapshot = true;
         else this.#markSynchronised();
@@ -329,7 +255,6 @@ export class RoleTracker {
     }
   }
 
-  /** Records a peer's vote, and detects whether the peer has stopped voting for this leader. */
   #recordVote({ from, vote, myState }: Extract<Entry, { kind: "notification" }>): void {
     const before = this.#votes.get(from);
     const isSame = before?.electionEpoch === vote.electionEpoch && before.leader === this.#sid;
@@ -338,17 +263,11 @@ export class RoleTracker {
     if (this.#votes.size < maxFollowers || before) this.#votes.set(from, vote);
   }
 
-  /**
-   * Records that a connection to this leader's quorum port broke.
-   *
-   * @param isUnnamed whether the stack trace shows that the other side had not sent its server id yet
-   */
+  /** @param isUnnamed whether the stack trace shows that the other side had not sent its id yet */
   #recordLostConnection(handler: string | undefined, isUnnamed: boolean, cause: string, evidence: Evidence): void {
     this.#identifyDropped(this.#learners.sidAt(handler ?? ""));
     if (!/EOFException|Connection reset/.test(cause)) return;
-    // Count only connections that ended before the other side sent its server id. If the address of the connection is
-    // known, look up whether an id came from it. Otherwise rely on the stack trace, which can be wrong about this up to
-    // ZooKeeper 3.4.3.
+    // Prefer the address, because the stack trace can be wrong about this up to ZooKeeper 3.4.3.
     if (handler === undefined ? !isUnnamed : this.#learners.hasSentId(handler)) return;
     const areSure = isUnnamed && (this.unidentifiedConnections?.areSure ?? true);
     this.unidentifiedConnections = { ...countOccurrence(this.unidentifiedConnections, evidence), areSure };
@@ -357,7 +276,7 @@ export class RoleTracker {
   #recordConnect(sid: number, evidence: Evidence): void {
     if (this.#recentConnections.size >= maxFollowers && !this.#recentConnections.has(sid)) return;
     const before = this.#recentConnections.get(sid) ?? [];
-    // A leader logs two lines for each new connection, so skip the second line.
+    // A leader logs two lines for each new connection.
     if ((evidence.ms ?? 0) - (before.at(-1)?.ms ?? Number.NEGATIVE_INFINITY) < sameEventMs) return;
     const last = [...before, evidence].slice(-minReconnects);
     this.#recentConnections.set(sid, last);
@@ -385,17 +304,12 @@ export class RoleTracker {
     this.failedLeaderConnections = undefined;
     this.failures = 0;
     if (this.diskErrors.size > 0) this.diskErrors.clear();
-    // When servers start one by one, it is normal for a new leader to get too few followers once. The server now works,
-    // so forget that failure unless it happened repeatedly.
+    // When servers start one by one, it is normal for a new leader to get too few followers once.
     if (this.neverSynchronised?.count === 1) this.neverSynchronised = undefined;
-    // The server is now in sync, so forget one-off failures to follow a leader. Keep the repeated ones.
     for (const [cause, { seen }] of this.failedFollows) if (seen.count < 2) this.failedFollows.delete(cause);
   }
 
-  /**
-   * Records the exception `cause` if it is a disk error, such as a failure to save the epoch (Leader.getEpochToPropose,
-   * Learner.registerWithLeader).
-   */
+  /** Such as a failure to save the epoch (Leader.getEpochToPropose, Learner.registerWithLeader). */
   #recordDiskError(cause: string, evidence: Evidence): void {
     const disk = classifyDiskError(cause);
     if (disk) this.diskErrors.set(disk, { ...countOccurrence(this.diskErrors.get(disk), evidence), reason: cause });
@@ -403,7 +317,7 @@ export class RoleTracker {
 
   #recordLeaderShutdown(reason: string, evidence: Evidence): void {
     if (this.#period?.isFailureRecorded) return;
-    // A leader logs two lines when it steps down. Count lines less than a second apart as one event.
+    // A leader logs two lines when it steps down.
     const isSame = (one: Occurrence | undefined) =>
       one && Math.abs((evidence.ms ?? 0) - (one.last.ms ?? 0)) < sameEventMs;
     if (!this.#period && (isSame(this.neverSynchronised) || isSame(this.quorumLost))) return;
@@ -427,8 +341,7 @@ export class RoleTracker {
     if (period?.isFailureRecorded || reason === "") return;
     this.#recordDiskError(reason, evidence);
     if (period) period.isFailureRecorded = true;
-    // This is not a failure. A follower or observer disconnects on purpose if a reconfiguration changes its role or its
-    // leader.
+    // A learner disconnects on purpose if a reconfiguration changes its role or its leader.
     if (reason.includes("changes proposed in reconfig")) return;
     if (period && (evidence.ms ?? 0) - period.fromMs > longSyncMs)
       [period.isSynchronised, period.isLoadingSnapshot] = [true, false];
@@ -436,8 +349,6 @@ export class RoleTracker {
     const cause = gap ? "gap" : classifyFollowError(reason);
     this.#missingTransactionsLine = undefined;
     const { leader } = this;
-    // True if the follower's error suggests that its leader is gone: a read timeout, a closed connection, or an
-    // exception without details.
     const isGone =
       cause === "read-timeout" || cause === "closed" || /^Exception when (?:follow|observ)ing/.test(reason);
     if (!this.#hasStates && isGone && !isJoining) {
@@ -453,8 +364,7 @@ export class RoleTracker {
       const before = this.failedFollows.get(cause);
       const shown = gap ?? evidence;
       const seen = countOccurrence(before?.seen, shown);
-      // The server may have failed to follow several leaders in turn. If the leader has changed, the report should
-      // quote an error about the latest leader.
+      // After several leaders in turn, quote an error about the latest.
       const hasLeaderChanged = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
       const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
       this.failedFollows.set(cause, {
@@ -480,21 +390,19 @@ export class RoleTracker {
       this.briefFollows = { seen: countOccurrence(isSame ? before.seen : undefined, evidence), leader, round, reason };
   }
 
-  /** Returns the peer whose election connection broke at about the time `ms`, or null if there is none. */
   #brokenAt(ms: number): number | null {
     return this.#broken && Math.abs(ms - this.#broken.ms) < brokenConnectionWindowMs ? this.#broken.to : null;
   }
 
   #recordFailure(signature: string, args: Readonly<Record<string, string>>, cause: string, evidence: Evidence): void {
-    // A follower is in sync once it logs that it is up to date, or saves the snapshot that it received from the leader.
+    // A follower is also in sync once it saves the leader's snapshot.
     if (signature === "up-to-date" || (signature === "snapshot" && this.#period?.isLoadingSnapshot)) {
       if (this.#period) this.#period.isLoadingSnapshot = false;
       this.#markSynchronised();
     }
-    // If the log lacks lines such as "FOLLOWING", use "LEADER ELECTION TOOK" as the start of leading or following.
+    // Without state lines, the role starts at "LEADER ELECTION TOOK".
     if (signature === "in-office" && !this.#hasStates) this.#period = newRolePeriod(undefined, evidence.ms ?? 0);
-    // A reconfiguration has made another server the leader, so this leader will lose its followers. That is expected.
-    // Mark the failure as already recorded, so that it is not reported.
+    // A reconfiguration chose another leader, so losing the followers is expected and not reported.
     if (signature === "handed-over" && this.#period) this.#period.isFailureRecorded = true;
     if (signature === "suggested-leader") this.#selfDeclaredLeader = Number(args["leader"]);
     if (signature === "synchronised" && this.synchronised.size < maxFollowers)
@@ -540,10 +448,7 @@ export class RoleTracker {
     if (this.connectedFollowers.delete(follower)) this.departed.set(follower, countOccurrence(undefined, evidence));
   }
 
-  /**
-   * Adds the follower's id to the last timeout that this leader logged. The timeout message does not name the follower,
-   * so the id comes from another log line. Does nothing if `follower` is undefined.
-   */
+  /** The timeout message does not name the follower, so the id comes from another line. */
   #identifyDropped(follower: number | undefined): void {
     const silent = this.followerTimeouts;
     if (!this.#hasUnassignedTimeout || !silent || follower === undefined) return;
@@ -553,7 +458,6 @@ export class RoleTracker {
     this.followerTimeouts = { ...silent, followers, loading };
   }
 
-  /** Returns whether a follower was still copying the leader's data at the time `ms`. */
   #isLoading(follower: number, { ms }: Evidence): boolean {
     const came = this.#recentConnections.get(follower)?.at(-1)?.ms ?? Number.NEGATIVE_INFINITY;
     return !this.synchronised.has(follower) && (ms ?? 0) - came < maxSyncMs;

@@ -22,155 +22,117 @@ import { StallTracker } from "./slow-step-tracker.ts";
 import { TlsTracker } from "./tls-failure-tracker.ts";
 import { UptimeTracker } from "./uptime-tracker.ts";
 
-/** The failed attempts to connect to a peer since this server last heard from it. */
+/** Since this server last heard from the peer. */
 export interface FailedConnections {
   seen: Occurrence;
   cause: ConnectCause | "unresolved" | "tls";
   address: string;
 }
 
-/** When this server first and last heard from a peer, in ms since 1970. `first` is reset when the peer restarts. */
+/** In ms since 1970. `first` is reset when the peer restarts. */
 interface PeerContact {
   readonly first: number;
   readonly last: number;
-  /** The election round (electionEpoch) of the last vote received from the peer. */
+  /** The electionEpoch of the peer's last vote. */
   readonly round: number;
   readonly isLooking: boolean;
 }
 
-/** The longest normal delay, in ms, between a server's state change and its log line, such as "FOLLOWING". */
+/** The longest normal delay between a state change and its log line. */
 const stateLineDelayMs = 1000;
 
-/**
- * A LOOKING server logs a line whenever its wait for votes times out. If that line is overdue by more than this many
- * ms, lines are assumed to be missing from the log.
- */
+/** A LOOKING server logs each timeout. If that line is overdue by this much, lines are missing. */
 const maxExtraSilenceMs = 20_000;
 
-/**
- * A LOOKING server doubles its wait for votes after each timeout. If the wait reaches this many ms, the election is
- * considered stuck.
- */
+/** The wait for votes doubles after each timeout. At this length, the election is stuck. */
 const longWaitMs = 5000;
 
-/** Maximum number of peers that are tracked, which limits the memory used for a damaged log. */
+/** Limits the memory used for a damaged log. */
 const maxPeers = 1000;
 
-/** Number of lines that are kept to detect duplicate logs. */
+/** Kept to detect duplicate logs. */
 const maxLines = 500;
 
-/** The kinds of log entry that are written at level INFO. A log at level WARN does not have them. */
+/** A log at level WARN does not have these. */
 const infoLevelKinds: ReadonlySet<string> = new Set(["state", "phase", "notification", "start"]);
 
-/** The summary of one server's log. Its size does not grow with the log. */
+/** The summary of one server's log. Its size does not grow with the log. Times are in ms since 1970. */
 export class ServerLog {
   readonly sid: number;
   readonly stream: number;
   readonly first: Evidence;
   last: Evidence;
-  /** The timestamp of the last line in the server's log, whether or not the line was recognized, in ms since 1970. */
+  /** The time of the last line, even if it was not recognized. */
   until: number;
   start: Evidence | undefined;
-  /** Whether the log includes the start of an election, when a server tries to connect to every peer. */
+  /** At the start of an election, a server tries to connect to every peer. */
   hasElectionStart = false;
   exit: Evidence | undefined;
-  /**
-   * A log line that shows that the server has no client port. The thread name in such a line contains
-   * "(plain=disabled)(secure=disabled)".
-   */
+  /** Its thread name contains "(plain=disabled)(secure=disabled)". */
   noClientPortLine: Evidence | undefined;
-  /** Whether the log includes INFO or DEBUG lines. Without them, an event may have happened without being logged. */
+  /** Without INFO or DEBUG lines, an event may have happened without being logged. */
   hasInfoLines = true;
-  /** Whether the log has the INFO lines that show the server's state. Otherwise the state is inferred from warnings. */
+  /** Otherwise the state is inferred from warnings. */
   logsState = false;
-  /** Whether the server runs ZooKeeper 3.6 or later, judging by the format of its "Notification" lines. */
+  /** Judged by the format of "Notification" lines. */
   isAtLeast36 = false;
-  /** Whether lines are missing in the middle of the log. */
   hasGaps = false;
-  /** Whether the end of the log is missing, so that the server may have done more after the last line. */
   isEndMissing = false;
-  /** Whether the log looks like grep output, because all of its messages contain the same word. */
   isGrepOutput = false;
-  /**
-   * Whether the log shows "Exception when following the leader" or a similar message, but omits the exception itself.
-   */
+  /** The log has a message such as "Exception when following the leader", but omits the exception. */
   lacksCause = false;
-  /** The container or pod that wrote this log, if a line prefix such as "zoo1 | " names it. */
+  /** The container or pod in a line prefix such as "zoo1 | ". */
   name: string | undefined;
-  /** Whether the log ends while the server is still starting. */
   isStarting = false;
-  /**
-   * The number of lines in the log. Undefined if the log is too long to be counted, or was rotated into several files.
-   */
+  /** In lines. Undefined if the log is too long to count, or was rotated. */
   length: number | undefined;
-  /** The last error near the end of the log, and the errors logged just before it. */
+  /** The last burst of errors near the end of the log. */
   lastErrors: readonly LastError[] = [];
   errors: readonly LastError[] = [];
   state: PeerState | undefined;
-  /** When the server last found a leader or became one, in ms since 1970. */
+  /** When the server last found a leader or became one. */
   leaderFoundMs = Number.NEGATIVE_INFINITY;
   /** Whether the server was an observer when it last had a leader. */
   observes = false;
-  /** The current LOOKING period, or undefined if the server is not LOOKING. */
   looking: LookingPeriod | undefined;
-  /** The election round (electionEpoch) in which this server last voted. A restart resets the round to 1. */
+  /** The electionEpoch of the server's last vote. A restart resets it to 1. */
   round: number | undefined;
-  /** The peerEpoch in the server's own last vote, or undefined if the log has no such vote. */
+  /** The peerEpoch of the server's last vote. */
   votedEpoch: number | undefined;
-  /** The longest finished period in which the server was LOOKING. */
+  /** The longest finished period. */
   longestLooking: LookingPeriod | undefined;
-  /** The existing leader that a peer reported to this server while this server was LOOKING. */
+  /** The leader that a peer reported while this server was LOOKING. */
   reportedLeader: number | undefined;
-  /**
-   * The peers that already had a leader during this server's last election. Maps each peer's id to the leader and the
-   * election round that the peer reported.
-   */
+  /** From this server's last election. */
   peersWithLeader: LookingPeriod["peersWithLeader"] = new Map();
-  /** When the server last established a client session, in ms since 1970. Only the end of the log is searched. */
+  /** Only the end of the log is searched for client sessions. */
   lastSessionMs = Number.NEGATIVE_INFINITY;
   readonly heard = new Map<number, PeerContact>();
-  /** Maps each server id, including this server's own, to its election address (`host:port`). */
+  /** The election address (`host:port`) of each server, including this one. */
   readonly hosts = new Map<number, string>();
   readonly unreachable = new Map<number, FailedConnections>();
-  /**
-   * When the server last received a vote from an unknown sender, in ms since 1970. The sender is unknown if the log
-   * line is cut off.
-   */
+  /** The sender of a vote is unknown if the log line is cut off. */
   lastUnknownSenderMs = Number.NEGATIVE_INFINITY;
-  /** The address of the last failed connection attempt to each peer. */
   readonly lastFailedAddresses = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
-  /** For each peer, how often the connection broke since this server last heard from the peer. */
+  /** Since this server last heard from each peer. */
   readonly broken = new Map<number, Occurrence>();
   readonly roles: RoleTracker;
   readonly stalls = new StallTracker();
   readonly tls = new TlsTracker();
   readonly uptime = new UptimeTracker();
-  /** The number of recognized log entries. */
   recordCount = 0;
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
   readonly #contactedPeers = new ContactedPeerTracker();
-  /**
-   * How often this server logged "Have smaller server identifier, so dropping the connection" for each peer. Counts
-   * only the lines logged while the server's state is unknown, as at the start of the log.
-   */
+  /** "Have smaller server identifier" lines from while the state is unknown, as at the start of the log. */
   readonly #dropped = new Map<number, Occurrence>();
-  /**
-   * A state change that so far appears only in "Notification" lines, without a line such as "FOLLOWING". `ms` is the
-   * time of the first notification with the new state.
-   */
+  /** A state that so far appears only in "Notification" lines, and when it first did. */
   #inferredState: { readonly state: PeerState; readonly ms: number } | undefined;
-  /** Whether the log has lines that contain only a state, such as "LOOKING". */
   #hasStateLines = false;
-  /** Whether the server has logged LOOKING, but not yet "New election". */
+  /** True between LOOKING and "New election". */
   #hasLoggedLooking = false;
 
-  /**
-   * Starts the summary of a server's log from its first record.
-   *
-   * @param before the summary of the same server's previous log. The server's state is carried over from it, unless the
-   *   server exited or restarted in between.
-   */
+  /** @param before the same server's previous log. Its state carries over, unless the server exited or restarted. */
   constructor(record: LogRecord, before?: ServerLog) {
     this.sid = record.sid;
     const isContinued = before !== undefined && record.entry.kind !== "start" && !before.exit;
@@ -189,23 +151,20 @@ export class ServerLog {
     this.until = record.ms;
   }
 
-  /** Copies what was found in the last lines of the log, such as the final errors, into this server's log summary. */
   addTailSummary(tailSummary: TailSummary): void {
     const { ms, isGrepOutput, lastStartMs } = tailSummary;
     this.isStarting = tailSummary.isStarting;
     this.lastSessionMs = tailSummary.lastSessionMs;
     this.hasElectionStart ||= tailSummary.hasStartBanner;
     this.name = tailSummary.name;
-    // True if the server's log was rotated into several files. Only the lines of the last file were counted, so the
-    // length of the whole log is unknown.
+    // Only the lines of the last file were counted.
     const isRotated = this.first.file !== this.last.file;
     this.length = isRotated ? undefined : tailSummary.length;
     this.until = Math.max(this.until, ms);
     this.hasInfoLines = tailSummary.hasInfoLines || this.logsState;
     this.lastErrors = tailSummary.lastErrors;
     this.errors = tailSummary.errors;
-    // The last "Notification" lines may show that the server found a leader, although the log ends without a
-    // "FOLLOWING" or "LEADING" line. In that case, take the state from the notifications.
+    // The last notifications may show that the server found a leader, although no state line follows.
     if (this.#inferredState && this.#inferredState.state !== "LOOKING") this.#stopLooking(this.#inferredState.state);
     const said = [this.start?.ms, this.looking?.since.ms, this.leaderFoundMs];
     if (this.state && said.every((at) => lastStartMs > (at ?? Number.NEGATIVE_INFINITY)))
@@ -213,22 +172,13 @@ export class ServerLog {
     this.isGrepOutput = isGrepOutput && !isRotated;
   }
 
-  /**
-   * Marks a log that looks like grep output as incomplete if it ends in an election. grep may have removed the result
-   * of that election.
-   *
-   * Does nothing if the election really seems stuck, because the log shows a long wait for votes or a failed
-   * connection.
-   */
+  /** grep may have removed the result of the last election, unless that election really seems stuck. */
   markAsFiltered(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};
     this.hasGaps ||= longestWaitMs < longWaitMs && this.unreachable.size === 0;
   }
 
-  /**
-   * Records a restart in the last lines of the log. The new process has not logged a state yet, so the server's state
-   * becomes unknown.
-   */
+  /** The new process has not logged a state yet. */
   #recordRestart(ms: number): void {
     this.isStarting = true;
     this.roles.endTerm(ms);
@@ -257,34 +207,27 @@ export class ServerLog {
     this.tls.add(record, evidence);
   }
 
-  /** The ids of the other servers that this server heard from or tried to connect to. */
+  /** The servers that this one heard from or tried to connect to. */
   get knownPeers(): ReadonlySet<number> {
     return this.#peers;
   }
 
-  /**
-   * The known peers that this server did not contact in its current election. They were probably removed from the
-   * ensemble.
-   */
+  /** Peers that the current election did not contact were probably removed from the ensemble. */
   get uncontactedPeers(): readonly number[] {
     return this.looking ? this.#contactedPeers.findUncontacted(this.#peers, lookingDurationMs(this.looking)) : [];
   }
 
-  /**
-   * Returns whether this server would log an error if the peer `sid` stopped. That requires an open election connection
-   * between the two.
-   */
+  /** That requires an open election connection to `sid`. */
   wouldNoticeExit(sid: number): boolean {
     return this.#contactedPeers.isConnectedTo(sid);
   }
 
-  /** Counts a log entry, and stores the first `maxLines` entries so that a copy of this log can be detected. */
   #rememberLine({ at, text }: Evidence): void {
     this.recordCount++;
     if (this.lines.size < maxLines) this.lines.add(`${at} ${text}`);
   }
 
-  /** Infers the server's state from its "Notification" log lines, in case a line such as "FOLLOWING" is missing. */
+  /** Takes the state from "Notification" lines, in case a line such as "FOLLOWING" is missing. */
   #inferState({ entry, ms }: LogRecord, evidence: Evidence): void {
     const inferred = this.#inferredState;
     if (inferred && ms - inferred.ms > stateLineDelayMs) {
@@ -298,16 +241,13 @@ export class ServerLog {
     this.#inferredState = isLogged ? undefined : (this.#inferredState ?? { state: entry.myState, ms });
   }
 
-  /**
-   * Detects missing log lines. The signs are a "New election" line without a LOOKING line before it, or a long silence
-   * during an election.
-   */
+  /** The signs are "New election" without LOOKING before it, or a long silence during an election. */
   #detectGaps({ entry, ms }: LogRecord): void {
     if (entry.kind === "look" && entry.zxid !== null && !this.#hasLoggedLooking && this.recordCount > 1)
       this.hasGaps = true;
     if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.firstVoteMs.size) {
       const { until, longestWaitMs, timeouts } = this.looking;
-      // Estimate the server's current notification timeout, which doubles each time it expires.
+      // The notification timeout doubles each time it expires.
       const waitMs = timeouts || this.hasElectionStart ? 2 * longestWaitMs : defaultTiming.maxNotificationInterval;
       if (ms - until > waitMs + maxExtraSilenceMs) this.hasGaps = true;
     }
@@ -328,24 +268,20 @@ export class ServerLog {
         this.#stopLooking(undefined);
         break;
       case "look":
-        // An entry without a zxid was inferred from a log line that only shows the state LOOKING. Skip the entry,
-        // because that line is already handled as a state change.
+        // An entry without a zxid was inferred from a LOOKING line, which is handled as a state change.
         if (entry.zxid === null) break;
         this.hasElectionStart = true;
-        // Forget earlier connection failures if the log has gaps, because the peers may have reconnected during a gap.
+        // The peers may have reconnected during a gap.
         if (this.hasGaps) this.unreachable.clear();
         this.#startLooking(evidence);
         break;
       case "timeout":
-        // The wait for votes starts short and doubles after each timeout. If this wait was still the shortest one, the
-        // election has only just started.
+        // If the wait was still the shortest one, the election has only just started.
         this.hasElectionStart ||= expiredTimeoutMs(entry.next) <= defaultTiming.minNotificationInterval;
-        // Only a LOOKING server logs that its wait for votes timed out. So the server was already LOOKING when the wait
-        // began.
+        // Only a LOOKING server logs a timeout, so it was LOOKING when the wait began.
         if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - expiredTimeoutMs(entry.next) });
         break;
       case "phase":
-        // If the log has no lines such as "FOLLOWING", take the state from the "Peer state changed" lines.
         if (!this.#hasStateLines && this.state !== entry.state) this.#changeState(entry.state, evidence);
         break;
       case "state":
@@ -356,8 +292,7 @@ export class ServerLog {
       case "left":
         this.state = undefined;
         this.observes = entry.role === "OBSERVING";
-        // A log at level WARN does not show when a peer becomes reachable again. So assume that the earlier connection
-        // failures are over.
+        // A log at level WARN does not show when a peer becomes reachable again.
         if (!this.logsState) this.unreachable.clear();
         break;
       case "exit":
@@ -375,8 +310,6 @@ export class ServerLog {
   }
 
   #startLooking(evidence: Evidence): void {
-    // True if the server's previous state is unknown. That is the case at the start of the log, after a restart, and
-    // after the server stopped leading or following.
     const isFirst = this.state === undefined;
     const before = isFirst ? [...this.broken] : [];
     this.state = "LOOKING";
@@ -411,8 +344,6 @@ export class ServerLog {
     switch (entry.kind) {
       case "notification":
         this.isAtLeast36 ||= entry.release === "3.6.0";
-        // A "Notification" line also shows the state of the server that logs it. If no state is known yet and the line
-        // says LOOKING, use that state.
         if (this.state === undefined && entry.myState === "LOOKING") this.#startLooking(evidence);
         if (entry.from === this.sid) {
           this.round = entry.vote.electionEpoch;
@@ -436,10 +367,10 @@ export class ServerLog {
         break;
       case "broken":
         if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
-        // This server opens the election connections to lower ids itself, so a lower id is a real member. A higher id
-        // comes from an incoming connection, where any program can claim any id (QuorumCnxManager.handleConnection).
+        // This server opens the connections to lower ids itself, so those are real members. An incoming connection can
+        // claim any id (QuorumCnxManager.handleConnection).
         if (entry.to >= 0 && entry.to < this.sid) this.#registerPeer(entry.to);
-        // "Socket closed" is not a failure. The server closed the connection itself, to reconnect or to reconfigure.
+        // The server closed the connection itself, to reconnect or to reconfigure.
         if (/Socket (?:is )?closed/.test(cause)) break;
         for (const all of [this.broken, this.looking?.brokenConnections])
           all?.set(entry.to, countOccurrence(all.get(entry.to), evidence));
@@ -456,8 +387,7 @@ export class ServerLog {
           this.broken.clear();
         }
         if (entry.signature === "in-office" && entry.args["state"] !== this.state) {
-          // "LEADER ELECTION TOOK" should follow a line such as "FOLLOWING". That line did not appear, so the log is
-          // incomplete.
+          // "LEADER ELECTION TOOK" should follow a line such as "FOLLOWING".
           this.hasGaps = true;
           this.#stopLooking(entry.args["state"] as PeerState);
         }
@@ -482,7 +412,7 @@ export class ServerLog {
     }
   }
 
-  /** Records a received vote whose log line is cut off. `from` is undefined if the sender's id was cut off too. */
+  /** `from` is undefined if the sender's id was cut off too. */
   #recordTruncatedVote(from: string | undefined, ms: number): void {
     if (from !== undefined && this.#registerPeer(Number(from))) this.#recordMessage(Number(from), ms);
     if (from !== undefined) return;
@@ -490,12 +420,12 @@ export class ServerLog {
     if (this.looking) this.looking.hasUnknownSender = true;
   }
 
-  /** Sets the state to LEADING if it is still unknown. Call this for log lines that only a leader writes. */
+  /** For lines that only a leader writes. */
   #inferLeading(): void {
     if (!this.looking) this.state ??= "LEADING";
   }
 
-  /** Adds `sid` to the known peers. Returns false if it is this server's own id or there are too many peers. */
+  /** Returns false for this server's own id, or if there are too many peers. */
   #registerPeer(sid: number): boolean {
     if (sid === this.sid || (this.#peers.size >= maxPeers && !this.#peers.has(sid))) return false;
     this.#peers.add(sid);
@@ -510,7 +440,6 @@ export class ServerLog {
     this.looking?.lastContactMs.set(peer, evidence.ms ?? 0);
   }
 
-  /** Records the address of a server, unless it is 0.0.0.0 or [::]. */
   #recordAddress(sid: number, address: string): void {
     const hostAndPort = stripResolvedIp(address);
     if (hostAndPort !== "" && !isWildcard(stripPort(hostAndPort))) this.hosts.set(sid, hostAndPort);
@@ -526,8 +455,7 @@ export class ServerLog {
     const before = this.heard.get(peer);
     const round = said?.vote.electionEpoch ?? before?.round ?? 0;
     const isLooking = said ? said.state === "LOOKING" : (before?.isLooking ?? false);
-    // Detect a restart of the peer. A running peer raises its round for each new election, but a restart resets the
-    // round.
+    // A running peer raises its round for each election, but a restart resets it.
     const hasRestarted =
       before !== undefined && isLooking && (round < before.round || (round === before.round && !before.isLooking));
     this.heard.set(peer, { first: before && !hasRestarted ? before.first : ms, last: ms, round, isLooking });
@@ -538,10 +466,7 @@ export class ServerLog {
   }
 }
 
-/**
- * Returns how long a LOOKING server has just waited for votes, in ms. ZooKeeper doubles the timeout before logging it,
- * so "Notification time out: 400" means a wait of 200 ms.
- */
+/** ZooKeeper doubles the timeout before logging it, so "Notification time out: 400" means a wait of 200 ms. */
 function expiredTimeoutMs(nextMs: number): number {
   return nextMs === defaultTiming.maxNotificationInterval ? nextMs : nextMs / 2;
 }

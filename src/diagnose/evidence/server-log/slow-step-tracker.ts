@@ -1,11 +1,10 @@
-/** Measures how long a server takes to load or save its data, and to shut down its leader or follower role. */
 import type { LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceOf } from "../../model/occurrence.ts";
 
 const duplicateLineWindowMs = 1000;
 
-/** Log entries of these kinds show that a server is active again after it stopped leading or following. */
+/** These show that a server is active again after it stopped leading or following. */
 const activityKinds: ReadonlySet<string> = new Set([
   "start",
   "state",
@@ -23,15 +22,9 @@ interface Stall {
   readonly ms: number;
 }
 
-/**
- * Finds the longest delays in one server's log. Two things are measured:
- * - how long the server took to load or save its data
- * - how long it took to start an election after it stopped leading or following
- */
+/** Finds the slowest load or save of data, and the longest time from the end of a role to the next election. */
 export class StallTracker {
-  /** The server's slowest load or save of its data. */
   slowestDataAccess: Stall | undefined;
-  /** The longest time that the server took to start an election after it stopped leading or following. */
   slowestShutdown: Stall | undefined;
   #roleEndLine: Evidence | undefined;
 
@@ -43,8 +36,7 @@ export class StallTracker {
       const to = evidenceOf(record);
       this.slowestDataAccess = longer(this.slowestDataAccess, { from: to, to, ms: tookMs });
     }
-    // A server logs two lines when it stops leading or following. The shutdown begins at the first line, so ignore the
-    // second.
+    // A server logs two lines when it stops leading or following. The shutdown begins at the first.
     if (entry.kind === "left" && !(ms - (this.#roleEndLine?.ms ?? 0) < duplicateLineWindowMs))
       this.#roleEndLine = evidenceOf(record);
     const endsShutdown = entry.kind === "look" || (entry.kind === "state" && entry.state === "LOOKING") || isSlow;

@@ -1,27 +1,21 @@
-/** Tracks the failed TLS handshakes in one log, with peers and with clients. */
-
 import { memoize } from "../../../logs/memoize.ts";
 import type { LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
 
 export interface FailedHandshake {
-  /** The peer, or null for an incoming connection from an unknown sender. */
+  /** Null for an incoming connection from an unknown sender. */
   readonly peer: number | null;
   readonly address: string;
   readonly seen: Occurrence;
-  /** The text of the exception and of its causes. */
   exceptionText: string;
-  /**
-   * True if the same handshake has failed again, and `exceptionText` still describes the previous failure. The next
-   * "Caused by" line then replaces the text.
-   */
+  /** The handshake has failed again, so the next "Caused by" line replaces `exceptionText`. */
   awaitsNewCause: boolean;
-  /** The last "Caused by" line of the stack trace, if there is one. */
+  /** The last "Caused by" line. */
   reason: Evidence | undefined;
 }
 
-/** Maximum number of failures that are tracked, which limits the memory used for a damaged log. */
+/** Limits the memory used for a damaged log. */
 const maxEntries = 1000;
 const maxTextLength = 2000;
 
@@ -31,12 +25,9 @@ const mentionsTls = memoize((text) => /SSL|[Cc]ertificate|PKIX/.test(text));
 
 export class TlsTracker {
   readonly #peerFailures = new Map<string, FailedHandshake>();
-  /**
-   * The failed TLS handshakes with clients. The log does not say which client failed, so the key is the text of the
-   * exception.
-   */
+  /** By the text of the exception, because the log does not say which client failed. */
   readonly #clientFailures = new Map<string, FailedHandshake>();
-  /** The most recent failed handshake. Any "Caused by" lines that follow in the log are added to it. */
+  /** The failure that the following "Caused by" lines belong to. */
   #last: FailedHandshake | undefined;
 
   get all(): readonly FailedHandshake[] {
@@ -53,10 +44,10 @@ export class TlsTracker {
       return;
     }
     this.#last = undefined;
-    // Forget earlier failures at a restart, because the new process may have another certificate.
+    // The new process may have another certificate.
     if (entry.kind === "start") this.#peerFailures.clear();
     if (entry.kind !== "unreachable" && entry.kind !== "broken" && entry.kind !== "failure") return;
-    // The TLS exception may be part of the log message instead of a separate line.
+    // The exception may be part of the message instead of a separate line.
     const messageText =
       entry.kind === "failure" ? entry.args["text"] : entry.kind === "unreachable" ? entry.address : "";
     if (!mentionsTls(cause) && !mentionsTls(messageText ?? "")) return;
@@ -70,10 +61,7 @@ export class TlsTracker {
       this.#recordFailure(Number(entry.args["to"]), entry.args["address"] ?? "", text, evidence);
   }
 
-  /**
-   * Forgets the failed handshakes with `peer`. Call this when a message from `peer` arrives, which proves that TLS
-   * works.
-   */
+  /** A message from `peer` proves that TLS works. */
   clearPeer(peer: number): void {
     if (this.#peerFailures.size > 0) this.#peerFailures.delete(String(peer));
   }
@@ -95,7 +83,6 @@ export class TlsTracker {
 
   #addCause(cause: string, evidence: Evidence): void {
     const last = this.#last;
-    // Ignore "Caused by" lines that do not follow a TLS failure.
     if (!last) return;
     if (last.awaitsNewCause) [last.exceptionText, last.awaitsNewCause] = ["", false];
     if (last.exceptionText.length > maxTextLength) return;

@@ -1,4 +1,3 @@
-/** Tracks the zxids of a server, to detect data that is lost at a restart or during synchronization. */
 import type { Entry, LoggedVote, LogRecord } from "../../../logs/records.ts";
 import { counterOf, epochOf } from "../../../zxid.ts";
 import type { Evidence } from "../../model/finding.ts";
@@ -8,68 +7,50 @@ export interface LoggedZxid {
   readonly evidence: Evidence;
 }
 
-/** A loss of data: after a restart, the server's zxid is lower than before. */
+/** After a restart, the server's zxid is lower than before. */
 export interface DataLoss {
   readonly beforeRestart: LoggedZxid;
   readonly afterRestart: LoggedZxid;
-  /**
-   * Whether the lost transactions are gone for good. That is the case if the restarted server became the leader, or
-   * synchronized with a leader that also lacks them.
-   */
+  /** The restarted server became the leader, or synchronized with a leader that also lacks the transactions. */
   isPermanent: boolean;
 }
 
-/**
- * Transactions that a server deleted from its transaction log, but still has in a snapshot. `truncatedTo` is the last
- * zxid that the log kept.
- */
+/** Transactions that a server truncated from its log, but still has in a snapshot (ZOOKEEPER-1549). */
 export interface TruncationRemnant {
   readonly snapshot: LoggedZxid;
   readonly truncatedTo: LoggedZxid;
 }
 
-/** Data that a server lost when it copied the data of a leader. */
+/** Data that a server lost when it copied a leader's. */
 export interface OverwrittenData {
   readonly lostZxid: LoggedZxid;
   readonly leader: number;
-  /**
-   * The zxid that the leader had when it was elected. `evidence` is the log line in which this server took over the
-   * leader's data.
-   */
+  /** From when the leader was elected. `evidence` is the line in which this server took over its data. */
   readonly leaderZxid: LoggedZxid;
-  /** Whether the server truncated its transaction log. */
   readonly wasTruncated: boolean;
 }
 
-/** Maximum number of proposed leaders that are tracked, which limits the memory used for a damaged log. */
+/** Limits the memory used for a damaged log. */
 const maxCandidates = 1000;
 
-/** Tracks which data one server holds, from the zxids in its log. */
 export class ZxidTracker {
   loss: DataLoss | undefined;
-  /**
-   * Transactions that the leader told this server to delete (TRUNC), but that remain in a snapshot (ZOOKEEPER-1549).
-   */
   remnant: TruncationRemnant | undefined;
-  /** The data that this server lost by synchronizing with a leader whose database was empty. */
   lostToEmptyLeader: OverwrittenData | undefined;
-  /** The data that this server lost by synchronizing with a leader from an older epoch. */
   lostToOlderLeader: OverwrittenData | undefined;
-  /** The last zxid that the server logged as its own. */
   lastZxid: LoggedZxid | undefined;
-  /** For each server that was proposed as leader, the zxid in the latest vote for it. */
+  /** The zxid in the latest vote for each candidate. */
   readonly candidateZxids = new Map<number, bigint>();
-  /** The vote that the current leader sent to this server while this server was LOOKING. */
+  /** The leader's vote that arrived while this server was LOOKING. */
   #leaderVote: LoggedVote | undefined;
   #zxidBeforeRestart: LoggedZxid | undefined;
   #isRestarted = false;
-  /** The server's newest snapshot. */
   #snapshot: LoggedZxid | undefined;
   #truncatedTo: LoggedZxid | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
 
   add({ entry, ms }: LogRecord, evidence: Evidence): void {
-    // Ignore records that go back in time, as when an old log file is read after a newer one.
+    // Time goes back if an old log file is read after a newer one.
     if (ms < this.#latestMs) return;
     this.#latestMs = ms;
     switch (entry.kind) {
@@ -77,8 +58,7 @@ export class ZxidTracker {
         this.#isRestarted = true;
         break;
       case "loaded":
-        // The server has reloaded its data after it truncated its transaction log. If the loaded zxid is beyond the
-        // truncation point, the deleted transactions came back from a snapshot.
+        // A zxid beyond the truncation point means that the deleted transactions came back from a snapshot.
         if (this.#truncatedTo && entry.zxid > this.#truncatedTo.zxid)
           this.#recordRemnant({ zxid: entry.zxid, evidence });
         this.#truncatedTo = undefined;
@@ -97,8 +77,7 @@ export class ZxidTracker {
         this.#recordSync(entry);
         break;
       case "quorum":
-        // The server has become the leader, so its data loss is permanent: no other server will send it the lost
-        // transactions.
+        // No other server will send the lost transactions to a leader.
         if (this.loss) this.loss.isPermanent = true;
         break;
       case "notification":
@@ -107,7 +86,6 @@ export class ZxidTracker {
     }
   }
 
-  /** Detects that this server loses data by syncing with a leader whose database is empty or from an older epoch. */
   #detectOverwrite({ mode, zxid }: Extract<Entry, { kind: "sync" }>, evidence: Evidence): void {
     const [ownZxid, leaderVote] = [this.lastZxid, this.#leaderVote];
     if (mode === "DIFF" || !ownZxid || counterOf(ownZxid.zxid) === 0 || !leaderVote || leaderVote.leader === null)
@@ -118,8 +96,7 @@ export class ZxidTracker {
       leaderZxid: { zxid: leaderVote.zxid, evidence },
       wasTruncated: mode === "TRUNC",
     };
-    // True if the server's data is older than the current leader's epoch. Data from the current epoch came from this
-    // leader, so synchronizing with the leader cannot lose it.
+    // Data from the current epoch came from this leader, so synchronizing cannot lose it.
     const isOlder =
       epochOf(ownZxid.zxid) <= leaderVote.peerEpoch || (zxid !== null && epochOf(ownZxid.zxid) < epochOf(zxid));
     if (leaderVote.zxid === 0n && isOlder) this.lostToEmptyLeader ??= overwritten;
@@ -141,15 +118,11 @@ export class ZxidTracker {
       this.loss ??= { beforeRestart, afterRestart, isPermanent: false };
     this.lastZxid = afterRestart;
     this.#isRestarted = false;
-    // Remember this zxid, to check after the next restart whether the server lost data. Skip a zxid whose counter is 0:
-    // it marks the start of an epoch, not a transaction (Leader.startZkServer).
+    // A zxid whose counter is 0 marks the start of an epoch, not a transaction (Leader.startZkServer).
     if (!this.loss && counterOf(afterRestart.zxid) !== 0) this.#zxidBeforeRestart = afterRestart;
   }
 
-  /**
-   * Checks whether a server gets back the data that it lost at a restart, when it synchronizes with a leader. If the
-   * leader has the data, the loss is forgotten. Otherwise the loss is marked as permanent.
-   */
+  /** A loss is forgotten if the leader has the data, and is permanent otherwise. */
   #recordSync({ mode, zxid }: Extract<Entry, { kind: "sync" }>): void {
     const { loss } = this;
     if (!loss) {

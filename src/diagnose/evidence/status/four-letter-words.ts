@@ -1,7 +1,4 @@
-/**
- * Reads a server's responses to `srvr`, `stat`, `mntr`, `ruok` and AdminServer requests, from a file or a terminal
- * session.
- */
+/** Reads the responses to `srvr`, `stat`, `mntr`, `ruok` and AdminServer requests. */
 
 import { parseServerMode, parseStatusFields, type StatusFields } from "../../../formats/server-status-response.ts";
 import { translateOsMessages } from "../../../logs/os-messages.ts";
@@ -22,14 +19,14 @@ import { findMissingResponses, type MissingResponse } from "./unanswered-status-
 
 const responseStart = /^(?:Zookeeper version: |zk_version\s|\s*\{)/;
 
-/** Error messages of zkServer.sh, netcat and other tools, each with the server state that it implies. */
+/** Errors of zkServer.sh, netcat and other tools. */
 const toolMessages: readonly (readonly [StatusMode, RegExp])[] = [
   ["not-serving", /^Error contacting service\. ?It is probably not running/],
   [
     "unreachable",
     /^(?:Ncat|nc|telnet|\(UNKNOWN\)|[\w.-]+ \[[\d.]+\] \d+ ).*(?:Connection refused|timed out|No route to host)/i,
   ],
-  // The errors of Docker and Kubernetes for a command in a container that is not running.
+  // From Docker and Kubernetes, for a container that is not running.
   [
     "unreachable",
     /^service "[^"]+" is not running|^(?:ERROR: )?No container found for |^Error response from daemon: [Cc]ontainer \S+ is not running|^error: unable to upgrade connection: container not found|^Error from server \(BadRequest\): pod \S+ does not have a host/,
@@ -39,36 +36,28 @@ const toolMessages: readonly (readonly [StatusMode, RegExp])[] = [
 const asciiOnly = /^[\t -~]*$/;
 
 function parseMode(line: string): StatusMode | undefined {
-  // A response that a user retyped may contain full-width (Chinese) punctuation, so normalize it.
+  // A retyped response may contain full-width (Chinese) punctuation.
   const normalized = (asciiOnly.test(line) ? line : translateOsMessages(line.normalize("NFKC"))).trimStart();
   return parseServerMode(normalized) ?? toolMessages.find(([, pattern]) => pattern.test(normalized))?.[0];
 }
 
-/**
- * Matches a host name in front of a response, as in `zk1: …`, `zk1 => …` or `zk1 …`. In the last form, the name must
- * contain a digit or a dot.
- */
+/** As in `zk1: …`, `zk1 => …` or `zk1 …`. In the last form, the name must contain a digit or a dot. */
 const hostPrefix = /^\s*(?:([\w.-]+) *(?::|=>|->) *|(?=\S*[\d.])(\w[\w.-]+)\s+)(\S.*)$/;
 
-/** Splits off the host that pdsh or a shell loop prints before each line, as in `zk1: Mode: follower`. */
+/** pdsh or a shell loop prints the host before each line. */
 function splitHostPrefix(line: string): { readonly host: string | undefined; readonly text: string } {
   const [, marked, bare, text = ""] = parseMode(line) ? [] : (hostPrefix.exec(line) ?? []);
   const host = marked ?? bare;
   return parseMode(text) || responseStart.test(text) ? { host, text } : { host: undefined, text: line };
 }
 
-/** Returns whether any line is part of a status response. */
 export function hasStatusResponses(lines: readonly string[]): boolean {
   return lines.some((line) => parseMode(splitHostPrefix(line).text) !== undefined || isStatusListLine(line));
 }
 
-/** Matches the errors that a shell or a server prints if the server does not start. */
 const startupFailure =
   /\b\w+Exception\b|already running as process|FAILED TO START|main class|加载主类|: line \d+: |: (?:No such file or directory|Permission denied|command not found)/;
 
-/**
- * Returns whether a text contains responses to commands such as `srvr`, and has neither log lines nor startup errors.
- */
 export function looksLikeStatusOutput(text: string): boolean {
   return (
     hasStatusResponses(splitLines(text)) &&
@@ -77,7 +66,6 @@ export function looksLikeStatusOutput(text: string): boolean {
   );
 }
 
-/** Returns the responses to commands such as `srvr` in a pasted text, each with the server that sent it, if known. */
 export function readStatusResponses(document: Document): StatusResponse[] {
   const statuses = readStatusList(document.text);
   if (statuses.length > 0) return statuses.map((status) => toListedResponse(document, status));
@@ -94,7 +82,6 @@ export function readStatusResponses(document: Document): StatusResponse[] {
     const { host: prefixHost, text: line } = splitHostPrefix(whole);
     const host = prefixHost ?? loopHostByLine.get(at);
     const mode = parseMode(line);
-    // The server that a command or heading on this terminal line refers to.
     const targetInLine =
       mode === undefined
         ? commandTarget(/^[-=]{3,}$/.test(previousLine) ? `${previousLine} ${line}` : line)
@@ -122,23 +109,18 @@ export function readStatusResponses(document: Document): StatusResponse[] {
   );
 }
 
-/** Builds an "unreachable" status for a command that got no reply from the server. */
 function toUnreachableResponse(document: Document, { host, isPod, port, line }: MissingResponse): StatusResponse {
   const evidence = document.evidenceAt(line - 1);
   return { ...emptyStatusDetails, sid: sidFromName(host, isPod), host, port, mode: "unreachable", evidence };
 }
 
-/**
- * Returns whether a failed status check of localhost is outdated. It is outdated if a later line of the terminal
- * session shows a client connecting to localhost successfully.
- */
+/** A failed check of localhost is outdated if a client connects to localhost later. */
 function isServedAfter({ mode, host, evidence }: StatusResponse, lines: readonly string[]): boolean {
   if ((mode !== "not-serving" && mode !== "unreachable") || host !== "") return false;
   const below = lines.slice(evidence.line);
   return below.some((line) => /Session establishment complete on server (?:localhost|127\.0\.0\.1)\b/.test(line));
 }
 
-/** Converts one server's entry on the status page of Solr or Exhibitor to a `StatusResponse`. */
 function toListedResponse(document: Document, { host, mode }: Status): StatusResponse {
   const at = document.lines.findIndex(
     (line) => /"host(?:name)?" ?:/.test(line) && (line.includes(`"${host}"`) || line.includes(`"${host}:`)),
@@ -147,10 +129,7 @@ function toListedResponse(document: Document, { host, mode }: Status): StatusRes
   return { ...emptyStatusDetails, sid: sidFromName(host, false), host, mode, evidence };
 }
 
-/**
- * Tracks where the output of the current server begins in a terminal session. A new host or a new zoo.cfg path means a
- * new server.
- */
+/** Where the output of the current server begins. A new host or zoo.cfg path means a new server. */
 class ServerSection {
   since = 1;
   #host = "";
@@ -164,7 +143,6 @@ class ServerSection {
   }
 }
 
-/** Builds a `StatusResponse` from the lines that a server printed for one command, such as `srvr`. */
 class ResponseBuilder {
   mode: StatusMode | undefined;
   config = "";
@@ -208,7 +186,7 @@ class ResponseBuilder {
   }
 }
 
-/** Sets the `sid` of each response, from the hosts in configurations and logs, or from a name such as zk1. */
+/** Takes each `sid` from the hosts in configurations and logs, or from a name such as zk1. */
 export function assignResponsesToServers(
   answers: readonly StatusResponse[],
   configs: readonly ConfigFile[],
@@ -219,22 +197,18 @@ export function assignResponsesToServers(
     ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
     ...logs.flatMap(({ hosts }) => Array.from(hosts, ([id, place]) => ({ id, host: stripPort(place) }))),
   ];
-  /**
-   * Returns the id of the server that runs on `host`. A short name such as zk-0 also matches zk-0.zk-hs.default.svc.
-   */
+  /** A short name such as zk-0 also matches zk-0.zk-hs.default.svc. */
   const sidOfHost = (host: string) =>
     host === ""
       ? undefined
       : (knownHosts.find((one) => one.host === host) ?? knownHosts.find((one) => one.host.startsWith(`${host}.`)))?.id;
   const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
-  // True if host names are numbered from 0, so that host zk-0 runs server 1.
+  // Host zk-0 then runs server 1.
   const areHostsZeroBased =
     (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
     logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
-    // True if the server id was simply copied from the host name, such as 0 from "zk-0". If the hosts are numbered from
-    // 0, the real id is one higher.
     const isSidFromHostName = sid !== undefined && sid === sidFromName(host, false);
     const queriedHost = host === "" ? hostInName(evidence.file, new Set(knownHosts.map((one) => one.host))) : host;
     const guessedSid = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);
@@ -242,9 +216,7 @@ export function assignResponsesToServers(
   });
 }
 
-/**
- * Returns the host that a file is named after, as in 10.0.0.3.txt. Returns "" unless exactly one of `hosts` matches.
- */
+/** As in 10.0.0.3.txt. Returns "" unless exactly one of `hosts` matches. */
 function hostInName(file: string, hosts: ReadonlySet<string>): string {
   const name = file.split(/[/\\]/).at(-1) ?? "";
   const isPart = (host: string) => {

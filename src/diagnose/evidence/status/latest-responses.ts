@@ -1,18 +1,11 @@
-/**
- * Drops outdated responses to status commands such as `srvr`. A terminal session can show a server both before and
- * after a restart.
- */
-
 import { sidFromName } from "../../../logs/sid-from-name.ts";
 import { groupBy } from "../../../trace/lists.ts";
 import type { StatusMode, StatusResponse } from "./status-response-type.ts";
 
-/** The status responses that do not say whether a server leads or follows. */
 const modesWithoutRole: ReadonlySet<StatusMode> = new Set(["alive", "refused"]);
 
 /**
- * Removes outdated responses to status commands such as `srvr`. A response is outdated if a later one contradicts it.
- * Servers that share a host are told apart by their port or the path of their zoo.cfg.
+ * Drops the responses that a later one contradicts. A terminal session can show a server before and after a restart.
  */
 export function selectLatestResponses(answers: readonly StatusResponse[]): StatusResponse[] {
   const received = answers.filter(({ mode }) => mode !== "unreachable");
@@ -28,9 +21,7 @@ export function selectLatestResponses(answers: readonly StatusResponse[]): Statu
   });
 }
 
-/**
- * Returns whether a "Mode: leader" response is outdated, because another server later changed from follower to leader.
- */
+/** Whether another server later changed from follower to leader. */
 function isDeposed(answer: StatusResponse, at: number, answers: readonly StatusResponse[]): boolean {
   return answers.slice(at).some((later, offset) => {
     if (later.mode !== "leader" || isSameServer(later, answer) || !isIdentified(later)) return false;
@@ -43,23 +34,16 @@ function isSameServer(one: StatusResponse, other: StatusResponse): boolean {
   return one.host === other.host && one.config === other.config;
 }
 
-/**
- * Returns whether the sender of a status response is known. A host name identifies the sender, and so does a
- * configuration path such as zk2/zoo.cfg.
- */
+/** A configuration path such as zk2/zoo.cfg also identifies the sender. */
 function isIdentified({ host, config }: StatusResponse): boolean {
   return host !== "" || sidFromName(config, false) !== undefined;
 }
 
-/** Returns whether a server that was unreachable answered a later status command on the same host and port. */
 function respondsLater({ host, port }: StatusResponse, later: StatusResponse): boolean {
   return host !== "" && later.host === host && later.port === port && later.mode !== "unreachable";
 }
 
-/**
- * Returns the latest status responses of each server on one host. Servers are told apart by their configuration path or
- * port.
- */
+/** Servers on one host are told apart by their configuration path or port. */
 function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
   const [keyOf] = [({ config }: StatusResponse) => config, ({ port }: StatusResponse) => String(port ?? "")].filter(
     (placeOf) => new Set(answers.map(placeOf).filter(Boolean)).size > 1,
@@ -70,20 +54,13 @@ function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
   );
 }
 
-/**
- * Keeps only the status responses that agree with a server's latest mode. Example: "follower" is dropped if "leader"
- * comes later. Responses with an unknown sender may come from different servers, so in that case all are kept.
- */
+/** Responses with an unknown sender may come from different servers, so all are kept. */
 function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
   if (!answers.every(isIdentified)) return [...answers];
   const last = answers.findLast(({ mode }) => !modesWithoutRole.has(mode));
   return answers.filter(({ mode }) => modesWithoutRole.has(mode) || mode === last?.mode);
 }
 
-/**
- * Distinguishes servers that run on the same host. Appends the port or the zoo.cfg path to the response's `host`, and
- * takes its `sid` from that path.
- */
 function identifyOnSharedHost(answer: StatusResponse, configOrPort: string): StatusResponse {
   const sid = sidFromName(answer.config, false);
   const host =

@@ -1,5 +1,3 @@
-/** Reads running servers from `kubectl get pods`, `docker ps` and `systemctl status`. */
-
 import { sidFromName } from "../../../logs/sid-from-name.ts";
 import { type PodRow, parsePodRow } from "../kubernetes/pod-row.ts";
 import { areDeploymentsZeroBased } from "../pasted-text/container-names.ts";
@@ -7,11 +5,9 @@ import type { Document } from "../pasted-text/split-into-lines.ts";
 import { parseRunningContainer } from "../processes/process-lists.ts";
 import { emptyStatusDetails, type StatusResponse } from "./status-response-type.ts";
 
-/** Matches the age of a pod that is less than two minutes old, and so is not expected to be ready yet. */
+/** A pod that is less than two minutes old is not expected to be ready yet. */
 const startupAge = /^(?:\d+s|1m(?:\d+s)?)$/;
-/** A Kubernetes pod that is still not ready after this many restarts is in a crash loop. */
 const crashLoopRestarts = 5;
-/** Matches the first line of `systemctl status`. */
 const unitHeading = /^\W*([\w@.-]+)\.service - /;
 const activeLine = /^\s*Active: active \(running\)/;
 
@@ -21,10 +17,7 @@ interface Process {
   readonly isReady: boolean;
 }
 
-/**
- * Returns the servers that kubectl, docker or systemctl show as running. If a server is listed several times, its last
- * line wins.
- */
+/** Reads `kubectl get pods`, `docker ps` and `systemctl status`. The last line of each server wins. */
 export function readWorkloadStatus(document: Document): StatusResponse[] {
   const found = new Map<string, StatusResponse>();
   const isFromZero = areDeploymentsZeroBased(document.text);

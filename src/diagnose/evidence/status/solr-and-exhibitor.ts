@@ -1,4 +1,5 @@
-/** Reads the JSON status lists of Solr (`/admin/zookeeper/status`) and Exhibitor (`/exhibitor/v1/cluster/status`). */
+/** The JSON status lists of Solr (`/admin/zookeeper/status`) and Exhibitor (`/exhibitor/v1/cluster/status`). */
+
 import { stripPort } from "../../parse/addresses.ts";
 import type { StatusMode } from "./status-response-type.ts";
 
@@ -7,12 +8,11 @@ export interface Status {
   readonly mode: StatusMode;
 }
 
-/** Returns whether a line has a field of Solr's or Exhibitor's JSON status list. */
 export function isStatusListLine(line: string): boolean {
   return /"(?:isLeader|zk_server_state)" ?:/.test(line);
 }
 
-/** Returns the servers in the JSON status of Solr or Exhibitor. Other terminal output may surround the JSON. */
+/** Other terminal output may surround the JSON. */
 export function readStatusList(text: string): Status[] {
   const from = text.search(/^[^\S\n]*[[{]/m);
   const to = Math.max(text.lastIndexOf("}"), text.lastIndexOf("]")) + 1;
@@ -35,10 +35,7 @@ function* statusesOf(value: unknown): Generator<Status> {
 
 const roles: readonly StatusMode[] = ["leader", "follower", "observer", "standalone", "read-only"];
 
-/**
- * Returns the mode of one server in a Solr or Exhibitor status list. Exhibitor's `code` is 3 for a server that serves
- * clients, 2 for one that does not, and 1 for one that is down (InstanceStateTypes).
- */
+/** Exhibitor's `code` is 3 for serving, 2 for not serving, and 1 for down (InstanceStateTypes). */
 function modeOf({
   zk_server_state: state,
   ok,

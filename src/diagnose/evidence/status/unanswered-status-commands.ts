@@ -1,15 +1,14 @@
-/** Finds status commands that got no reply, in a terminal session where other servers did reply. */
+/** A status command that got no reply, in a terminal session where other servers did reply. */
 import { parsePromptCommand } from "../../../text/detect-shell-prompt.ts";
 import { type CommandTarget, commandPort, commandTarget } from "../pasted-text/command-host.ts";
 import { parseShellLoop } from "../pasted-text/for-loops.ts";
 
 export interface MissingResponse extends CommandTarget {
   readonly port: number | null;
-  /** The line number of the unanswered status command in the pasted text. The first line is 1. */
+  /** Counted from 1. */
   readonly line: number;
 }
 
-/** Matches a four-letter word that is sent with netcat, such as `echo srvr | nc zk1 2181`. */
 const fourLetterCommand = /\b(?:ruok|srvr|stat|mntr|conf|cons|dump|envi|isro|wchs)\b.*\b(?:nc|ncat|netcat)\b/;
 
 export function findMissingResponses(lines: readonly string[]): MissingResponse[] {

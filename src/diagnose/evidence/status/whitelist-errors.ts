@@ -1,13 +1,9 @@
-/**
- * Finds errors in which Solr, an exporter or another monitoring tool says that a four-letter word is not whitelisted.
- */
-
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/split-into-lines.ts";
 
 export interface RefusedCommands {
   readonly commands: readonly string[];
-  /** The server's host name in the error message, or "" if the message has none. */
+  /** "" if the message names none. */
   readonly host: string;
   readonly evidence: Evidence;
 }
@@ -16,9 +12,7 @@ const command =
   /(?<![\w./-])(?:ruok|mntr|conf|cons|crst|dirs|dump|envi|gtmk|isro|srst|srvr|stat|stmk|wch[cps])(?![\w./-])/g;
 const refusal =
   /not executed because|could not execute|n['o]t allowed|not in (?:the )?['"]?(?:4lw\.commands\.)?whitelist|not enabled/i;
-/**
- * Matches ZooKeeper's own message that a four-letter word "is not executed", as opposed to a monitoring tool's message.
- */
+/** ZooKeeper's own message, as opposed to a monitoring tool's. */
 const serverMessage = /\bCommand \w+ is not executed|^\s*\w{4} is not executed/;
 
 export function readRefusedCommands(document: Document): RefusedCommands[] {
