@@ -1,8 +1,7 @@
 import type { Cause, CauseContext, EarlierFindings } from "../engine/rule.ts";
 import { graceMs } from "../facts/facts.ts";
-import { type Finding, type FindingOf, includesAll, ofKind } from "../model/finding.ts";
+import { type Finding, type FindingOf, includesAll, includesAny, ofKind } from "../model/finding.ts";
 import type { FollowCause } from "../model/finding-types/replication-problems.ts";
-import { includesAny } from "../model/read-finding-fields.ts";
 
 /** The errors that followers see when their leader steps down or responds too slowly. */
 export const leaderLossErrors: ReadonlySet<FollowCause> = new Set<FollowCause>(["read-timeout", "closed"]);

@@ -9,8 +9,7 @@ import {
   serversOnHost,
   unidentifiedHosts,
 } from "../facts/hosts.ts";
-import type { Finding } from "../model/finding.ts";
-import { includesAll, includesAny } from "../model/read-finding-fields.ts";
+import { type Finding, includesAll, includesAny } from "../model/finding.ts";
 import { ipv4Of, loopbackListener } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 

@@ -2,8 +2,8 @@
 
 import { epochOf } from "../../zxid.ts";
 import type { Finding, FindingOf } from "../model/finding.ts";
+import type { QuorumState } from "../model/finding-types/connection-problems.ts";
 import type { FirewallTool } from "../model/finding-types/host-problems.ts";
-import type { QuorumState } from "../model/finding-types/quorum-state.ts";
 
 export type Overwritten = Extract<Finding, { kind: "overwritten" }>;
 

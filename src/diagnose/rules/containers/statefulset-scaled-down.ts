@@ -1,8 +1,7 @@
 import { sortUnique } from "../../../trace/lists.ts";
 import { connectionFindings, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import { findingsOf } from "../../facts/shared-results.ts";
+import { type Facts, findingFromFiles, findingsOf } from "../../facts/facts.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";
 
 export const scaledDownRule: Rule<"scaled-down"> = {

@@ -5,10 +5,9 @@ import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
-import { type Finding, type FindingOf, sidsAndPeers } from "../../model/finding.ts";
+import { type Finding, type FindingOf, includesAll, sidsAndPeers } from "../../model/finding.ts";
 import type { Certificate } from "../../model/finding-types/connection-problems.ts";
 import { isKnownSid } from "../../model/member.ts";
-import { includesAll } from "../../model/read-finding-fields.ts";
 import { classifyTlsError, parseValidityDate } from "../../parse/java-errors.ts";
 
 export const tlsRule: Rule<"tls"> = {

@@ -2,8 +2,8 @@ import { idVariableOf } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { showsMissingMyid } from "../../evidence/pasted-text/myid-file-contents.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/read-finding-fields.ts";
-import { evidenceAt } from "../../model/repeated-log-message.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { evidenceAt } from "../../model/occurrence.ts";
 import { decodeAsLatin1 } from "../../parse/java-properties-quirks.ts";
 
 export const myidNotNumberRule: Rule<"myid-not-number"> = {

@@ -5,8 +5,7 @@ import type { Rule } from "../../engine/rule.ts";
 import { isDynamic } from "../../evidence/config/zoo-cfg.ts";
 import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
 import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
-import type { Finding, FindingOf } from "../../model/finding.ts";
-import { includesAll } from "../../model/read-finding-fields.ts";
+import { type Finding, type FindingOf, includesAll } from "../../model/finding.ts";
 
 export const notInListRule: Rule<"not-in-list"> = {
   kind: "not-in-list",

@@ -8,8 +8,15 @@ import {
 import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf, graceMs } from "../../facts/facts.ts";
-import { durationMs, type Finding, type FindingOf, ofKind, peersOf, sidsAndPeers } from "../../model/finding.ts";
-import { includesAll } from "../../model/read-finding-fields.ts";
+import {
+  durationMs,
+  type Finding,
+  type FindingOf,
+  includesAll,
+  ofKind,
+  peersOf,
+  sidsAndPeers,
+} from "../../model/finding.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const unreachableRule: Rule<"unreachable"> = {

@@ -2,7 +2,7 @@ import { sortUnique } from "../../../trace/lists.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
-import { includesAll } from "../../model/read-finding-fields.ts";
+import { includesAll } from "../../model/finding.ts";
 
 export const ticksDifferRule: Rule<"ticks-differ"> = {
   kind: "ticks-differ",

@@ -10,8 +10,7 @@ import type { FailureCount } from "../../evidence/server-log/count-error-message
 import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
 import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import { findDuplicateServerLogs } from "../../facts/logs.ts";
-import { type Finding, type FindingOf, includesAll } from "../../model/finding.ts";
-import { includesAny } from "../../model/read-finding-fields.ts";
+import { type Finding, type FindingOf, includesAll, includesAny } from "../../model/finding.ts";
 import { portOf } from "../../parse/addresses.ts";
 import { classifyBindError } from "../../parse/java-errors.ts";
 
