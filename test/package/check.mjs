@@ -3,9 +3,9 @@
 // argument such as git+file:///path/to/a/clone to install that instead.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -44,6 +44,13 @@ try {
   assert.equal(run("npx", ["--no", "zk-elect", "simulate", "no-quorum"]), golden);
   // The schemas are a file next to the bundles, which only the built program reads.
   assert.match(JSON.parse(run("npx", ["--no", "zk-elect", "schema", "lesson"])).$schema, /json-schema\.org/);
+
+  const installed = join(project, "node_modules/zk-elect");
+  for (const page of readdirSync(installed, { recursive: true }).filter((file) => file.endsWith(".md"))) {
+    for (const [, target] of readFileSync(join(installed, page), "utf8").matchAll(/\]\((?!https?:)([^)#]+)/g)) {
+      assert.ok(existsSync(join(installed, dirname(page), target)), `${page} links to ${target}, which is not shipped`);
+    }
+  }
 
   const prefix = join(project, "global");
   run("npm", [...install, "--global", "--install-links", "--prefix", prefix]);
