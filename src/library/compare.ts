@@ -10,8 +10,9 @@ import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { pathToLocation } from "../errors/field-path.ts";
 import { InputError } from "../errors/input-error.ts";
 import { serializeCluster } from "../scenario/normalize/to-json.ts";
-import { createStyle, type TextOptions, validateFormat } from "./options.ts";
+import { type TextOptions, validateFormat } from "./options.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
+import { createStyle } from "./style.ts";
 
 const formats = ["text", "markdown", "csv", "json"] as const;
 

@@ -2,9 +2,10 @@ import type { Source } from "../app/explain.ts";
 import { createTables, explain as explainSource } from "../app/explain.ts";
 import { clusterToArguments } from "../app/input/to-command-line.ts";
 import { loadProtocol } from "../app/protocols/load-protocol.ts";
-import { createStyle, type TextOptions, validateFormat } from "./options.ts";
+import { type TextOptions, validateFormat } from "./options.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 import { type Run, run } from "./simulate.ts";
+import { createStyle } from "./style.ts";
 
 const tableFormats = ["text", "markdown", "csv", "svg", "mermaid"] as const;
 const explainFormats = ["text", "markdown", "json", "document"] as const;

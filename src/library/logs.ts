@@ -5,8 +5,9 @@ import { InputError } from "../errors/input-error.ts";
 import type { Zone } from "../logs/time/time-zone.ts";
 import type { TraceEvent, TraceLine } from "../trace/format/events.ts";
 import { type Files, isStream, openFile } from "./in-memory-files.ts";
-import { createStyle, type TextOptions, validateFormat } from "./options.ts";
+import { type TextOptions, validateFormat } from "./options.ts";
 import type { Run } from "./simulate.ts";
+import { createStyle } from "./style.ts";
 
 /** The options of `zk-elect trace`. */
 export interface TraceLogsOptions {

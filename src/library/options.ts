@@ -1,10 +1,7 @@
 import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { InputError } from "../errors/input-error.ts";
-import { quote } from "../errors/quote-value.ts";
 import { isMapping } from "../formats/object-type-guards.ts";
-import { type Language, languages, parseLanguageName } from "../messages/languages.ts";
-import type { Style } from "../render/style.ts";
-import { plainStyle } from "../render/style.ts";
+import { type Language } from "../messages/languages.ts";
 
 /** Options for text output. */
 export interface TextOptions {
@@ -38,12 +35,4 @@ function settingsIn(fields: Readonly<Record<string, unknown>>, path: string): st
   return Object.entries(fields).flatMap(([name, value]) =>
     isMapping(value) ? settingsIn(value, `${path}${name}.`) : `${path}${name}=${JSON.stringify(value)}`,
   );
-}
-
-export function createStyle({ language, width, ascii }: TextOptions): Style {
-  const parsedLanguage = language === undefined ? undefined : parseLanguageName(String(language));
-  if (language !== undefined && !parsedLanguage) {
-    throw new InputError([{ path: "language", fault: ["unknownOf", "language", quote(String(language)), languages] }]);
-  }
-  return plainStyle(parsedLanguage, width, ascii);
 }
