@@ -17,9 +17,9 @@ import { buildAnswer } from "./why-leader-won.ts";
 export class Explainer {
   readonly #header: Header;
   readonly #conclusion: ConclusionTracker;
-  readonly #story: RoundLogBuilder;
-  readonly #notes: EventIndex;
-  readonly #account: TransactionTracker;
+  readonly #rounds: RoundLogBuilder;
+  readonly #eventIndex: EventIndex;
+  readonly #transactions: TransactionTracker;
   readonly #condenses: boolean;
 
   /** @param condenses if true, the explanation of a large ensemble omits individual notifications */
@@ -28,19 +28,19 @@ export class Explainer {
     this.#header = header;
     this.#conclusion = new ConclusionTracker(header);
     this.#condenses = condenses && servers.length > condenseThreshold;
-    this.#story = new RoundLogBuilder(header, condenses, (event) => this.#notes.discard(event));
-    this.#account = new TransactionTracker(header);
-    this.#notes = new EventIndex(initialServerStates(header.cluster), leader, this.#condenses);
+    this.#rounds = new RoundLogBuilder(header, condenses, (event) => this.#eventIndex.discard(event));
+    this.#transactions = new TransactionTracker(header);
+    this.#eventIndex = new EventIndex(initialServerStates(header.cluster), leader, this.#condenses);
   }
 
   /** Processes the next trace event. `line` is its line number in the trace, where the header is line 1. */
   add(event: TraceEvent, line: number): void {
     // Real logs can show two processes with the same sid. Ignore what the duplicate received.
     if (event.type === "receive" && event.claimed) return;
-    this.#notes.add(event, line);
+    this.#eventIndex.add(event, line);
     this.#conclusion.add(event, line);
-    this.#account.add(event, line);
-    this.#story.add(event);
+    this.#transactions.add(event, line);
+    this.#rounds.add(event);
   }
 
   /**
@@ -55,9 +55,9 @@ export class Explainer {
     const { cluster, source } = elections.header;
     const context: PartContext = {
       header: this.#header,
-      eventIndex: this.#notes,
-      transactions: this.#account,
-      sections: this.#story.close(result?.t),
+      eventIndex: this.#eventIndex,
+      transactions: this.#transactions,
+      sections: this.#rounds.close(result?.t),
       seen,
       elections,
     };
@@ -73,7 +73,7 @@ export class Explainer {
       answer,
       parts: context.sections.map((section, index) => buildPart(section, index, context)),
       others,
-      transactions: this.#account.fates(),
+      transactions: this.#transactions.fates(),
       unknown: [...unknown, ...condensed],
       ...(expect && { expect }),
     };

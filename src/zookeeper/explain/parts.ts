@@ -11,6 +11,7 @@ import type {
 import { groupBy, minOf, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { Proposal, ReceivedVote, Row, Section } from "../rounds/round-log.ts";
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
+import { observersOf } from "../timeline/history.ts";
 import { countBeforeLine, type EventIndex, lastBeforeLine } from "./event-index.ts";
 import type { Fact, JoinedFact, Part, ShortFact } from "./explanation.ts";
 import type { TransactionTracker } from "./transaction-tracker.ts";
@@ -181,7 +182,7 @@ function buildNoQuorumFacts(
   endLine: number,
   { header, eventIndex, elections }: PartContext,
 ): Fact[] {
-  const observers = new Set(header.cluster.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
+  const observers = observersOf(header.cluster);
   const groups = groupBy(
     proposals.filter(({ sid, vote }) => vote?.leader != null && !observers.has(sid)),
     ({ vote }) => `${vote?.leader} ${vote?.zxid} ${vote?.peerEpoch}`,

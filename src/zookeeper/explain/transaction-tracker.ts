@@ -37,11 +37,11 @@ export class TransactionTracker {
   readonly facts: { readonly line: number; readonly fact: ZabFact }[] = [];
   readonly #history: HistoryTracker;
   readonly #cluster: Header["cluster"];
-  readonly #atFirst: ReadonlyMap<number, ZxidSet>;
-  readonly #tells: boolean;
+  readonly #initialDisks: ReadonlyMap<number, ZxidSet>;
+  readonly #isSimulation: boolean;
   readonly #terms = new Map<number, Term>();
   /** Each server's last synchronization. */
-  readonly #brought = new Map<number, EventAtLine<PhaseEvent>>();
+  readonly #lastSyncs = new Map<number, EventAtLine<PhaseEvent>>();
   readonly #written = new Map<string, Quorum>();
   readonly #proposed = new WeakMap<object, number>();
   readonly #received: ZxidRange[] = [];
@@ -50,15 +50,15 @@ export class TransactionTracker {
   constructor(header: Header) {
     this.#history = new HistoryTracker(header);
     this.#cluster = header.cluster;
-    this.#atFirst = buildInitialDisks(header.cluster);
-    this.#tells = header.source === "simulation";
+    this.#initialDisks = buildInitialDisks(header.cluster);
+    this.#isSimulation = header.source === "simulation";
   }
 
   add(event: TraceEvent, line: number): void {
     if (event.type === "send" || event.type === "receive") return;
     if (event.type === "vote") this.#voted(event, line);
-    if (!this.#tells) {
-      if (event.type === "phase") this.#noteBrought(event, line);
+    if (!this.#isSimulation) {
+      if (event.type === "phase") this.#noteSync(event, line);
       return;
     }
     this.#history.add(event);
@@ -127,7 +127,7 @@ export class TransactionTracker {
   }
 
   #voted({ sid, by, vote: { leader, zxid } }: VoteEvent, line: number): void {
-    const lastSync = this.#brought.get(sid);
+    const lastSync = this.#lastSyncs.get(sid);
     if (by !== "initial" || leader !== sid || !lastSync || zxid === 0n || counterOf(zxid) !== 0) return;
     const { mode, zxid: ends, leader: sender } = lastSync.event.detail;
     if (mode !== "SNAP" || ends !== zxid) return;
@@ -147,9 +147,9 @@ export class TransactionTracker {
     this.#terms.set(sid, { decide, open, passedOn, committed: this.#committed });
   }
 
-  #noteBrought(event: PhaseEvent, line: number): void {
+  #noteSync(event: PhaseEvent, line: number): void {
     const { sid, phase, detail } = event;
-    if (phase === "synchronization" && detail.leader !== sid) this.#brought.set(sid, { event, line });
+    if (phase === "synchronization" && detail.leader !== sid) this.#lastSyncs.set(sid, { event, line });
   }
 
   #noteWritten({ sid, leader, epoch }: Extract<TraceEvent, { type: "epoch" }>, line: number): void {
@@ -164,7 +164,7 @@ export class TransactionTracker {
 
   #entered(event: PhaseEvent, line: number): void {
     const { sid, phase, detail } = event;
-    this.#noteBrought(event, line);
+    this.#noteSync(event, line);
     if (phase === "synchronization") this.#received.push(...(detail.received ?? []));
     if (phase !== "broadcast" || detail.leader !== sid) return;
     const term = this.#terms.get(sid);
@@ -217,7 +217,7 @@ export class TransactionTracker {
   }
 
   #hadAtFirst(range: ZxidRange): number[] {
-    return findServersWithRange(this.#atFirst, range);
+    return findServersWithRange(this.#initialDisks, range);
   }
 
   #settle(

@@ -105,6 +105,10 @@ function roleAfter(
   }
 }
 
+export function observersOf({ servers }: Pick<TraceCluster, "servers">): ReadonlySet<number> {
+  return new Set(servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
+}
+
 const voters = new WeakMap<TraceCluster, ReadonlySet<number>>();
 
 export function votersOf(cluster: TraceCluster): ReadonlySet<number> {

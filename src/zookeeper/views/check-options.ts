@@ -2,11 +2,15 @@ import { InputError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import { maxOf } from "../../trace/lists.ts";
 
-export function checkServers(asked: readonly number[], servers: readonly { readonly sid: number }[]): void {
+export function checkServers(
+  asked: readonly number[],
+  servers: readonly { readonly sid: number }[],
+  path = "--server",
+): void {
   const known = servers.map(({ sid }) => sid);
   const unknown = asked.filter((sid) => !known.includes(sid));
   if (unknown.length === 0) return;
-  throw new InputError(unknown.map((sid) => ({ path: "--server", fault: ["noServer", sid, summarizeSids(known)] })));
+  throw new InputError(unknown.map((sid) => ({ path, fault: ["noServer", sid, summarizeSids(known)] })));
 }
 
 export function checkRounds(

@@ -1,9 +1,10 @@
 import type { Span } from "../../messages/format-numbers.ts";
 import type { StateTransitions } from "../../messages/vote-tables.en.ts";
 import { groupByState } from "../../render/servers-by-state.ts";
-import type { Header, ServerState, TraceCluster } from "../../trace/format/events.ts";
+import type { ServerState, TraceCluster } from "../../trace/format/events.ts";
 import { groupBy, maxOf, minOf, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { Section } from "../rounds/round-log.ts";
+import { observersOf } from "../timeline/history.ts";
 
 /** Leaders come first. If there are several, followers are also grouped by leader. */
 export function describeDecidedRoles(
@@ -26,10 +27,6 @@ export function describeDecidedRoles(
   );
 }
 
-export function observersOf({ cluster }: Header): ReadonlySet<number> {
-  return new Set(cluster.servers.flatMap(({ sid, role }) => (role === "observer" ? [sid] : [])));
-}
-
 export function spanOf(numbers: readonly number[]): Span {
   return [minOf(numbers), maxOf(numbers)];
 }
@@ -40,7 +37,7 @@ export function electionEpochsOf({ looking, stillLooking }: Section): number[] {
 }
 
 /** Observers log writes too, but do not count towards a quorum. */
-export function votersAmong({ servers }: TraceCluster, sids: readonly number[]): number[] {
-  const observers = new Set(servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
+export function votersAmong(cluster: TraceCluster, sids: readonly number[]): number[] {
+  const observers = observersOf(cluster);
   return sids.filter((sid) => !observers.has(sid));
 }

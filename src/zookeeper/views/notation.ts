@@ -1,3 +1,4 @@
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
@@ -17,6 +18,11 @@ interface Notation {
  * The election table shortens `1:8` to `8`, unless the counters alone suggest the wrong order, as with `1:8` and `2:1`.
  */
 export type ElectionTableNotation = Notation;
+
+export interface Wording {
+  readonly words: ElectionTableMessages;
+  readonly notation: ElectionTableNotation;
+}
 
 export function formatRoundZxid(zxid: bigint, { split }: Pick<Notation, "split">): string {
   return split ? pairZxid(zxid) : String(zxid);

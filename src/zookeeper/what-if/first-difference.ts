@@ -8,6 +8,7 @@ import type {
   Part,
   VoteChangedFact,
 } from "../explain/explanation.ts";
+import { observersOf } from "../timeline/history.ts";
 
 export type CastFact = InitialVoteFact | VoteChangedFact | ElectionJoinedFact;
 
@@ -75,10 +76,6 @@ export function findFirstDivergence(one: Explanation, other: Explanation): First
     }
   }
   return null;
-}
-
-function observersOf({ servers }: Explanation): ReadonlySet<number> {
-  return new Set(servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
 }
 
 interface Pair {

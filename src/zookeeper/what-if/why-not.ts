@@ -11,14 +11,14 @@ export function runWhyNot(baseline: RerunnableScenario | Explanation, sid: numbe
   const before = "before" in baseline ? baseline.before.explanation : baseline;
   const loss = before.others.find((other) => other.sid === sid);
   if (!loss) return { sid, before, loss: null, isBack: false, gaveUp: null, smallest: null };
-  const smallest =
-    "before" in baseline
-      ? findSmallestChange(baseline, sid)
-      : ({ kind: "none", reason: "log", changes: [], text: "" } as const);
-  const end =
-    "before" in baseline ? baseline.before.result.servers.find((server) => server.sid === sid)?.state : undefined;
+  const gaveUp = findSwitchToWinner(before, loss);
+  if (!("before" in baseline)) {
+    const smallest = { kind: "none", reason: "log", changes: [], text: "" } as const;
+    return { sid, before, loss, isBack: false, gaveUp, smallest };
+  }
+  const end = baseline.before.result.servers.find((server) => server.sid === sid)?.state;
   const isBack = loss.criterion === "down" && end !== undefined && end !== "DOWN";
-  return { sid, before, loss, isBack, gaveUp: findSwitchToWinner(before, loss), smallest };
+  return { sid, before, loss, isBack, gaveUp, smallest: findSmallestChange(baseline, sid) };
 }
 
 function findSwitchToWinner(

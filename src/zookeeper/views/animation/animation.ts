@@ -13,12 +13,8 @@ import { buildChapters, type Chapter, type Frame, votesIn } from "../election-ta
 import { renderFooter } from "../election-table/footer.ts";
 import { describeOutcome, describeSubject, renderLegend } from "../election-table/header.ts";
 import { buildElectionTable, type RowContext } from "../election-table/render-rows.ts";
-import {
-  chooseElectionTableNotation,
-  type ElectionTableNotation,
-  formatElectionTableZxid,
-  toElectionTableVoteText,
-} from "../notation.ts";
+import type { Wording } from "../notation.ts";
+import { chooseElectionTableNotation, formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
 import type { AnimationMessages, CaptionStatement } from "./messages.en.ts";
 import { buildLabelScene, type PlannedScene, type SceneContext, trackOwnVotes } from "./scene.ts";
@@ -140,10 +136,8 @@ function compareWithLeader(leader: number, writes: Writes) {
   };
 }
 
-interface Context {
-  readonly words: ElectionTableMessages;
+interface Context extends Wording {
   readonly messages: AnimationMessages;
-  readonly notation: ElectionTableNotation;
 }
 
 function renderCaption({ label, statement }: PlannedScene, context: Context): string {

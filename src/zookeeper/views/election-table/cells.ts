@@ -38,15 +38,9 @@ export function countVotes(cells: ReadonlyMap<number, CellState>, moment: number
     const support = supportOf(cluster, sids);
     const reachesQuorum = (sid: number) => {
       const reaches = view.servers.of(sid, moment)?.reaches;
-      return (
-        !reaches ||
-        isQuorum(
-          supportOf(
-            cluster,
-            sids.filter((other) => reaches.includes(other)),
-          ),
-        )
-      );
+      if (!reaches) return true;
+      const reached = sids.filter((other) => reaches.includes(other));
+      return isQuorum(supportOf(cluster, reached));
     };
     const isEnough = isQuorum(support) && !support.guessed && sids.some(reachesQuorum);
     return { ...support, vote: same[0].vote, sids, isEnough };

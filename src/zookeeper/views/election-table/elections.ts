@@ -34,17 +34,17 @@ export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): E
   const begin = (from: number, start: number) => {
     if (current) current.to = from;
     current = {
-      ...{ from, to: segment.to, start },
-      ...{
-        looking: new Map(),
-        stillLooking: still,
-        votes: [],
-        quorumAt: new Map(),
-        decisions: [],
-        leftLooking: new Set(),
-        inferredLeaders: new Set(),
-        decidedIndex: from,
-      },
+      from,
+      to: segment.to,
+      start,
+      looking: new Map(),
+      stillLooking: still,
+      votes: [],
+      quorumAt: new Map(),
+      decisions: [],
+      leftLooking: new Set(),
+      inferredLeaders: new Set(),
+      decidedIndex: from,
     };
     elections.push(current);
     return current;

@@ -3,6 +3,7 @@ import type { Block } from "../../../render/document.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
+import type { Wording } from "../notation.ts";
 import { type ElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
 import type { Chapter } from "./build-rows.ts";
 import { describeOutcome } from "./header.ts";
@@ -17,12 +18,7 @@ import {
 import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
 import { describeWrites } from "./writes.ts";
 
-interface Context {
-  readonly words: ElectionTableMessages;
-  readonly notation: ElectionTableNotation;
-}
-
-export function renderVoteReasons(chapters: readonly Chapter[], { words, notation }: Context): Block[] {
+export function renderVoteReasons(chapters: readonly Chapter[], { words, notation }: Wording): Block[] {
   return findVoteChangeReasons(chapters).map(({ rule, sids, to, votes, zxidKind, always }): Block => {
     const numbers = votes && formatVoteComparison(rule, votes, notation);
     const text = always ? words.always(rule, zxidKind) : words.reason(rule, sids, to, numbers);
@@ -54,7 +50,7 @@ const maxRowsWithoutRepeat = 13;
 export function renderFooter(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
-  context: Context,
+  context: Wording,
   before?: ZooKeeperView,
 ): Block[] {
   const { words } = context;

@@ -1,20 +1,18 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
-import type { StepAction, Vote } from "../../../trace/format/events.ts";
+import type { Vote } from "../../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { hexZxid } from "../../../zxid.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import { type ElectionTableNotation, formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
+import type { Wording } from "../notation.ts";
+import { formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
 import type { Chapter, Frame } from "./build-rows.ts";
+import { votesIn } from "./build-rows.ts";
 import { type Election, findElectedLeader, isJoinOnly } from "./elections.ts";
 import { findOutcomeStatement } from "./summary.ts";
-
-interface Context {
-  readonly words: ElectionTableMessages;
-  readonly notation: ElectionTableNotation;
-}
 
 /** The text has no full stop. */
 export function describeOutcome(
@@ -54,7 +52,7 @@ function describeStep(view: ZooKeeperView, { segment }: Chapter, words: Election
   if (!segment.step) return undefined;
   const { action } = segment.step;
   const leaders = view.leadersAt(segment.from).map(({ sid }) => sid);
-  const failed = sidsIn(action, "fail");
+  const failed = parseSidList(action["fail"]);
   const leader = failed.find((sid) => leaders.includes(sid));
   if (leader === undefined) return words.subject(words.step(action, leaders[0]));
   return words.failsWithLeader(
@@ -63,12 +61,7 @@ function describeStep(view: ZooKeeperView, { segment }: Chapter, words: Election
   );
 }
 
-function sidsIn(action: StepAction, name: string): number[] {
-  const value = action[name];
-  return Array.isArray(value) ? value.filter((sid) => typeof sid === "number") : [];
-}
-
-export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { words, notation }: Context): string {
+export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { words, notation }: Wording): string {
   const { cluster } = view.trace.header;
   const participants = cluster.servers.filter(({ role }) => role === "participant");
   const voters = participants.filter(({ weight }) => weight !== 0);
@@ -104,10 +97,7 @@ export function describeSpecialCells(
 }
 
 function highestZxid(frames: readonly Frame[]): bigint {
-  const zxids = frames.flatMap(({ cellStates }) =>
-    [...cellStates.values()].map((cellState) => (cellState.kind === "vote" ? cellState.vote.zxid : 0n)),
-  );
-  return zxids.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
+  return frames.flatMap(votesIn).reduce((most, { zxid }) => (zxid > most ? zxid : most), 0n);
 }
 
 function memberSentences(view: ZooKeeperView, words: ElectionTableMessages): string[] {
@@ -123,7 +113,7 @@ function memberSentences(view: ZooKeeperView, words: ElectionTableMessages): str
   ];
 }
 
-export function describeExampleVote(vote: Vote | undefined, { words, notation }: Context): string[] {
+export function describeExampleVote(vote: Vote | undefined, { words, notation }: Wording): string[] {
   if (!vote || vote.leader === null) return [];
   const { leader, zxid, peerEpoch } = vote;
   const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
@@ -145,16 +135,15 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
 /** The last election's winning vote, or else the best vote. */
 function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const end = frames.findLastIndex(({ cause }) => cause.kind === "elected");
-  const votesIn = (some: readonly Frame[]) => {
+  const lastVotesIn = (some: readonly Frame[]) => {
     const counted = some.findLast(({ counts }) => counts.length > 0);
-    return [...(counted?.cellStates.values() ?? [])].flatMap((cellState) =>
-      cellState.kind === "vote" ? [cellState.vote] : [],
-    );
+    return counted ? votesIn(counted) : [];
   };
   const cause = frames[end]?.cause;
-  const won = cause?.kind === "elected" && votesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
+  const won =
+    cause?.kind === "elected" && lastVotesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
   if (won) return won;
-  const votes = votesIn(frames);
+  const votes = lastVotesIn(frames);
   // Prefer a shared vote, because the table may print a server's vote for itself as just "itself".
   const sharedVotes = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (sharedVotes.length > 0 ? sharedVotes : votes).reduce<Vote | undefined>(

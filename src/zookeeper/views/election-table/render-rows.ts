@@ -10,15 +10,14 @@ import type {
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
+import type { Wording } from "../notation.ts";
 import { type ElectionTableNotation, formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
 import type { Frame, FrameCause, VoteChange } from "./build-rows.ts";
 import { type CellState, isSameCellState, isUnresponsive } from "./cells.ts";
 import { decidingRuleOf } from "./vote-change-reasons.ts";
 
-export interface RowContext {
-  readonly words: ElectionTableMessages;
+export interface RowContext extends Wording {
   readonly signs: Symbols;
-  readonly notation: ElectionTableNotation;
   /** True if the logs span several days, so that row labels must include the date. */
   readonly days?: boolean;
 }
@@ -267,17 +266,11 @@ function buildVoteDetailRows(
   ];
 }
 
-interface Wording {
-  readonly words: ElectionTableMessages;
-  readonly notation: ElectionTableNotation;
-}
-
-interface Arrows {
-  readonly taken?: readonly AdoptedVote[];
-  readonly elected?: ElectedBy;
-}
-
-function buildArrows(frame: Frame, before: Frame | undefined, { words, notation }: Wording): Arrows {
+function buildArrows(
+  frame: Frame,
+  before: Frame | undefined,
+  { words, notation }: Wording,
+): Pick<ElectionTableRow, "taken" | "elected"> {
   const columns = new Map([...frame.cellStates.keys()].map((sid, column) => [sid, column]));
   const taken = buildVoteChangeArrows(frame.changes, columns, notation);
   const elected = before && electedBy(frame, before, columns, words);

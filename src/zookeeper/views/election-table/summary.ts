@@ -1,18 +1,14 @@
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
+import type { Proven } from "../../explain/facts.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import type { Chapter } from "./build-rows.ts";
 import type { Repetition } from "./elections.ts";
 import { findElectedLeader, isJoinOnly } from "./elections.ts";
 import { findPassedOverServer, type PassedOver } from "./passed-over.ts";
 
-interface Proof {
-  /** The trace lines that prove the statement. Line 1 is the header. */
-  readonly events: readonly number[];
-}
-
-export type OutcomeStatement = Proof &
+export type OutcomeStatement = Proven &
   (
     | {
         readonly kind: "leader";
@@ -33,7 +29,7 @@ export type OutcomeStatement = Proof &
     | { readonly kind: "none" | "deserted" | "open" | "unknown" }
   );
 
-export type FooterStatement = Proof &
+export type FooterStatement = Proven &
   (
     | { readonly kind: "idle"; readonly leader: number }
     /** Servers were LEADING together for `ms` in total. `isOver` is false if they still are. */

@@ -1,4 +1,3 @@
-import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
@@ -7,15 +6,11 @@ import type { Fate } from "../../explain/facts.ts";
 import { TransactionTracker } from "../../explain/transaction-tracker.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import { type ElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
+import type { Wording } from "../notation.ts";
+import { formatElectionTableZxid } from "../notation.ts";
 import { findLastWonElection } from "./passed-over.ts";
 
-interface Context {
-  readonly words: ElectionTableMessages;
-  readonly notation: ElectionTableNotation;
-}
-
-export function describeWrites(view: ZooKeeperView, context: Context): string[] {
+export function describeWrites(view: ZooKeeperView, context: Wording): string[] {
   return [
     ...describeFailedStarts(view, context),
     ...describeWriteOutcomes(view, context),
@@ -25,7 +20,7 @@ export function describeWrites(view: ZooKeeperView, context: Context): string[] 
   ];
 }
 
-function describeFailedStarts(view: ZooKeeperView, { words, notation }: Context): string[] {
+function describeFailedStarts(view: ZooKeeperView, { words, notation }: Wording): string[] {
   const unable = new Map<number, string>();
   for (const { event } of view.ofType("state")) {
     const { sid, reason, zxid = 0n } = event;
@@ -35,7 +30,7 @@ function describeFailedStarts(view: ZooKeeperView, { words, notation }: Context)
   return [...unable.values()];
 }
 
-function describeWriteOutcomes(view: ZooKeeperView, context: Context): string[] {
+function describeWriteOutcomes(view: ZooKeeperView, context: Wording): string[] {
   const { words } = context;
   const tracker = new TransactionTracker(view.trace.header);
   view.trace.events.forEach((event, index) => {
@@ -72,7 +67,7 @@ function findWhyMaybeConfirmed({ mayBeConfirmed: why, had = [], sids }: Fate, { 
 }
 
 /** Describes writes that stay in a server's memory after its log was truncated (ZOOKEEPER-1549). */
-function describeWritesLeftInTree(view: ZooKeeperView, context: Context): string[] {
+function describeWritesLeftInTree(view: ZooKeeperView, context: Wording): string[] {
   const last = new Map<number, { readonly sid: number; readonly sender: number | undefined; ranges: ZxidRange[] }>();
   for (const { event } of view.ofType("phase")) {
     const { sid, detail } = event;
@@ -90,7 +85,7 @@ function describeWritesLeftInTree(view: ZooKeeperView, context: Context): string
 }
 
 /** No write has a zxid such as 2:0: the server got it with a snapshot. */
-function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation }: Context): string[] {
+function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation }: Wording): string[] {
   const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
   const last = votes.filter(({ zxid }) => zxid === votes.at(-1)?.zxid);
   const [first] = last;
@@ -105,7 +100,7 @@ function describeSnapshotZxids({ facts }: TransactionTracker, { words, notation 
 }
 
 /** If the winning zxid marks the start of an epoch, says who would have won after one more write. */
-function describeWinnerAfterWrite(view: ZooKeeperView, { words }: Context): string[] {
+function describeWinnerAfterWrite(view: ZooKeeperView, { words }: Wording): string[] {
   const won = findLastWonElection(timelineOf(view));
   const elected = won && { ...won.event, index: won.index };
   if (!elected || view.trace.header.source === "log" || !isEpochStart(elected.vote.zxid)) return [];
@@ -121,10 +116,8 @@ function shouldMentionSurvivingWrites(fates: readonly Fate[], { steps }: ZooKeep
   return fates.length === 1 && steps.some(({ step }) => step?.action["write"] !== undefined);
 }
 
-function describeCatchUps(view: ZooKeeperView, { words, notation }: Context): string[] {
-  const crashes = view.ofType("state").flatMap(({ event: state }) => {
-    return state.zxid === undefined ? [] : [state];
-  });
+function describeCatchUps(view: ZooKeeperView, { words, notation }: Wording): string[] {
+  const crashes = view.ofType("state").flatMap(({ event }) => (event.zxid === undefined ? [] : [event]));
   const learned = view.ofType("phase").flatMap(({ event }) => {
     const { sid, t, phase, detail } = event;
     const received = toValidRanges(detail.received);
@@ -153,7 +146,7 @@ function countOf(ranges: readonly ZxidRange[]): number {
   return Number(ranges.reduce((sum, [first, last]) => sum + last - first + 1n, 0n));
 }
 
-function rangeText(ranges: readonly ZxidRange[], { words, notation }: Context) {
+function rangeText(ranges: readonly ZxidRange[], { words, notation }: Wording) {
   const texts = ranges.flatMap(([first, last]) => {
     const [from, to] = [formatElectionTableZxid(first, notation), formatElectionTableZxid(last, notation)];
     if (first === last) return [from];

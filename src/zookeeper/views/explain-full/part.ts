@@ -1,14 +1,14 @@
 import type { Block } from "../../../render/document.ts";
-import { supportOf } from "../../../trace/cluster/quorum.ts";
+import { isQuorum, supportOf } from "../../../trace/cluster/quorum.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
-import { epochOf } from "../../../zxid.ts";
 import type { DecidedFact, EstablishedFact, Fact, JoinedFact, Part } from "../../explain/explanation.ts";
 import { includesSelectedServer, isAboutSelectedServer, isInRounds, roundOf } from "../../explain/filter.ts";
 import { formatJavaReferences } from "../../explain/java-references.ts";
+import { observersOf } from "../../timeline/history.ts";
 import { describeDecidedRoles, spanOf } from "../decisions.ts";
-import { chooseVoteNotation, describeNotation, formatRoundZxid } from "../notation.ts";
+import { chooseVoteNotation, describeNotation } from "../notation.ts";
 import type { ExplanationEntry } from "./context.ts";
-import { type ExplainContext, factsOfKind, formatVote, voteKeyOf } from "./context.ts";
+import { type ExplainContext, factsOfKind, formatVote, formatZxidInContext, voteKeyOf } from "./context.ts";
 import { hasOnlyJoins, renderRounds } from "./rounds.ts";
 import { describePartStart, findCrashesAfterDecision, firstDecisionTime } from "./start.ts";
 import { describePhases, describeSnapshotVotes, describeTransactions } from "./zab.ts";
@@ -134,7 +134,6 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
     decided.filter(({ leaderState }) => leaderState !== "LEADING"),
     ({ leader }) => String(leader),
   );
-  const observers = new Set(explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid));
   const leaders = new Set(decided.map(({ leader }) => leader));
   const epoch = factsOfKind(part.facts, "established").find(
     (fact) => leaders.has(fact.sid) && fact.sids.includes(fact.sid) && resultsFromDecisions(fact, decided, part),
@@ -144,7 +143,9 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
     ...waited.map((group) =>
       words.waitsOut(sidsOf(group), spanOf(group.map((fact) => fact.waited ?? 0)), waited.length > 1),
     ),
-    ...(withActiveLeader.length > 0 ? [messages.become(describeDecidedRoles(withActiveLeader, observers))] : []),
+    ...(withActiveLeader.length > 0
+      ? [messages.become(describeDecidedRoles(withActiveLeader, observersOf(explanation)))]
+      : []),
     ...withoutActiveLeader.map((group) => messages.decideOn(sidsOf(group), group[0].leader, group[0].leaderState)),
     ...(epoch === undefined ? [] : [messages.established(epoch)]),
   ];
@@ -164,12 +165,12 @@ const maxListedSupporterSets = 4;
 
 function countedTexts(decided: readonly DecidedFact[], context: ExplainContext): string[] {
   const { words, explanation } = context;
-  const observers = explanation.servers.filter(({ role }) => role === "observer").map(({ sid }) => sid);
+  const observers = observersOf(explanation);
   const ofLog = explanation.source === "log";
   return groupBy(decided, ({ vote }) => voteKeyOf(vote, context)).flatMap((facts) => {
     const groups = groupBy(facts, ({ supporters }) => supporters.join(" "));
     const vote = formatVote(facts[0].vote, context);
-    const voters = sidsOf(facts).filter((sid) => !observers.includes(sid));
+    const voters = sidsOf(facts).filter((sid) => !observers.has(sid));
     const voted = supportOf({ servers: explanation.servers }, voters);
     // Each server stops counting at a quorum.
     const hasUncountedVotes = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
@@ -181,7 +182,7 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
       return groups.flatMap((group) => {
         const sids = sidsOf(group);
         const counted = words.counted(sids, vote, group[0].support, group[0].supporters);
-        return ofLog && sids.every((sid) => observers.includes(sid)) ? [counted, words.toldObserver] : [counted];
+        return ofLog && sids.every((sid) => observers.has(sid)) ? [counted, words.toldObserver] : [counted];
       });
     }
     const least = facts.reduce((min, { support }) => (support.have < min.have ? support : min), facts[0].support);
@@ -193,15 +194,14 @@ function describeJoins(joined: readonly JoinedFact[], context: ExplainContext): 
   const { words, explanation } = context;
   return groupBy(joined, ({ leader, told }) => `${leader} ${told.join(" ")}`).map((group) => {
     const [{ leader, told }] = group;
-    const { have, need } = supportOf({ servers: explanation.servers }, told);
-    const isQuorum = have >= need;
+    const hasQuorum = isQuorum(supportOf({ servers: explanation.servers }, told));
     const better = group.flatMap(({ sid, own, elected, wouldHaveWon }) =>
       own && elected && wouldHaveWon
         ? [words.wouldHaveWon(sid, formatVote(own, context), formatVote(elected, context))]
         : [],
     );
     return {
-      text: words.paragraph([words.joins(sidsOf(group), leader, told, isQuorum), ...better]),
+      text: words.paragraph([words.joins(sidsOf(group), leader, told, hasQuorum), ...better]),
       kinds: ["joined"],
     };
   });
@@ -222,7 +222,7 @@ function describeCommits({ step, facts }: Part, { messages, notation, selection 
     return [{ text: messages.nothingCommitted, kinds: [] }];
   }
   return committed.map(({ sid, count, zxid, sids }) => {
-    const text = formatRoundZxid(zxid, { split: notation.split || epochOf(zxid) > 0 });
+    const text = formatZxidInContext(zxid, notation);
     return { text: messages.commit(count, sid, text, sids), kinds: ["committed"] };
   });
 }

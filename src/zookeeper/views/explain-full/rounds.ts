@@ -6,6 +6,7 @@ import { groupBy, maxOf, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Fact, InitialVoteFact, Part, VoteChangedFact, VoteLostFact } from "../../explain/explanation.ts";
 import { roundOf } from "../../explain/filter.ts";
 import { formatJavaReferences } from "../../explain/java-references.ts";
+import type { ExplanationEntry } from "./context.ts";
 import {
   type ExplainContext,
   factsOfKind,
@@ -64,12 +65,7 @@ const castKinds: readonly Fact["kind"][] = ["initial-vote", "vote-changed", "ele
 
 const voteKinds: readonly Fact["kind"][] = ["vote-changed", "vote-lost", "election-joined", "agreed", "older-election"];
 
-interface Entry {
-  readonly text: string;
-  readonly kinds: readonly Fact["kind"][];
-}
-
-function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
+function ownVotes(facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
   const cast = factsOfKind(facts, "initial-vote");
   const votes = cast.filter(({ vote }) => vote.leader !== null);
   const observers = cast.filter(({ vote }) => vote.leader === null);
@@ -82,7 +78,7 @@ function ownVotes(facts: readonly Fact[], context: ExplainContext): Entry[] {
   ];
 }
 
-function describeServerActions(facts: readonly Fact[], context: ExplainContext): Entry[] {
+function describeServerActions(facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
   const reactions = facts.filter(({ kind }) => kind !== "initial-vote");
   const bySid = groupBy(reactions, (fact) => ("sid" in fact ? String(fact.sid) : ""));
   const sentences = bySid.map((own) => {

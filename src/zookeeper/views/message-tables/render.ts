@@ -56,9 +56,9 @@ export function renderMessageTables(
   const started = new Set(
     header.source === "log" ? header.cluster.servers.map(({ sid }) => sid) : initiallyRunning(header),
   );
+  const steps = sections.filter(({ step }) => step).length;
   sections.forEach((section, index) => {
     for (const sid of [...startedIn(section), ...parseSidList(section.step?.action["failed"])]) started.add(sid);
-    const steps = sections.filter((other) => other.step).length;
     const number = sections.slice(0, index + 1).filter((other) => other.step).length;
     if (!isWholeRun && number !== selection.step) return;
     const context = { cluster: section.cluster, notation: chooseSectionNotation(section), messages, zab, signs };

@@ -4,7 +4,8 @@ import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { DecideEvent, Header } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Proposal, Section } from "../../rounds/round-log.ts";
-import { describeDecidedRoles, electionEpochsOf, observersOf, votersAmong } from "../decisions.ts";
+import { observersOf } from "../../timeline/history.ts";
+import { describeDecidedRoles, electionEpochsOf, votersAmong } from "../decisions.ts";
 import { formatRoundVote, formatRoundZxid } from "../notation.ts";
 import { batchNotation, countTransactions } from "../zab-phases/context.ts";
 import { describeSynchronization } from "../zab-phases/writes.ts";
@@ -53,7 +54,7 @@ function electedTexts(
   const texts = [messages.finalized(finalizeWait(header))];
   const withActiveLeader = elected.filter(hasActiveLeader);
   if (withActiveLeader.length > 0)
-    texts.push(messages.become(describeDecidedRoles(withActiveLeader, observersOf(header))));
+    texts.push(messages.become(describeDecidedRoles(withActiveLeader, observersOf(header.cluster))));
   for (const decisions of groupBy(
     elected.filter((decision) => !hasActiveLeader(decision)),
     ({ leader }) => String(leader),

@@ -1,10 +1,11 @@
 import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { TableMessages } from "../../../messages/translations.ts";
-import type { Cell, CellLine, Table, Tone } from "../../../render/document.ts";
+import type { Cell, Table, Tone } from "../../../render/document.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { ReceiveEvent, Rule, TallyEvent, TraceCluster, Vote } from "../../../trace/format/events.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import type { ReceivedVote, Round, Row } from "../../rounds/round-log.ts";
 import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../notation.ts";
 import type { PhaseMessages } from "../zab-phases/messages.en.ts";
@@ -24,8 +25,8 @@ export function buildInitialVotesTable(round: Round, context: SectionContext): T
   return {
     head: [columns.server, columns.votes, columns.tally],
     rows: round.rows.map((row) => [
-      line(`S${row.sid}`),
-      line(voteOrNothing(row.holds, context)),
+      textCell(`S${row.sid}`),
+      textCell(voteOrNothing(row.holds, context)),
       tallyCell(row.tally, context),
     ]),
     flexible: undefined,
@@ -37,11 +38,11 @@ export function buildVotesTable(round: Round, context: RoundContext): Table {
   return {
     head: [columns.server, columns.held, columns.received, columns.holds, columns.tally],
     rows: round.rows.map((row) => [
-      line(`S${row.sid}`),
-      line(voteOrNothing(row.held, context)),
+      textCell(`S${row.sid}`),
+      textCell(voteOrNothing(row.held, context)),
       row.heard.map((heard) => describeReceivedVote(heard, row.tally, context)),
       holdsCell(row, context),
-      hasOnlyLeaderReplies(row) ? line(context.messages.answersInstead) : tallyCell(row.tally, context),
+      hasOnlyLeaderReplies(row) ? textCell(context.messages.answersInstead) : tallyCell(row.tally, context),
     ]),
     flexible: 2,
     joins: { column: 1, into: 3, head: columns.heldAndHolds, marked: true },
@@ -51,17 +52,11 @@ export function buildVotesTable(round: Round, context: RoundContext): Table {
 /** For a large ensemble: servers with identical cells share a row. */
 export function buildCondensedTable(round: Round, context: SectionContext): Table {
   const { columns } = context.messages;
-  const groups = new Map<string, { rows: Row[]; cells: Cell[] }>();
-  for (const row of round.rows) {
-    const cells = condensedCells(row, context);
-    const key = JSON.stringify(cells);
-    const group = groups.get(key);
-    if (group) group.rows.push(row);
-    else groups.set(key, { rows: [row], cells });
-  }
+  const rows = round.rows.map((row) => ({ sid: row.sid, cells: condensedCells(row, context) }));
+  const groups = groupBy(rows, ({ cells }) => JSON.stringify(cells));
   return {
     head: [columns.servers, columns.held, columns.best, columns.holds, columns.tally],
-    rows: [...groups.values()].map(({ rows, cells }) => [line(serverCell(rows.map((row) => row.sid))), ...cells]),
+    rows: groups.map((same) => [textCell(serverCell(same.map(({ sid }) => sid))), ...same[0].cells]),
     flexible: 0,
   };
 }
@@ -70,12 +65,12 @@ function condensedCells(row: Row, context: SectionContext): Cell[] {
   const { messages, notation } = context;
   const own = (vote: Vote | null) => vote?.leader === row.sid;
   const [best] = row.heard;
-  const heard = line(best ? bestText(best) : row.heardCount > 0 ? messages.nothingBetter : "");
+  const heard = textCell(best ? bestText(best) : row.heardCount > 0 ? messages.nothingBetter : "");
   const holds = own(row.holds) ? messages.ownVoteEach : voteOrNothing(row.holds, context);
   return [
-    line(own(row.held) ? messages.ownVoteEach : voteOrNothing(row.held, context)),
+    textCell(own(row.held) ? messages.ownVoteEach : voteOrNothing(row.held, context)),
     heard,
-    hasChangedVote(row) ? [{ text: `*${holds}`, tone: "changed" }] : line(holds),
+    hasChangedVote(row) ? [{ text: `*${holds}`, tone: "changed" }] : textCell(holds),
     amountCell(row.tally, "", context),
   ];
 
@@ -97,7 +92,7 @@ export function hasChangedVote(row: Row): boolean {
 
 function holdsCell(row: Row, context: SectionContext): Cell {
   const text = voteOrNothing(row.holds, context);
-  return hasChangedVote(row) ? [{ text: `*${text}`, tone: "changed" }] : line(text && ` ${text}`);
+  return hasChangedVote(row) ? [{ text: `*${text}`, tone: "changed" }] : textCell(text && ` ${text}`);
 }
 
 function hasOnlyLeaderReplies({ tally, heard }: Row): boolean {
@@ -110,7 +105,7 @@ function tallyCell(tally: TallyEvent | undefined, context: SectionContext): Cell
 
 /** Such as `3 of 5 √ quorum: S1,S2,S4`. */
 function amountCell(tally: TallyEvent | undefined, who: string, { cluster, messages, signs }: SectionContext): Cell {
-  if (!tally) return line("");
+  if (!tally) return textCell("");
   const amount = messages.amount(supportOf(cluster, tally.supporters));
   const counted = (text: string) => (who === "" ? text : messages.counted(text, who));
   if (!tally.quorum) return [{ text: counted(amount) }];
@@ -118,7 +113,7 @@ function amountCell(tally: TallyEvent | undefined, who: string, { cluster, messa
   return [{ text: counted(`${check} ${messages.quorumReached}`), short: counted(check), tone: "quorum" }];
 }
 
-function line(text: string): CellLine[] {
+export function textCell(text: string): Cell {
   return [{ text }];
 }
 

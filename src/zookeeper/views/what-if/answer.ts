@@ -1,5 +1,4 @@
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
-import { summarizeSids } from "../../../errors/quote-value.ts";
 import { createMessageLookup } from "../../../messages/languages.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../../protocols/service.ts";
 import type { Block } from "../../../render/document.ts";
@@ -11,6 +10,7 @@ import { renderExplanationJson } from "../../explain/json.ts";
 import { type Runner, runWhatIf } from "../../what-if/rerun.ts";
 import { toWhatIfData, toWhyNotData } from "../../what-if/results.ts";
 import { runWhyNot } from "../../what-if/why-not.ts";
+import { checkServers } from "../check-options.ts";
 import { explainMessagesOf } from "../explain-full/render.ts";
 import { renderWhatIf } from "./comparison.ts";
 import * as en from "./messages.en.ts";
@@ -41,9 +41,7 @@ async function explainWhyNot(
   const runner: Runner = { change: tools.applyChanges, run: (cluster) => simulateAndExplain(cluster, true) };
   const baseline = "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runner };
   const { servers, expect } = "others" in baseline ? baseline : baseline.before.explanation;
-  const known = servers.map((server) => server.sid);
-  if (!known.includes(sid))
-    throw new InputError([{ path: "--why-not", fault: ["noServer", sid, summarizeSids(known)] }]);
+  checkServers([sid], servers, "--why-not");
   const answer = runWhyNot(baseline, sid);
   const rerunArguments = "others" in found ? [] : tools.argumentsFor(found);
   const blocks = (words: WhyNotMessages) =>

@@ -2,7 +2,6 @@ import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Block, Cell } from "../../../render/document.ts";
 import { groupByState } from "../../../render/servers-by-state.ts";
 import { condenseThreshold } from "../../../trace/cluster/servers.ts";
-import type { ServerState } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/lists.ts";
 import type { Explanation } from "../../explain/explanation.ts";
 import type { FirstDivergence, ServerAction } from "../../what-if/first-difference.ts";
@@ -44,8 +43,7 @@ export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
 
 function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNotMessages): string[] {
   if (finalLeaderOf(before.explanation) !== finalLeaderOf(after.explanation)) return [];
-  const { differences } = words.whatIf;
-  const { rows } = words.whatIf;
+  const { differences, rows } = words.whatIf;
   const [originalColumn, changedColumn] = [columnOf(before, words), columnOf(after, words)];
   const changed = (name: string, formatDifference: (is: string, was: string) => string) => {
     const [was = none, is = none] = [originalColumn.get(name), changedColumn.get(name)];
@@ -61,20 +59,11 @@ function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNo
   ];
   const [were, are] = [before, after].map(({ explanation }) => describeTransactionFates(explanation, words.explain));
   const writes = were === are ? [] : [are || differences.noWrites];
-  return parts.length + writes.length === 0 ? [] : [words.tables.sentences([...sentence(parts), ...writes])];
-
-  function sentence(texts: readonly string[]): string[] {
-    return texts.length === 0 ? [] : [differences.all(texts)];
-  }
+  const sentences = [...(parts.length === 0 ? [] : [differences.all(parts)]), ...writes];
+  return sentences.length === 0 ? [] : [words.tables.sentences(sentences)];
 }
 
-interface StateChange {
-  readonly sids: readonly number[];
-  readonly is: ServerState;
-  readonly was: ServerState;
-}
-
-function stateChanges({ result: before }: ExplainedRun, { result: after }: ExplainedRun): StateChange[] {
+function stateChanges({ result: before }: ExplainedRun, { result: after }: ExplainedRun) {
   const were = new Map(before.servers.map(({ sid, state }) => [sid, state]));
   const changed = after.servers.flatMap(({ sid, state: is }) => {
     const was = were.get(sid) ?? is;

@@ -6,27 +6,22 @@ import type { Section } from "../../rounds/round-log.ts";
 import type { LeaderAttempt } from "../../rounds/zab-progress.ts";
 import { rangeOf } from "../../rounds/zxid-set.ts";
 import { votersAmong } from "../decisions.ts";
-import { formatRoundZxid } from "../notation.ts";
+import { textCell } from "../message-tables/vote-table.ts";
 import type { ZabContext } from "./context.ts";
-import { formatZxidRange, mergeRanges } from "./context.ts";
+import { formatZxidRange, mergeRanges, zxidCell } from "./context.ts";
 import { elapsedTimeColumn } from "./discovery.ts";
-import { buildMemberTable, textCell } from "./table.ts";
+import type { Column } from "./table.ts";
+import { buildMemberTable } from "./table.ts";
 
 /** Only for real logs. */
 export function renderServingTable({ leader, members }: LeaderAttempt, context: ZabContext): Block[] {
-  const { zab, notation, servers, simulated } = context;
+  const { zab, servers, simulated } = context;
   const serving = members.filter(({ broadcast }) => broadcast);
   const shown = serving.filter(({ sid }) => servers?.includes(sid) ?? true);
   if (simulated || shown.length === 0) return [];
-  const columns = [
+  const columns: Column[] = [
     elapsedTimeColumn(({ broadcast }) => broadcast?.t, context),
-    {
-      head: zab.columns.lastZxid,
-      cell: ({ broadcast }: LeaderAttempt["members"][number]) => {
-        const zxid = broadcast?.detail.zxid;
-        return textCell(zxid === undefined ? "" : formatRoundZxid(zxid, notation));
-      },
-    },
+    { head: zab.columns.lastZxid, cell: ({ broadcast }) => zxidCell(broadcast?.detail.zxid, context) },
   ];
   const epoch = serving.find(({ broadcast }) => broadcast?.detail.epoch !== undefined)?.broadcast?.detail.epoch;
   return [

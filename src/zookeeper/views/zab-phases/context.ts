@@ -1,9 +1,11 @@
 import { createMessageLookup } from "../../../messages/languages.ts";
+import type { Cell } from "../../../render/document.ts";
 import type { Header, ZxidRange } from "../../../trace/format/events.ts";
 import { compareZxids, epochOf } from "../../../zxid.ts";
 import type { Batch } from "../../rounds/batches.ts";
 import type { Section } from "../../rounds/round-log.ts";
 import type { SectionContext } from "../message-tables/vote-table.ts";
+import { textCell } from "../message-tables/vote-table.ts";
 import { formatRoundZxid, type RoundNotation } from "../notation.ts";
 import * as en from "./messages.en.ts";
 import * as zh from "./messages.zh-CN.ts";
@@ -54,6 +56,10 @@ function hasEpoch(zxid: bigint): boolean {
 }
 
 const maxRanges = 3;
+
+export function zxidCell(zxid: bigint | undefined, { notation }: SectionContext): Cell {
+  return textCell(zxid === undefined ? "" : formatRoundZxid(zxid, notation));
+}
 
 export function countTransactions(ranges: readonly ZxidRange[]): number {
   return ranges.reduce((sum, [first, last]) => sum + Number(last - first) + 1, 0);

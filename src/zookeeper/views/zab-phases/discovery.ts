@@ -1,8 +1,10 @@
 import type { Block, Cell } from "../../../render/document.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-progress.ts";
+import { textCell } from "../message-tables/vote-table.ts";
 import { formatRoundZxid } from "../notation.ts";
 import type { ZabContext } from "./context.ts";
-import { buildMemberTable, type Column, textCell } from "./table.ts";
+import { zxidCell } from "./context.ts";
+import { buildMemberTable, type Column } from "./table.ts";
 
 export function renderDiscovery(attempt: LeaderAttempt, context: ZabContext): Block[] {
   const { zab, servers } = context;
@@ -43,17 +45,14 @@ function captionOf({ leader, members }: LeaderAttempt, context: ZabContext): str
 }
 
 function columnsOf(attempt: LeaderAttempt, context: ZabContext): Column[] {
-  const { zab, notation, signs, simulated, section } = context;
+  const { zab, signs, simulated, section } = context;
   const { columns } = zab;
   const standing = (sid: number) => (simulated ? section.standings.get(sid) : undefined);
   return [
     elapsedTimeColumn(({ discovery }) => discovery?.t, context),
     {
       head: columns.lastZxid,
-      cell: ({ discovery, refused }) => {
-        const zxid = refused?.zxid ?? discovery?.detail.zxid;
-        return textCell(zxid === undefined ? "" : formatRoundZxid(zxid, notation));
-      },
+      cell: ({ discovery, refused }) => zxidCell(refused?.zxid ?? discovery?.detail.zxid, context),
     },
     {
       head: "acceptedEpoch",

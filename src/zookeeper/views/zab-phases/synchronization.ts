@@ -5,11 +5,12 @@ import type { PhaseEvent } from "../../../trace/format/events.ts";
 import { sidsOf } from "../../../trace/lists.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-progress.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
+import { textCell } from "../message-tables/vote-table.ts";
 import { formatRoundZxid } from "../notation.ts";
-import { countTransactions, formatRangeLines, type ZabContext } from "./context.ts";
+import { countTransactions, formatRangeLines, type ZabContext, zxidCell } from "./context.ts";
 import { elapsedTimeColumn } from "./discovery.ts";
 import type { PhaseMessages } from "./messages.en.ts";
-import { buildMemberTable, type Column, textCell } from "./table.ts";
+import { buildMemberTable, type Column } from "./table.ts";
 
 export function renderSynchronization(attempt: LeaderAttempt, context: ZabContext): Block[] {
   const { messages, zab, servers } = context;
@@ -40,14 +41,14 @@ function captionOf({ leader, members }: LeaderAttempt, { zab, notation }: ZabCon
 }
 
 function columnsOf({ leader }: LeaderAttempt, context: ZabContext): Column[] {
-  const { zab, notation, signs } = context;
+  const { zab, signs } = context;
   const { columns } = zab;
-  const zxidCell = (zxid: bigint | undefined) => textCell(zxid === undefined ? "" : formatRoundZxid(zxid, notation));
   return [
     elapsedTimeColumn(({ synchronization }) => synchronization?.t, context),
     {
       head: columns.had,
-      cell: ({ discovery, synchronization }) => zxidCell(synchronization?.detail.from ?? discovery?.detail.zxid),
+      cell: ({ discovery, synchronization }) =>
+        zxidCell(synchronization?.detail.from ?? discovery?.detail.zxid, context),
       joins: { into: columns.has, head: columns.hadAndHas },
     },
     {
@@ -55,15 +56,12 @@ function columnsOf({ leader }: LeaderAttempt, context: ZabContext): Column[] {
       flexible: true,
       cell: ({ synchronization }) => (synchronization ? [describeSyncReason(synchronization, context)] : textCell("")),
     },
-    {
-      head: columns.drops,
-      cell: (member) => dropsCell(member, context),
-    },
+    { head: columns.drops, cell: (member) => dropsCell(member, context) },
     { head: columns.gets, cell: (member) => getsCell(member, context) },
     {
       head: columns.has,
       cell: ({ sid, discovery, synchronization }) =>
-        zxidCell(synchronization?.detail.zxid ?? (sid === leader ? discovery?.detail.zxid : undefined)),
+        zxidCell(synchronization?.detail.zxid ?? (sid === leader ? discovery?.detail.zxid : undefined), context),
     },
     {
       head: columns.acknowledges,

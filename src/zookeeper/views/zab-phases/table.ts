@@ -1,6 +1,7 @@
 import { serverCell } from "../../../messages/format-server-lists.ts";
 import type { Cell, Table } from "../../../render/document.ts";
 import { condenseThreshold } from "../../../trace/cluster/servers.ts";
+import { groupBy } from "../../../trace/lists.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-progress.ts";
 import type { ZabContext } from "./context.ts";
 
@@ -22,16 +23,9 @@ export function buildMemberTable(
   { cluster, messages, zab }: ZabContext,
 ): Table {
   const condensed = cluster.servers.length > condenseThreshold;
-  const groups = new Map<string, { sids: number[]; cells: Cell[] }>();
-  for (const member of members) {
-    const { sid } = member;
-    const cells = columns.map(({ cell }) => cell(member));
-    const key = condensed && sid !== leader ? JSON.stringify(cells) : `S${sid}`;
-    const group = groups.get(key);
-    if (group) group.sids.push(sid);
-    else groups.set(key, { sids: [sid], cells });
-  }
-  const rows = [...groups.values()];
+  const all = members.map((member) => ({ sid: member.sid, cells: columns.map(({ cell }) => cell(member)) }));
+  const groups = groupBy(all, ({ sid, cells }) => (condensed && sid !== leader ? JSON.stringify(cells) : `S${sid}`));
+  const rows = groups.map((same) => ({ sids: same.map(({ sid }) => sid), cells: same[0].cells }));
   const used = columns.map((_, at) => rows.some(({ cells }) => cells[at]?.some(({ text }) => text !== "")));
   const shown = columns.filter((_, at) => used[at]);
   const names = rows.map(({ sids: [sid = 0, ...more] }) => {
@@ -49,8 +43,4 @@ export function buildMemberTable(
       joins: { column: place(joining.head), into: place(joining.joins.into), head: joining.joins.head },
     }),
   };
-}
-
-export function textCell(text: string): Cell {
-  return [{ text }];
 }
