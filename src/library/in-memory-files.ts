@@ -1,10 +1,10 @@
 import { InputError } from "../errors/input-error.ts";
-import { exceedsSizeLimit } from "../formats/archives/decompressed-size-limit.ts";
 import {
   formatUnpackCommand,
   looksLikeGzip,
   rejectUnreadableFormats,
 } from "../formats/archives/detect-binary-format.ts";
+import { exceedsSizeLimit } from "../formats/archives/size-limit.ts";
 import type { LogSource } from "../logs/read/read-log.ts";
 import type { LogWarning } from "../logs/records.ts";
 import { withMinFirstChunk } from "../text/detect-encoding.ts";

@@ -1,6 +1,7 @@
-import { diagnose as diagnoseFiles, formatDiagnosis } from "../app/diagnose/diagnose.ts";
+import { diagnose as diagnoseFiles } from "../app/diagnose.ts";
 import { checkElectionsFound, createElectionFilter, traceElections } from "../app/logs/elections.ts";
 import { openLogs } from "../app/logs/identify-logs.ts";
+import { formatDiagnosis } from "../diagnose/report/format.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { Zone } from "../logs/time/time-zone.ts";
 import type { TraceEvent, TraceLine } from "../trace/format/events.ts";

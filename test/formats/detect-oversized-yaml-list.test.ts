@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { blankLongList } from "../../src/formats/oversized-yaml.ts";
+import { blankLongList } from "../../src/formats/yaml.ts";
 import { run, runAndGetErrors } from "../cli/fake-io.ts";
 
 test.each([

@@ -1,6 +1,6 @@
-import { isServerLog } from "../../diagnose/evidence/clients/client-log.ts";
-import { isConfigName, looksLikeConfig } from "../../diagnose/evidence/config/zoo-cfg.ts";
-import type { Archive } from "../../formats/archives/archive-as-directory.ts";
+import { isServerLog } from "../../diagnose/evidence/client-log.ts";
+import { isConfigName, looksLikeConfig } from "../../diagnose/evidence/zoo-cfg.ts";
+import type { Archive } from "../../formats/archives/archive.ts";
 import { sidFromName } from "../../logs/sid-from-name.ts";
 import { findFilesRecursively, isLog, isSampleName } from "./find-log-files.ts";
 import type { Io } from "./io.ts";

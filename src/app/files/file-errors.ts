@@ -1,4 +1,4 @@
-import type { MessagePart } from "../../errors/error-codes.ts";
+import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { BrokenArchiveError } from "../../formats/archives/byte-stream.ts";
 import { phrases } from "../../messages/errors.en.ts";
@@ -33,4 +33,11 @@ type SystemCode = Extract<MessagePart[0], `E${Uppercase<string>}`>;
 
 function hasTranslation(code: string): code is SystemCode {
   return /^E[A-Z]+$/.test(code) && Object.hasOwn(phrases, code);
+}
+
+/** zk-elect does not download input, so a URL or `host:port` is an error. */
+export function urlErrorCode(name: string): ErrorCode | undefined {
+  if (/^(?:https?|ftp):\/\/\S+$/i.test(name)) return ["isAddress", `curl -O ${name}`];
+  const [, host, port] = /^(?:zk:\/\/)?([a-z\d][\w.-]*|\[[\da-f:]+\]):(\d{2,5})$/i.exec(name) ?? [];
+  return host === undefined ? undefined : ["isAddress", `echo srvr | nc ${host} ${port} > srvr.txt`];
 }

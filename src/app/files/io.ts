@@ -1,5 +1,6 @@
 import type { ByteSource } from "../../formats/archives/byte-stream.ts";
 import type { Network } from "../../status/network.ts";
+import { looksLikeText } from "../../text/detect-encoding.ts";
 
 /** A failed write throws. */
 export interface Sink {
@@ -90,3 +91,18 @@ export class ClosedPipeError extends Error {}
 
 /** A pipe or a device, such as /dev/zero, delivers a lot of data but no text. */
 export class NotTextError extends Error {}
+
+/** The limit is high, because a truncated log can start with many zero bytes. */
+export const maxBytesWithoutText = 64 << 20;
+
+/** Stops endless binary input such as /dev/zero. */
+export async function* guardAgainstBinary(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let read = 0;
+  let isText = false;
+  for await (const chunk of chunks) {
+    isText ||= looksLikeText(chunk);
+    read += chunk.length;
+    if (!isText && read > maxBytesWithoutText) throw new NotTextError();
+    yield chunk;
+  }
+}

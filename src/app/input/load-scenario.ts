@@ -13,9 +13,8 @@ import { maxLength } from "../../scenario/model/limits.ts";
 import { findScenarioNotices } from "../../scenario/warnings.ts";
 import { decodeStream } from "../../text/detect-encoding.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import { fileError } from "../files/file-errors.ts";
+import { fileError, urlErrorCode } from "../files/file-errors.ts";
 import type { Io } from "../files/io.ts";
-import { urlErrorCode } from "../files/reject-url.ts";
 import {
   applyProtocolOptions,
   findIgnoredFields,

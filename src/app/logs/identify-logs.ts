@@ -1,5 +1,5 @@
 import { groupRecordsByEnsemble } from "../../diagnose/facts/group-logs.ts";
-import type { EnsembleRecords } from "../../diagnose/input/match-configs.ts";
+import type { EnsembleRecords } from "../../diagnose/input/config-store.ts";
 import { unknownSid } from "../../diagnose/model/member.ts";
 import { findClosestGroup, groupsToArguments } from "../../diagnose/parse/ensemble-names.ts";
 import { InputError } from "../../errors/input-error.ts";

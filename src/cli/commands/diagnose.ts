@@ -1,7 +1,7 @@
 import { Command, Option } from "commander";
-import { formatDiagnosis } from "../../app/diagnose/diagnose.ts";
-import { diagnoseInputs, findDiagnosisInputs } from "../../app/diagnose/diagnose-paths.ts";
-import { findingKinds } from "../../app/diagnose/re-export-finding-kinds.ts";
+import { diagnoseInputs, findDiagnosisInputs } from "../../app/diagnose-paths.ts";
+import { findingKinds } from "../../diagnose/model/finding-kinds.ts";
+import { formatDiagnosis } from "../../diagnose/report/format.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError, summarizeErrors } from "../../errors/input-error.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";

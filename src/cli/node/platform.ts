@@ -1,9 +1,9 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import type { Platform, Sink, Terminal } from "../../app/files/io.ts";
-import { guardAgainstBinary } from "../../app/files/reject-binary-streams.ts";
-import { gunzipBounded } from "../../formats/archives/archive-size-limit.ts";
+import { guardAgainstBinary } from "../../app/files/io.ts";
 import type { ByteSource } from "../../formats/archives/byte-stream.ts";
+import { gunzipBounded } from "../../formats/archives/size-limit.ts";
 import { decodeBytes, decodeStream } from "../../text/detect-encoding.ts";
 import { limitHeapGrowth, prepareHeapFor } from "./heap.ts";
 import { readFileBytes, readFileRange } from "./read-file.ts";

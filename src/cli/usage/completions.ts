@@ -1,8 +1,8 @@
 import type { Command, Option } from "commander";
-import { findingKinds } from "../../app/diagnose/re-export-finding-kinds.ts";
 import { termNames } from "../../app/input/glossary-term-names.ts";
 import { schemaNames } from "../../app/json-schemas.ts";
 import { comparableProtocolNames, protocolExtensions } from "../../app/protocols/registry.ts";
+import { findingKinds } from "../../diagnose/model/finding-kinds.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { lessonIds } from "../../teaching/learn/lessons.ts";
 

@@ -1,4 +1,4 @@
-import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
+import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/zoo-cfg.ts";
 import { cached, type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { isLoopbackHost, isRemoteHost } from "../parse/addresses.ts";

@@ -1,8 +1,8 @@
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
-import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
-import { isFragment } from "../evidence/server-log/detect-partial-log.ts";
-import type { FailedConnections, ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
+import type { FailedConnections, ServerLog } from "../evidence/server-log/summary.ts";
+import { isFragment } from "../evidence/server-log/summary.ts";
 import { findChangedAddress, lastListenLine } from "../facts/down-servers.ts";
 import { type Facts, findingFromLogs, findingsOf, graceMs } from "../facts/facts.ts";
 import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts";

@@ -1,5 +1,5 @@
 import { groupBy, sidsOf } from "../../trace/lists.ts";
-import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import type { TlsProblem } from "../model/finding-types/connection-problems.ts";

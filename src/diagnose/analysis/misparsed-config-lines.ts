@@ -2,7 +2,7 @@
 
 import { parseServerAddress } from "../../formats/containers/server-line.ts";
 import { groupBy } from "../../trace/lists.ts";
-import type { ConfigFile, ConfigLine } from "../evidence/config/zoo-cfg.ts";
+import type { ConfigFile, ConfigLine } from "../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
 import { decodeAsLatin1, hasTrailingComment, invisibleCharacters } from "../parse/java-properties-quirks.ts";

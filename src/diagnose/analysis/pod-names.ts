@@ -2,8 +2,8 @@
 
 import type { Service, StatefulSet } from "../../formats/containers/kubernetes-workloads.ts";
 import { sortUnique } from "../../trace/lists.ts";
-import type { ConfigFile, ConfigServer } from "../evidence/config/zoo-cfg.ts";
-import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
+import type { ManifestFile } from "../evidence/manifests.ts";
+import type { ConfigFile, ConfigServer } from "../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
 import { evidenceAt } from "../model/occurrence.ts";

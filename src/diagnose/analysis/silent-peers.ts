@@ -1,15 +1,15 @@
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
-import { findConfigOwner, isWildcard } from "../evidence/config/zoo-cfg.ts";
+import type { TimeSpan } from "../evidence/server-log/periods.ts";
 import {
   type LookingPeriod,
   longerPeriod,
   longestSendGapMs,
   longestSilence,
   lookingDurationMs,
-} from "../evidence/server-log/looking-time.ts";
-import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
-import type { TimeSpan } from "../evidence/server-log/uptime-tracker.ts";
+} from "../evidence/server-log/periods.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import { findConfigOwner, isWildcard } from "../evidence/zoo-cfg.ts";
 import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";

@@ -1,10 +1,10 @@
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
-import { versionOf } from "../evidence/config/zoo-cfg.ts";
-import { maxFragmentLines } from "../evidence/server-log/detect-partial-log.ts";
-import { lookingDurationMs } from "../evidence/server-log/looking-time.ts";
-import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
-import type { StatusResponse } from "../evidence/status/status-response-type.ts";
+import { lookingDurationMs } from "../evidence/server-log/periods.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import { maxFragmentLines } from "../evidence/server-log/summary.ts";
+import type { StatusResponse } from "../evidence/status-responses.ts";
+import { versionOf } from "../evidence/zoo-cfg.ts";
 import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";

@@ -1,6 +1,6 @@
-import type { Setup } from "../../formats/containers/find-image.ts";
-import { findCommonSetup } from "../evidence/config/container-definitions.ts";
-import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
+import type { Setup } from "../../formats/containers/images.ts";
+import { findCommonSetup } from "../evidence/containers.ts";
+import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
 import type { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { type Facts, graceMs } from "../facts/facts.ts";
 import { classifyBindError } from "../parse/java-errors.ts";

@@ -1,5 +1,5 @@
 import { sidsOf } from "../../trace/lists.ts";
-import type { StatusMode, StatusResponse } from "../evidence/status/status-response-type.ts";
+import type { StatusMode, StatusResponse } from "../evidence/status-responses.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Common, Detail, Severity } from "../model/finding.ts";
 

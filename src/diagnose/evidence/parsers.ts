@@ -1,29 +1,25 @@
 /** Readers extract data from pasted text. The rules decide later whether it shows a fault. */
-import { readConnectStrings } from "./clients/connect-strings.ts";
-import { readLoadedConfigPaths } from "./config/logged-path.ts";
-import { findCrlfFolders } from "./config/windows-line-endings.ts";
-import { readMyidTimes } from "./data-dir/myid-modification-times.ts";
+import { readConnectStrings } from "./client-log.ts";
+import { readMyidTimes } from "./data-dir.ts";
+import { readHostAddresses, readHostEntries, readLocalHostNames } from "./hosts/addresses.ts";
 import { readFullDisks, readGcPauses, readPings } from "./hosts/df-gc-ping.ts";
-import { readHostEntries, readLocalHostNames } from "./hosts/etc-hosts.ts";
 import { readFirewalls } from "./hosts/firewalls.ts";
-import { readHostAddresses } from "./hosts/ip-addr-output.ts";
 import { readPortListings } from "./hosts/listening-ports.ts";
-import { readSidecars } from "./kubernetes/istio-sidecars.ts";
-import { readUnsafeRollingUpdates } from "./kubernetes/rolling-updates.ts";
-import { readReplicaCounts } from "./kubernetes/statefulset-replica-count.ts";
-import type { Document } from "./pasted-text/split-into-lines.ts";
-import { readEnvScriptErrors } from "./processes/env-file-errors.ts";
-import { readFailedStartCommands } from "./processes/failed-start-commands.ts";
-import { readManualKills } from "./processes/kill-commands.ts";
-import { readNeighbourFailures } from "./processes/other-containers.ts";
-import { readHostProcesses, readProcessList } from "./processes/process-lists.ts";
-import { readSupervisorLogs } from "./processes/process-supervisor-logs.ts";
-import { readStackTraces } from "./processes/stack-traces.ts";
-import { readSystemKills } from "./processes/system-kills.ts";
-import { readServiceUnits } from "./processes/systemd-units.ts";
-import { readImageMismatches } from "./processes/wrong-start-script.ts";
-import { readWorkloadStatus } from "./status/service-status.ts";
-import { readRefusedCommands } from "./status/whitelist-errors.ts";
+import { findCrlfFolders } from "./line-endings.ts";
+import { readReplicaCounts, readSidecars } from "./manifests.ts";
+import type { Document } from "./pasted-text/document.ts";
+import { readUnsafeRollingUpdates } from "./pods.ts";
+import { readHostProcesses, readManualKills, readProcessList, readWorkloadStatus } from "./processes/process-lists.ts";
+import {
+  readEnvScriptErrors,
+  readFailedStartCommands,
+  readImageMismatches,
+  readStackTraces,
+} from "./processes/start-errors.ts";
+import { readServiceUnits, readSupervisorLogs } from "./processes/supervisors.ts";
+import { readNeighbourFailures, readSystemKills } from "./processes/system-kills.ts";
+import { readRefusedCommands } from "./status-output.ts";
+import { readLoadedConfigPaths } from "./zoo-cfg.ts";
 
 interface Reader<T = unknown> {
   /** Runs on every input, so it should return early after a cheap test of the text. */

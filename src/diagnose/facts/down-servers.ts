@@ -1,7 +1,7 @@
 import { minSurvivalMs } from "../../logs/membership/ensemble.ts";
-import { isWildcard } from "../evidence/config/zoo-cfg.ts";
-import type { FailureCount } from "../evidence/server-log/count-error-messages.ts";
-import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import { isWildcard } from "../evidence/zoo-cfg.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Occurrence } from "../model/occurrence.ts";
 import { isIpv4Loopback, resolvedAddress } from "../parse/addresses.ts";

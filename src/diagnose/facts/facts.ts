@@ -1,20 +1,17 @@
 import type { ElectionSummary } from "../../logs/election-summary.ts";
 import type { MemberTracker } from "../../logs/membership/trackers.ts";
-import type { ClientLog } from "../evidence/clients/client-log.ts";
-import type { ExpiredSession } from "../evidence/clients/expired-sessions.ts";
-import type { Container } from "../evidence/config/container-definitions.ts";
-import type { MyidFile } from "../evidence/config/myid-file.ts";
-import type { ConfigFile } from "../evidence/config/zoo-cfg.ts";
-import type { DataFile } from "../evidence/data-dir/data-files.ts";
-import type { EpochFile } from "../evidence/data-dir/epoch-files.ts";
-import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
+import type { ClientLog, ExpiredSession } from "../evidence/client-log.ts";
+import type { Container } from "../evidence/containers.ts";
+import type { DataFile, EpochFile, MyidFile } from "../evidence/data-dir.ts";
+import type { ManifestFile } from "../evidence/manifests.ts";
 import type { HostObservations, Observations } from "../evidence/parsers.ts";
-import type { FailureCounts } from "../evidence/server-log/count-error-messages.ts";
+import type { FailureCounts } from "../evidence/server-log/failure-counts.ts";
 import type { TailBuffer } from "../evidence/server-log/log-end.ts";
 import type { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
-import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
-import type { StatusResponse } from "../evidence/status/status-response-type.ts";
+import type { StatusResponse } from "../evidence/status-responses.ts";
+import type { ConfigFile } from "../evidence/zoo-cfg.ts";
 import type { Assumed } from "../model/diagnosis.ts";
 import {
   type Common,

@@ -1,6 +1,6 @@
 import type { LogRecord } from "../../logs/records.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
-import { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import { ServerLog } from "../evidence/server-log/summary.ts";
 import { splitFileName } from "../parse/ensemble-names.ts";
 import { findDuplicateLogs, findDuplicateServerLogs, rolledLogStem } from "./logs.ts";
 

@@ -1,7 +1,7 @@
 import { sidFromName } from "../../logs/sid-from-name.ts";
 import { sortUnique } from "../../trace/lists.ts";
-import type { ConfigServer } from "../evidence/config/zoo-cfg.ts";
-import type { StatusResponse } from "../evidence/status/status-response-type.ts";
+import type { StatusResponse } from "../evidence/status-responses.ts";
+import type { ConfigServer } from "../evidence/zoo-cfg.ts";
 import { portOf, stripPort } from "../parse/addresses.ts";
 import type { Facts } from "./facts.ts";
 import { determineLeadership } from "./leadership.ts";

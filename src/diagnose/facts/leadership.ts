@@ -1,5 +1,5 @@
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
-import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { Leadership } from "../model/diagnosis.ts";
 import { isKnownSid } from "../model/member.ts";
 import { findServerAbsence, isServerGone, maxClockSkewMs } from "./down-servers.ts";

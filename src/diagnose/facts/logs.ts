@@ -2,7 +2,7 @@ import { isBeforeStart } from "../../logs/patterns/startup-errors.ts";
 import type { LogRecord } from "../../logs/records.ts";
 import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
-import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
 
 /** The latest log of each server, ignoring that of a second process. */
 export function lastLogs(logs: readonly ServerLog[]): ServerLog[] {

@@ -1,8 +1,8 @@
 import type { MemberTracker } from "../../logs/membership/trackers.ts";
 import { type Support, supportOf } from "../../trace/cluster/quorum.ts";
 import type { TraceServer } from "../../trace/format/events.ts";
-import { type ConfigFile, membersOf, selectActiveConfigs, versionOf } from "../evidence/config/zoo-cfg.ts";
-import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import { type ConfigFile, membersOf, selectActiveConfigs, versionOf } from "../evidence/zoo-cfg.ts";
 import type { QuorumState } from "../model/finding-types/connection-problems.ts";
 import type { Member } from "../model/member.ts";
 import { isKnownSid } from "../model/member.ts";

@@ -1,10 +1,10 @@
 import { groupBy } from "../../trace/lists.ts";
 import { epochOf } from "../../zxid.ts";
-import { type ConfigFile, membersOf } from "../evidence/config/zoo-cfg.ts";
-import type { HostAddress } from "../evidence/hosts/ip-addr-output.ts";
-import { lookingDurationMs } from "../evidence/server-log/looking-time.ts";
-import type { ServerLog } from "../evidence/server-log/server-log-summary.ts";
-import type { StatusMode, StatusResponse } from "../evidence/status/status-response-type.ts";
+import type { HostAddress } from "../evidence/hosts/addresses.ts";
+import { lookingDurationMs } from "../evidence/server-log/periods.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import type { StatusMode, StatusResponse } from "../evidence/status-responses.ts";
+import { type ConfigFile, membersOf } from "../evidence/zoo-cfg.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import { type Facts, graceMs } from "./facts.ts";
 import { lastLogs } from "./logs.ts";

@@ -1,24 +1,24 @@
 import type { ComposeServer } from "../../formats/containers/compose-servers.ts";
-import { selectCertainSettings, type Unevaluated } from "../../formats/containers/docker-entrypoint-config.ts";
+import { selectCertainSettings, type Unevaluated } from "../../formats/containers/entrypoint.ts";
 import type { KubernetesWorkloads } from "../../formats/containers/kubernetes-workloads.ts";
+import type { LogRecord } from "../../logs/records.ts";
 import { splitLines } from "../../text/line-and-column.ts";
-import { type NamedText, SourceText } from "../evidence/config/config-line-numbers.ts";
-import { type Container, containerOf } from "../evidence/config/container-definitions.ts";
-import { type MyidFile, readMyidFile } from "../evidence/config/myid-file.ts";
+import { type Container, containerOf } from "../evidence/containers.ts";
+import { type DataFile, type EpochFile, type MyidFile, readEpochFile, readMyidFile } from "../evidence/data-dir.ts";
+import type { ManifestFile } from "../evidence/manifests.ts";
+import type { EmbeddedFile } from "../evidence/pasted-text/embedded-files.ts";
 import {
   type ConfigFile,
+  isWildcard,
   membersOf,
+  type NamedText,
   parseConfig,
   readConfigFile,
+  SourceText,
   selectActiveConfigs,
-} from "../evidence/config/zoo-cfg.ts";
-import type { DataFile } from "../evidence/data-dir/data-files.ts";
-import { type EpochFile, readEpochFile } from "../evidence/data-dir/epoch-files.ts";
-import type { ManifestFile } from "../evidence/kubernetes/manifests.ts";
-import type { EmbeddedFile } from "../evidence/pasted-text/embedded-config-files.ts";
+} from "../evidence/zoo-cfg.ts";
 import { findLatestMemberList } from "../facts/membership.ts";
 import type { Member } from "../model/member.ts";
-import { type EnsembleRecords, selectEnsembleConfigs } from "./match-configs.ts";
 
 export class ConfigStore {
   readonly configs: ConfigFile[] = [];
@@ -141,4 +141,49 @@ function countServerLines({ settings }: ComposeServer): number {
 function hasUnusedId(server: ComposeServer, all: readonly ComposeServer[]): boolean {
   const isStandalone = countServerLines(server) === 0 && !server.isOpen && server.unevaluated.length === 0;
   return isStandalone && all.some((other) => other !== server && other.myid?.text === server.myid?.text);
+}
+
+/** The first records of one ensemble, and of all others in the input. */
+export interface EnsembleRecords {
+  readonly own: readonly LogRecord[];
+  readonly others: readonly LogRecord[];
+}
+
+/** Selects the configurations whose ids and addresses may belong to the logs in `own`. */
+function selectEnsembleConfigs(configs: readonly ConfigFile[], { own, others }: EnsembleRecords): ConfigFile[] {
+  const sids = new Set(own.map(({ sid }) => sid));
+  const [ownAddresses, otherAddresses] = [findElectionAddresses(own), findElectionAddresses(others)];
+  return configs.filter((config) => {
+    const { servers } = config;
+    if (servers.size > 0 && ![...servers.keys()].some((id) => sids.has(id))) return false;
+    return listsAnyAddress(config, ownAddresses) || !listsAnyAddress(config, otherAddresses);
+  });
+}
+
+/** `hosts` may have both a name and an IP address. */
+interface ElectionAddress {
+  readonly sid: number;
+  readonly hosts: readonly string[];
+  readonly port: number;
+}
+
+function findElectionAddresses(records: readonly LogRecord[]): ElectionAddress[] {
+  const addresses = new Map<string, ElectionAddress>();
+  for (const { sid: own, entry } of records) {
+    const listens = entry.kind === "failure" && entry.signature === "listens" ? entry.args["address"] : undefined;
+    const [sid, address] = entry.kind === "unreachable" ? [entry.to, entry.address] : [own, listens];
+    const [, hosts = "", port] = /^(.*):(\d+)$/.exec(address ?? "") ?? [];
+    if (port) addresses.set(`${sid} ${address}`, { sid, hosts: hosts.split("/"), port: Number(port) });
+  }
+  return [...addresses.values()];
+}
+
+function listsAnyAddress({ servers }: ConfigFile, addresses: readonly ElectionAddress[]): boolean {
+  return addresses.some(({ sid, hosts, port }) =>
+    servers
+      .get(sid)
+      ?.endpoints.some(
+        ({ host, electionPort }) => electionPort === port && (hosts.includes(host) || hosts.some(isWildcard)),
+      ),
+  );
 }

@@ -1,29 +1,35 @@
 import { type ComposeServer, looksLikeCompose, readCompose } from "../../formats/containers/compose-servers.ts";
-import { parseDockerRunCommands } from "../../formats/containers/docker-run-commands.ts";
+import { parseDockerRunCommands, parseEnvDumps } from "../../formats/containers/docker-commands.ts";
 import { findEnvFileNames } from "../../formats/containers/env-files.ts";
-import { parseEnvDumps } from "../../formats/containers/env-output.ts";
-import { readManifest } from "../../formats/containers/kubernetes-servers.ts";
+import { readManifest } from "../../formats/containers/kubernetes.ts";
 import { type KubernetesWorkloads, readWorkloads } from "../../formats/containers/kubernetes-workloads.ts";
 import { stripMarkupFromText } from "../../logs/repair/strip-markup.ts";
-import { isServerLog } from "../evidence/clients/client-log.ts";
-import type { NamedText } from "../evidence/config/config-line-numbers.ts";
-import { isMyidFile } from "../evidence/config/myid-file.ts";
-import { findUnrenderedPlaceholder, type UnrenderedPlaceholder } from "../evidence/config/unrendered-templates.ts";
-import { isConfigName, looksLikeConfig } from "../evidence/config/zoo-cfg.ts";
-import { type DataFile, parseDataFileName } from "../evidence/data-dir/data-files.ts";
-import { findEmptyTransactionLogs } from "../evidence/data-dir/empty-transaction-logs.ts";
-import { isEpochFile } from "../evidence/data-dir/epoch-files.ts";
-import { isPlainManifest } from "../evidence/kubernetes/manifests.ts";
+import { isServerLog } from "../evidence/client-log.ts";
+import {
+  type DataFile,
+  findEmptyTransactionLogs,
+  isEpochFile,
+  isMyidFile,
+  parseDataFileName,
+} from "../evidence/data-dir.ts";
+import { isPlainManifest } from "../evidence/manifests.ts";
 import { type Observations, readObservations } from "../evidence/parsers.ts";
+import { Document } from "../evidence/pasted-text/document.ts";
 import {
   type EmbeddedFile,
   findEmbeddedFiles,
   hasMultipleConfigs,
   hasSurroundingText,
   looksPasted,
-} from "../evidence/pasted-text/embedded-config-files.ts";
-import { Document } from "../evidence/pasted-text/split-into-lines.ts";
-import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status/four-letter-words.ts";
+} from "../evidence/pasted-text/embedded-files.ts";
+import { hasStatusResponses, looksLikeStatusOutput } from "../evidence/status-output.ts";
+import type { NamedText } from "../evidence/zoo-cfg.ts";
+import {
+  findUnrenderedPlaceholder,
+  isConfigName,
+  looksLikeConfig,
+  type UnrenderedPlaceholder,
+} from "../evidence/zoo-cfg.ts";
 
 /** An input other than a log: a whole file, or a part of a pasted text. */
 export type Input =

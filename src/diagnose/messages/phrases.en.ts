@@ -1,5 +1,5 @@
 import type { Scaled } from "../../formats/containers/compose-servers.ts";
-import type { Setup } from "../../formats/containers/find-image.ts";
+import type { Setup } from "../../formats/containers/images.ts";
 import { formatServerRanges } from "../../messages/format-server-lists.ts";
 import { list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";

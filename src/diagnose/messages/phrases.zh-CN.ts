@@ -1,5 +1,5 @@
 import type { Scaled } from "../../formats/containers/compose-servers.ts";
-import type { Setup } from "../../formats/containers/find-image.ts";
+import type { Setup } from "../../formats/containers/images.ts";
 import { list, servers } from "../../messages/grammar.zh-CN.ts";
 import type { ForeignProtocol, QuorumState } from "../model/finding-types/connection-problems.ts";
 import type { FirewallTool } from "../model/finding-types/host-problems.ts";

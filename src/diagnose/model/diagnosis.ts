@@ -1,4 +1,4 @@
-import type { Unevaluated } from "../../formats/containers/docker-entrypoint-config.ts";
+import type { Unevaluated } from "../../formats/containers/entrypoint.ts";
 import type { Finding } from "./finding.ts";
 import type { Supervisor } from "./finding-types/process-problems.ts";
 

@@ -1,4 +1,6 @@
+import type { Unevaluated } from "../../formats/containers/entrypoint.ts";
 import { list, pluralForm, servers } from "../../messages/grammar.en.ts";
+import { groupBy } from "../../trace/lists.ts";
 import { serverLogLocations, verb } from "../messages/phrases.en.ts";
 import type { Doubt, Leadership } from "../model/diagnosis.ts";
 
@@ -114,4 +116,18 @@ export function doubtText(
         get: `Diagnose each ensemble separately: ${list(doubt.groups.map((files) => `zk-elect diagnose ${files.join(" ")}`))}.`,
       };
   }
+}
+
+const phrases: Record<Unevaluated["kind"], (names: readonly string[]) => string> = {
+  variable: (names) => `the ${pluralForm(names, "value", "values")} of ${list(names)}`,
+  file: (names) => `the ${pluralForm(names, "file", "files")} ${list(names)}`,
+  config: (names) =>
+    `the configuration mounted into the ${pluralForm(names, "container", "containers")} ${list(names)}`,
+  image: (names) => `the unknown ${pluralForm(names, "image", "images")} ${list(names)}`,
+  script: (names) => `the container setup of ${list(names)} (such as a custom start command)`,
+};
+
+export function describeUnchecked(all: readonly Unevaluated[]): string {
+  const parts = groupBy(all, ({ kind }) => kind).map((group) => phrases[group[0].kind](group.map(({ name }) => name)));
+  return `Not checked: settings that depend on ${parts.join(", or on ")}.`;
 }

@@ -1,4 +1,6 @@
+import type { Unevaluated } from "../../formats/containers/entrypoint.ts";
 import { list, servers } from "../../messages/grammar.zh-CN.ts";
+import { groupBy } from "../../trace/lists.ts";
 import { serverLogLocations } from "../messages/phrases.zh-CN.ts";
 import type { Doubt, Leadership } from "../model/diagnosis.ts";
 
@@ -114,4 +116,19 @@ export function doubtText(
         get: `请分别诊断：${list(doubt.groups.map((files) => `zk-elect diagnose ${files.join(" ")}`))}。`,
       };
   }
+}
+
+const phrases: Record<Unevaluated["kind"], (names: string) => string> = {
+  variable: (names) => `变量 ${names} 的值`,
+  file: (names) => `文件 ${names} 的内容`,
+  config: (names) => `挂载到 ${names} 的配置`,
+  image: (names) => `未知镜像 ${names} 的行为`,
+  script: (names) => `${names} 的容器定义（例如自定义的启动命令）`,
+};
+
+export function describeUnchecked(all: readonly Unevaluated[]): string {
+  const parts = groupBy(all, ({ kind }) => kind).map((group) =>
+    phrases[group[0].kind](list(group.map(({ name }) => name))),
+  );
+  return `未检查取决于以下内容的设置：${parts.join("；")}。`;
 }

@@ -1,5 +1,5 @@
-import { imageSettingsFor } from "../../formats/containers/find-image.ts";
-import { findCommonSetup } from "../evidence/config/container-definitions.ts";
+import { imageSettingsFor } from "../../formats/containers/images.ts";
+import { findCommonSetup } from "../evidence/containers.ts";
 import type { Facts } from "../facts/facts.ts";
 
 /** Undefined if the user can edit zoo.cfg directly. */

@@ -20,8 +20,7 @@ import { messages as startupMessages } from "../rules/startup/messages.en.ts";
 import { messages as statusMessages } from "../rules/status/messages.en.ts";
 import { messages as storageMessages } from "../rules/storage/messages.en.ts";
 import { messages as topologyMessages } from "../rules/topology/messages.en.ts";
-import { doubtText } from "./doubts.en.ts";
-import { describeUnchecked } from "./unchecked.en.ts";
+import { describeUnchecked, doubtText } from "./doubts.en.ts";
 
 const findings: Messages = {
   ...clientsMessages,

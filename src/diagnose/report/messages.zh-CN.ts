@@ -18,9 +18,8 @@ import { messages as startupMessages } from "../rules/startup/messages.zh-CN.ts"
 import { messages as statusMessages } from "../rules/status/messages.zh-CN.ts";
 import { messages as storageMessages } from "../rules/storage/messages.zh-CN.ts";
 import { messages as topologyMessages } from "../rules/topology/messages.zh-CN.ts";
-import { doubtText } from "./doubts.zh-CN.ts";
+import { describeUnchecked, doubtText } from "./doubts.zh-CN.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
-import { describeUnchecked } from "./unchecked.zh-CN.ts";
 
 const findings: Messages = {
   ...clientsMessages,

@@ -1,10 +1,9 @@
 import { InputError } from "../../errors/input-error.ts";
-import { Archive } from "./archive-as-directory.ts";
+import { Archive, bufferInMemory, type MemoryBudget } from "./archive.ts";
 import type { ByteSource } from "./byte-stream.ts";
 import { type ArchiveKind, formatUnpackCommand } from "./detect-binary-format.ts";
-import { bufferInMemory, type MemoryBudget } from "./memory-budget.ts";
 import { readTarEntries } from "./tar-entries.ts";
-import { readZipEntries } from "./zip-entries.ts";
+import { readZipEntries } from "./zip.ts";
 
 const commands = { tar: "tar xf", "tar.gz": "tar xzf", zip: "unzip" } as const;
 

@@ -1,13 +1,11 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { InputError } from "../../errors/input-error.ts";
 import { looksLikeText } from "../../text/detect-encoding.ts";
-import { type ArchiveEntry, type ArchiveListing, headLengthFor } from "./archive-as-directory.ts";
-import { decompressWithLimit } from "./archive-size-limit.ts";
+import { type ArchiveEntry, type ArchiveListing, headLengthFor, type MemoryBudget, maxMegabytes } from "./archive.ts";
 import { RestartableReader, SequentialReader } from "./byte-reader.ts";
 import type { ByteSource } from "./byte-stream.ts";
-import { exceedsSizeLimit } from "./decompressed-size-limit.ts";
 import { looksLikeGzip } from "./detect-binary-format.ts";
-import { type MemoryBudget, maxMegabytes } from "./memory-budget.ts";
+import { decompressWithLimit, exceedsSizeLimit } from "./size-limit.ts";
 import { readTarMembers } from "./tar-headers.ts";
 
 /** A .tar.gz or a pipe can only be read in order, but callers read logs side by side. So contents are cached. */

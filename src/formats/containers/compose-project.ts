@@ -3,8 +3,7 @@
 import { positionAt, splitLines } from "../../text/line-and-column.ts";
 import { fieldsOf } from "../object-type-guards.ts";
 import { readYaml } from "../yaml.ts";
-import { interpolate } from "./compose-variable-interpolation.ts";
-import { type EnvFiles, parseEnvFile, stripDotSlash } from "./env-files.ts";
+import { type EnvFiles, interpolate, parseEnvFile, stripDotSlash } from "./env-files.ts";
 import { type Variable, Variables } from "./env-variables.ts";
 
 type Fields = Record<string, unknown>;

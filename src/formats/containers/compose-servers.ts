@@ -18,12 +18,11 @@ import {
   serverIdVariables,
   serverListVariables,
   type Unevaluated,
-} from "./docker-entrypoint-config.ts";
+} from "./entrypoint.ts";
 import type { EnvFiles } from "./env-files.ts";
 import { hasPlaceholder } from "./env-variables.ts";
-import { type ImageVersion, parseImageVersion, variablesOfImage } from "./find-image.ts";
-import { parsePortMappings, parsePublishedPorts } from "./port-mappings.ts";
-import { mayHoldConfig, suppliesConfig } from "./volume-mounts.ts";
+import { type ImageVersion, parseImageVersion, variablesOfImage } from "./images.ts";
+import { mayHoldConfig, parsePortMappings, parsePublishedPorts, suppliesConfig } from "./ports-and-volumes.ts";
 
 /** The names that a container can resolve, or "untold" if the input does not show them all. */
 export type Neighbours = readonly string[] | "untold";

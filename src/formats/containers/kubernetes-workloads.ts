@@ -7,10 +7,10 @@ import {
   selectCertainSettings,
   serverIdVariables,
   type Unevaluated,
-} from "./docker-entrypoint-config.ts";
+} from "./entrypoint.ts";
 import { hasPlaceholder } from "./env-variables.ts";
-import { variablesOfImage } from "./find-image.ts";
-import { extractContainers, type KubernetesObject, parseKubernetesObjects } from "./kubernetes-objects.ts";
+import { variablesOfImage } from "./images.ts";
+import { extractContainers, type KubernetesObject, parseKubernetesObjects } from "./kubernetes.ts";
 
 /** `line` is that of the first label. */
 interface Labels {

@@ -1,7 +1,6 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { htmlTablesToText } from "../../formats/html-table.ts";
-import { joinQuotedLines } from "../../formats/multiline-csv-cells.ts";
+import { htmlTablesToText, joinQuotedLines } from "../../formats/tables.ts";
 import { stripPasteArtifacts, unicodeSpaces } from "../../text/clean-copied-text.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import type { Description } from "../model/description.ts";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { MemoryBudget } from "../../../src/formats/archives/memory-budget.ts";
+import { MemoryBudget } from "../../../src/formats/archives/archive.ts";
 import { openArchive } from "../../../src/formats/archives/open-archive.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { tarOf, zipOf } from "../../formats/archives/build-archive.ts";

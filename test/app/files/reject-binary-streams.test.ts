@@ -1,7 +1,6 @@
 /** Yields the same chunk endlessly, like a device such as /dev/zero. */
 import { expect, test } from "vitest";
-import { NotTextError } from "../../../src/app/files/io.ts";
-import { guardAgainstBinary } from "../../../src/app/files/reject-binary-streams.ts";
+import { guardAgainstBinary, NotTextError } from "../../../src/app/files/io.ts";
 
 async function* repeatForever(piece: Uint8Array) {
   for (;;) yield piece;

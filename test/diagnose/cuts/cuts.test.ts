@@ -1,7 +1,7 @@
 /** Cuts every recording at random times. For a larger run, set CUTS to the number of cuts per recording, and SEED. */
 
 import { describe, expect, test } from "vitest";
-import { diagnose } from "../../../src/app/diagnose/diagnose.ts";
+import { diagnose } from "../../../src/app/diagnose.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import { InputError } from "../../../src/errors/input-error.ts";
 import { cutLogs, type Recording, readRecording, recordingNames, timesOf } from "./recording.ts";

@@ -1,9 +1,8 @@
 /** Tests status responses (srvr, mntr, zkServer.sh status and others) that users paste or save to a file. */
 
 import { describe, expect, test } from "vitest";
-import { commandTarget } from "../../../src/diagnose/evidence/pasted-text/command-host.ts";
-import { Document } from "../../../src/diagnose/evidence/pasted-text/split-into-lines.ts";
-import { readStatusResponses } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
+import { commandTarget, Document } from "../../../src/diagnose/evidence/pasted-text/document.ts";
+import { readStatusResponses } from "../../../src/diagnose/evidence/status-output.ts";
 import { run } from "../../cli/fake-io.ts";
 import { cfg, type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 import { diagnoseTexts } from "../support/rule-tester.ts";

@@ -1,8 +1,8 @@
 /** Tests myid values of one or more hosts in the output of a shell command. */
 
 import { expect, test } from "vitest";
-import { readPrintedMyids } from "../../../src/diagnose/evidence/pasted-text/myid-file-contents.ts";
-import { Document } from "../../../src/diagnose/evidence/pasted-text/split-into-lines.ts";
+import { Document } from "../../../src/diagnose/evidence/pasted-text/document.ts";
+import { readPrintedMyids } from "../../../src/diagnose/evidence/pasted-text/printed-myids.ts";
 import { run } from "../../cli/fake-io.ts";
 
 const parseMyids = (text: string) =>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { blankOutLogLines, Document } from "../../../src/diagnose/evidence/pasted-text/split-into-lines.ts";
+import { blankOutLogLines, Document } from "../../../src/diagnose/evidence/pasted-text/document.ts";
 
 const logLine = "2026-11-22 10:00:00,000 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING";
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { ServerLog } from "../../../src/diagnose/evidence/server-log/server-log-summary.ts";
+import { ServerLog } from "../../../src/diagnose/evidence/server-log/summary.ts";
 import { findDuplicateLogs, findDuplicateServerLogs } from "../../../src/diagnose/facts/logs.ts";
 import type { LogRecord } from "../../../src/logs/records.ts";
 import { Timeline } from "../../../src/logs/timeline/merge-logs.ts";

@@ -1,11 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { isMyidFile } from "../../../src/diagnose/evidence/config/myid-file.ts";
-import { isConfigName, looksLikeConfig } from "../../../src/diagnose/evidence/config/zoo-cfg.ts";
-import { isEpochFile } from "../../../src/diagnose/evidence/data-dir/epoch-files.ts";
-import { Document } from "../../../src/diagnose/evidence/pasted-text/split-into-lines.ts";
-import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status/four-letter-words.ts";
-import { Collector } from "../../../src/diagnose/input/evidence-collector.ts";
+import { isEpochFile, isMyidFile } from "../../../src/diagnose/evidence/data-dir.ts";
+import { Document } from "../../../src/diagnose/evidence/pasted-text/document.ts";
+import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status-output.ts";
+import { isConfigName, looksLikeConfig } from "../../../src/diagnose/evidence/zoo-cfg.ts";
+import { Collector } from "../../../src/diagnose/input/collector.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import { unknownSid } from "../../../src/diagnose/model/member.ts";
 import { withThreadDetails } from "../../../src/logs/patterns/define.ts";

@@ -1,10 +1,10 @@
 /** Tests one kind of finding through the whole pipeline: file classification, readers, rules, engine and messages. */
 import { describe, expect, test } from "vitest";
-import { diagnose } from "../../../src/app/diagnose/diagnose.ts";
+import { diagnose } from "../../../src/app/diagnose.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import type { Finding, Severity } from "../../../src/diagnose/model/finding.ts";
+import { diagnoseMessagesOf } from "../../../src/diagnose/report/format.ts";
 import { buildDiagnosisBlocks } from "../../../src/diagnose/report/render-report.ts";
-import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 import { rules } from "../../../src/diagnose/rules/index.ts";
 import { languages } from "../../../src/messages/languages.ts";
 import { blocksToMarkdown } from "../../../src/render/markdown.ts";

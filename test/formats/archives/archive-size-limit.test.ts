@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { gunzipBounded } from "../../../src/formats/archives/archive-size-limit.ts";
+import { MemoryBudget } from "../../../src/formats/archives/archive.ts";
 import { BrokenArchiveError } from "../../../src/formats/archives/byte-stream.ts";
-import { MemoryBudget } from "../../../src/formats/archives/memory-budget.ts";
 import { openArchive } from "../../../src/formats/archives/open-archive.ts";
+import { gunzipBounded } from "../../../src/formats/archives/size-limit.ts";
 import { zipOf } from "./build-archive.ts";
 
 const emptyLines = Buffer.alloc(24 << 20, "\n");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseDockerRunCommands } from "../../../src/formats/containers/docker-run-commands.ts";
+import { parseDockerRunCommands } from "../../../src/formats/containers/docker-commands.ts";
 
 const list = "server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181";
 

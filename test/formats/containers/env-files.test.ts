@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { interpolate } from "../../../src/formats/containers/compose-variable-interpolation.ts";
-import { parseEnvFile } from "../../../src/formats/containers/env-files.ts";
+import { interpolate, parseEnvFile } from "../../../src/formats/containers/env-files.ts";
 
 /** Writes "@" for "$", so that the linter does not mistake these strings for templates. */
 const restoreDollarSigns = (text: string) => text.replaceAll("@", "$");

@@ -1,5 +1,5 @@
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../pasted-text/split-into-lines.ts";
+import type { Document } from "../pasted-text/document.ts";
 
 interface OnHost {
   /** Where the command ran, or "" if the host is not named. */

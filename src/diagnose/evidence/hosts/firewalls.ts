@@ -1,7 +1,7 @@
 import type { Evidence } from "../../model/finding.ts";
 import type { FirewallTool } from "../../model/finding-types/host-problems.ts";
-import type { Document } from "../pasted-text/split-into-lines.ts";
-import { allowsPort, type Chain, parseIptablesRule } from "./iptables.ts";
+import { parsePort } from "../../parse/addresses.ts";
+import type { Document } from "../pasted-text/document.ts";
 
 export interface Firewall {
   readonly by: FirewallTool;
@@ -207,4 +207,101 @@ function parseIptablesChains(
   // INPUT_ZONES shows that firewalld generates the rules, so they must be changed with `firewall-cmd`.
   const by = chains.has("INPUT_ZONES") ? "firewalld" : "iptables";
   return acceptsEverything ? off("iptables") : on(by, (port) => allowsPort(port, chains));
+}
+
+interface Rule {
+  readonly target: string;
+  /** Undefined for all ports. */
+  readonly ports: readonly (readonly [from: number, to: number])[] | undefined;
+  /** The rule names certain hosts or interfaces, or has an unknown option, so it may not match every connection. */
+  readonly isPartial: boolean;
+  /** Without `-v`, `iptables -L` does not print the interface. */
+  readonly isInterfaceHidden?: true;
+}
+
+interface Chain {
+  /** Undefined for a user-defined chain. */
+  policy: string | undefined;
+  readonly rules: Rule[];
+}
+
+/** Rules that do not affect new connections from other hosts. */
+const irrelevantRule =
+  /(?<!\bNEW,[A-Z,]{0,40})ESTABLISHED(?!.*\bNEW\b)|ctstate INVALID|\bstate INVALID|(?:^| )-i lo(?: |$)|\bspts?:|--sports? /;
+
+const row = /^\s*(?:\d+\s+)?([\w-]+)\s+(\w+)\s+(?:--|-f|!f)\s+(\S+)\s+(\S+)\s*(.*)$/;
+/** A row of `iptables -L -v`. */
+const verboseRow =
+  /^\s*(?:\d+\s+)?\d+[KMGT]?\s+\d+[KMGT]?\s+([\w-]+)\s+(\w+)\s+(?:--|-f|!f)\s+(\S+)\s+\S+\s+(\S+)\s+\S+\s*(.*)$/;
+const anywhere = /^(?:0\.0\.0\.0\/0|anywhere|::\/0)$/;
+
+/** Any other option may be an extra condition. */
+const commonOptions =
+  /\/\*.*?\*\/|\b(?:tcp )?dpts?:\S+|\bmultiport dports \S+|\b(?:ct)?state \S*NEW\S*|\breject-with \S+|\[goto\]|(?:^| )(?:-p|-m|-j|-g|--dports?|--(?:ct)?state|--reject-with|--comment) (?:"[^"]*"|\S+)/g;
+
+/** Parses a line of `iptables -L` or `-S`. `rule` is null if it is irrelevant to new TCP connections. */
+function parseIptablesRule(
+  line: string,
+): { readonly chain: string | undefined; readonly rule: Rule | null } | undefined {
+  const [, chain, options = ""] = /^\s*-A (\S+)(.*)$/.exec(line) ?? [];
+  if (chain !== undefined) {
+    const protocol = /(?: -p )(\w+)/.exec(options)?.[1] ?? "all";
+    const target = /(?: -[jg] )([\w-]+)/.exec(options)?.[1] ?? "";
+    return { chain, rule: ruleOf(target, protocol, options, / -[si] /.test(options)) };
+  }
+  const [, verboseTarget, prot = "", inInterface = "", from = "", more = ""] = verboseRow.exec(line) ?? [];
+  if (verboseTarget !== undefined) {
+    const isPartial = !anywhere.test(from) || (inInterface !== "*" && inInterface !== "any");
+    return { chain: undefined, rule: inInterface === "lo" ? null : ruleOf(verboseTarget, prot, more, isPartial) };
+  }
+  const [, target, protocol = "", source = "", to = "", rest = ""] = row.exec(line) ?? [];
+  if (target === undefined) return undefined;
+  const rule = ruleOf(target, protocol, rest, !anywhere.test(source) || !anywhere.test(to));
+  return { chain: undefined, rule: rule && { ...rule, isInterfaceHidden: true } };
+}
+
+function ruleOf(target: string, protocol: string, options: string, isPartial: boolean): Rule | null {
+  if (!/^(?:all|tcp|0|6)$/.test(protocol) || irrelevantRule.test(options) || target === "LOG" || target === "")
+    return null;
+  const [, listed] = /(?:\bdpts?:|\bdports |--dports? )([\w,:-]+)/.exec(options) ?? [];
+  const ports = listed?.split(",").map((one): readonly [number, number] => {
+    const [from = "", to = from] = one.split(":");
+    return [parsePort(from) ?? -1, parsePort(to) ?? -1];
+  });
+  return { target, ports, isPartial: isPartial || /\S/.test(options.replace(commonOptions, "")) };
+}
+
+/** Chains may call each other in a loop. */
+const maxChainDepth = 10;
+
+/** For a new connection from another host. Undefined if the listed rules do not decide. */
+function allowsPort(port: number, chains: ReadonlyMap<string, Chain>, name = "INPUT", depth = 0): boolean | undefined {
+  const verdict = evaluateChain(port, chains, name, depth);
+  return verdict === "unsure" ? undefined : verdict !== "shut";
+}
+
+type Verdict = "open" | "shut" | "unsure" | undefined;
+
+function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: string, depth: number): Verdict {
+  const chain = chains.get(name);
+  if (!chain || depth > maxChainDepth) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
+  for (const [at, { target, ports, isPartial, isInterfaceHidden }] of chain.rules.entries()) {
+    if (ports && !ports.some(([from, to]) => from <= port && port <= to)) continue;
+    // A real accept-all rule would make later rules useless. So if more follow, assume a hidden loopback interface.
+    const seemsLoopback = isInterfaceHidden && !ports && !isPartial && at + 1 < chain.rules.length;
+    if (target === "ACCEPT" && seemsLoopback) continue;
+    if (target === "ACCEPT") return isPartial ? "unsure" : "open";
+    if (target === "DROP" || target === "REJECT") {
+      if (isPartial) continue;
+      return "shut";
+    }
+    if (target === "RETURN") {
+      // It is unknown whether this rule applies to the other servers.
+      if (isPartial) return "unsure";
+      break;
+    }
+    const verdict = evaluateChain(port, chains, target, depth + 1);
+    if (verdict) return verdict;
+  }
+  return chain.policy === undefined ? undefined : chain.policy === "ACCEPT" ? "open" : "shut";
 }

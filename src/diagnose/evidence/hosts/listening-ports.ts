@@ -1,6 +1,6 @@
 import type { Evidence } from "../../model/finding.ts";
 import { parsePort } from "../../parse/addresses.ts";
-import type { Document } from "../pasted-text/split-into-lines.ts";
+import type { Document } from "../pasted-text/document.ts";
 
 interface Listener {
   readonly address: string;

@@ -1,5 +1,5 @@
 import { sidFromName } from "../../../logs/sid-from-name.ts";
-import { commandTarget } from "./command-host.ts";
+import { commandTarget } from "./document.ts";
 
 export interface WorkloadName {
   readonly name: string;

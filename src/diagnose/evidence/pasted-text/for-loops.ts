@@ -2,7 +2,7 @@
 
 import { expandLoopItems } from "../../../formats/shell-commands.ts";
 import { parsePromptCommand } from "../../../text/detect-shell-prompt.ts";
-import { commandTarget } from "./command-host.ts";
+import { commandTarget } from "./document.ts";
 
 const loop = /\bfor (\w+) in ([^;]+?) *; *do\b(.*)$/;
 

@@ -1,5 +1,9 @@
+import { sidFromName } from "../../../logs/sid-from-name.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { Document } from "../pasted-text/split-into-lines.ts";
+import { areDeploymentsZeroBased } from "../pasted-text/container-names.ts";
+import type { Document } from "../pasted-text/document.ts";
+import { type PodRow, parsePodRow } from "../pods.ts";
+import { emptyStatusDetails, type StatusResponse } from "../status-responses.ts";
 
 export interface HostProcesses {
   /** The host or container, or "" if it is not named. */
@@ -23,7 +27,7 @@ const containerRows: readonly RegExp[] = [
   /^([\w.-]+)\s+\S*docker-entrypoint\S* zk.*\s{2,}Up\b/,
 ];
 
-export function parseRunningContainer(line: string): string | undefined {
+function parseRunningContainer(line: string): string | undefined {
   return containerRows.flatMap((one) => one.exec(line)?.[1] ?? [])[0];
 }
 
@@ -99,4 +103,127 @@ function programName(command: string): string {
   const words = command.split(/\s+/).filter((word) => !word.startsWith("-"));
   const [first = "", second = first] = words.map((word) => word.replace(/^.*\//, ""));
   return serverClass ?? (interpreters.test(first) ? second : first);
+}
+
+/** A pod that is less than two minutes old is not expected to be ready yet. */
+const startupAge = /^(?:\d+s|1m(?:\d+s)?)$/;
+const crashLoopRestarts = 5;
+const unitHeading = /^\W*([\w@.-]+)\.service - /;
+const activeLine = /^\s*Active: active \(running\)/;
+
+interface Process {
+  readonly host: string;
+  readonly sid: number | undefined;
+  readonly isReady: boolean;
+}
+
+/** Reads `kubectl get pods`, `docker ps` and `systemctl status`. The last line of each server wins. */
+export function readWorkloadStatus(document: Document): StatusResponse[] {
+  const found = new Map<string, StatusResponse>();
+  const isFromZero = areDeploymentsZeroBased(document.text);
+  let service = "";
+  for (const [at, raw] of document.lines.entries()) {
+    service = unitHeading.exec(raw)?.[1] ?? service;
+    const row = parsePodRow(raw, isFromZero);
+    // With `kubectl get pods -w`, a later row can show that the pod has stopped.
+    if (row && row.state !== "Running") found.delete(row.name);
+    const process = activeLine.test(raw) ? serviceOf(service) : row ? podOf(row) : containerOf(raw);
+    if (!process) continue;
+    const { host, sid, isReady } = process;
+    const evidence = document.evidenceAt(at);
+    found.set(host, { ...emptyStatusDetails, sid, host, mode: isReady ? "running" : "unready", evidence });
+  }
+  return [...found.values()];
+}
+
+function serviceOf(name: string): Process | undefined {
+  return /zoo|zk/i.test(name) ? { host: "", sid: undefined, isReady: true } : undefined;
+}
+
+function podOf({ name, sid, isServer, state, restarts, age, ...row }: PodRow): Process | undefined {
+  const isReady = row.isReady || startupAge.test(age);
+  const isSteady = isReady || restarts < crashLoopRestarts;
+  return isServer && state === "Running" && isSteady ? { host: name, sid, isReady } : undefined;
+}
+
+function containerOf(line: string): Process | undefined {
+  const name = parseRunningContainer(line);
+  return name === undefined
+    ? undefined
+    : { host: name, sid: sidFromName(name, false), isReady: !line.includes("(unhealthy)") };
+}
+
+export interface ManualKill {
+  readonly sid: number | undefined;
+  readonly pid: string | null;
+  readonly port: number | null;
+  readonly evidence: Evidence;
+}
+
+/** Skips signals that do not end a JVM: 0, QUIT, STOP and CONT. */
+const killCommand =
+  /(?:^|[\s;&|(])(?:kill|pkill|killall|taskkill)(?:\.exe)? +(?!-(?:s +)?(?:SIG)?(?:[03l]|1[89]|QUIT|STOP|CONT)\b)\S|(?:^|[\s;&|])fuser +-\w*k/i;
+const namesZooKeeper = /zookeeper|QuorumPeer/i;
+const killsAllJava = /\b(?:pkill|killall)\b.*\bjava\b|taskkill.*\bjava(?:\.exe)?\b/i;
+const portLookup = /\b(?:lsof|netstat|ss|findstr|fuser)\b.*?(?::|\s|=|")(\d{2,5})(?:\/tcp)?(?![\w.])/;
+const mainClass = /^(?:QuorumPeerMain|ZooKeeperServerMain)$/;
+/** The defaults for the AdminServer (since 3.5) and for clients. */
+const serverPorts: ReadonlySet<number> = new Set([8080, 2181]);
+
+const noResponse = /Error contacting service|ConnectionLoss|Connection refused|\(CONNECTING\)|not currently serving/i;
+const serverStarted =
+  /\.\.\. ?STARTED\s*$|^\s*\d+ QuorumPeerMain|^Mode: |\bstart-foreground\b|\b(?:re)?start \S*(?:zoo|zk)|(?:zoo|zk)\S* (?:re)?start\b/;
+/** Older commands are skipped to save time. */
+const maxKills = 20;
+const maxCommandLength = 400;
+
+/** A kill counts only if later lines show that the server stopped responding and was not restarted. */
+export function readManualKills(document: Document): ManualKill[] {
+  if (!/kill|fuser/i.test(document.text)) return [];
+  const servers = new Set(readProcessList(document).flatMap(({ pid, name }) => (mainClass.test(name) ? [pid] : [])));
+  const { lines } = document;
+  const commands = lines.flatMap((line, at) =>
+    line.length <= maxCommandLength && killCommand.test(line) ? [{ line, at }] : [],
+  );
+  return commands.slice(-maxKills).flatMap(({ line, at }): ManualKill[] => {
+    const host = document.hostAt(at);
+    const below = lines.filter((_, other) => other > at && document.hostAt(other) === host);
+    if (below.some((one) => serverStarted.test(one)) || !below.some((one) => noResponse.test(one))) return [];
+    const above = lines.slice(0, at);
+    const { port, holders } = findPortLookup(line, above);
+    const named = numbersIn(line).find((one) => servers.has(one));
+    const isByPort = portLookup.test(line);
+    const pid = named ?? (isByPort ? holders.find((one) => servers.has(one)) : undefined);
+    const mayHitServer = killsAllJava.test(line) || (isByPort && holders.length === 0 && serverPorts.has(port ?? 0));
+    if (
+      pid === undefined &&
+      !namesZooKeeper.test(line) &&
+      !(mayHitServer && above.some((one) => serverStarted.test(one)))
+    )
+      return [];
+    const isPortRelevant = isByPort || (pid !== undefined && holders.includes(pid));
+    const evidence = document.evidenceAt(at);
+    const sid = host === "" ? undefined : sidFromName(host, false);
+    return [{ sid, pid: pid ?? null, port: isPortRelevant ? port : null, evidence }];
+  });
+}
+
+function numbersIn(line: string): readonly string[] {
+  return line.match(/(?<![\w.:])\d{2,7}(?![\w.:])/g) ?? [];
+}
+
+/**
+ * Users often run `lsof -i:2181` before `kill`. `holders` are the numbers printed after it, which may be process ids.
+ */
+function findPortLookup(line: string, above: readonly string[]): { port: number | null; holders: readonly string[] } {
+  const portInCommand = portLookup.exec(line)?.[1];
+  const from = above.findLastIndex((one) => {
+    const port = portLookup.exec(one)?.[1];
+    return port !== undefined && (portInCommand ?? port) === port;
+  });
+  const port = portInCommand ?? portLookup.exec(above[from] ?? "")?.[1];
+  return {
+    port: port === undefined ? null : Number(port),
+    holders: from < 0 ? [] : above.slice(from + 1).flatMap(numbersIn),
+  };
 }

@@ -7,8 +7,7 @@ import type { Evidence } from "../../model/finding.ts";
 import type { DiskProblem, FollowCause } from "../../model/finding-types/replication-problems.ts";
 import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
 import { classifyDiskError, classifyFollowError, leaderHostOf } from "../../parse/java-errors.ts";
-import { DroppedFollowers } from "./dropped-followers.ts";
-import { LearnerAddresses } from "./learner-addresses.ts";
+import { DroppedFollowers, LearnerAddresses } from "./followers.ts";
 
 /** A period in which a server led or followed. */
 interface RolePeriod {

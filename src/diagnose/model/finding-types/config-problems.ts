@@ -1,5 +1,5 @@
 import type { Scaled } from "../../../formats/containers/compose-servers.ts";
-import type { VariableProblem } from "../../../formats/containers/docker-entrypoint-config.ts";
+import type { VariableProblem } from "../../../formats/containers/entrypoint.ts";
 import type { QuorumState } from "./connection-problems.ts";
 
 /** Findings about zoo.cfg and container configurations. */

@@ -1,5 +1,5 @@
 import type { Scaled } from "../../../formats/containers/compose-servers.ts";
-import type { Setup } from "../../../formats/containers/find-image.ts";
+import type { Setup } from "../../../formats/containers/images.ts";
 import type { QuorumState } from "./connection-problems.ts";
 
 /** Findings about server ids and startup. */

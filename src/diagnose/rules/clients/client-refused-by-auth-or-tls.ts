@@ -1,7 +1,7 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
-import type { FailedHandshake } from "../../evidence/server-log/tls-failure-tracker.ts";
+import { isFragment } from "../../evidence/server-log/summary.ts";
+import type { FailedHandshake } from "../../evidence/server-log/tls-tracker.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
 import type { ClientTls } from "../../model/finding-types/connection-problems.ts";

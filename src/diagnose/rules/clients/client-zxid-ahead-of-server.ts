@@ -2,7 +2,7 @@ import { sidsOf } from "../../../trace/lists.ts";
 import { counterOf, epochOf } from "../../../zxid.ts";
 import { maxLagMs } from "../../analysis/client-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
+import { isFragment } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 

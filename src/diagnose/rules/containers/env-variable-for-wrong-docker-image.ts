@@ -1,4 +1,4 @@
-import { findProfileByIdVariable } from "../../../formats/containers/find-image.ts";
+import { findProfileByIdVariable } from "../../../formats/containers/images.ts";
 import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromFiles } from "../../facts/facts.ts";

@@ -1,7 +1,7 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type ConfigFile, findConfigOwner, isWildcard } from "../../evidence/config/zoo-cfg.ts";
+import { type ConfigFile, findConfigOwner, isWildcard } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
 import { containerLocalAddress } from "../../parse/addresses.ts";

@@ -1,7 +1,7 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { findHostAddressBindings } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
+import { findConfigOwner } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import { type FindingOf, peersOf } from "../../model/finding.ts";

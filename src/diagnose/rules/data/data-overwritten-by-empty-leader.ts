@@ -1,6 +1,6 @@
 import { epochOf, hexZxid } from "../../../zxid.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import type { OverwrittenData } from "../../evidence/server-log/zxid-tracker.ts";
 import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 

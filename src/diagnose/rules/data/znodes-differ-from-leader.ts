@@ -1,6 +1,6 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { StatusMode, StatusResponse } from "../../evidence/status/status-response-type.ts";
+import type { StatusMode, StatusResponse } from "../../evidence/status-responses.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 
 export const znodesDifferRule: Rule<"znodes-differ"> = {

@@ -8,7 +8,7 @@ import {
 } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { LeaderTerm } from "../../evidence/server-log/role-tracker.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { isReplacedAsLeader } from "../../facts/leadership.ts";
 import { hasSubsecondPrecision } from "../../facts/logs.ts";

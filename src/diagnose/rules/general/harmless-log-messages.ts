@@ -1,6 +1,6 @@
 import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { maxFragmentLines } from "../../evidence/server-log/detect-partial-log.ts";
+import { maxFragmentLines } from "../../evidence/server-log/summary.ts";
 import { findingFromFiles, type LogTail } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Finding } from "../../model/finding.ts";

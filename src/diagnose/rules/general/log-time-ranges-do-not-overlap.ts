@@ -1,7 +1,7 @@
 import { daysFromCivil } from "../../../logs/time/time-zone.ts";
 import { groupBy } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { isKnownSid } from "../../model/member.ts";
 

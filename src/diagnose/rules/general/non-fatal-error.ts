@@ -1,6 +1,6 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";
 import { type RecoverableError, recoverableErrorNames } from "../../model/finding-types/process-problems.ts";

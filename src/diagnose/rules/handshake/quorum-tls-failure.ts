@@ -3,7 +3,7 @@ import { sharesServer } from "../../analysis/causes.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import { type Finding, type FindingOf, includesAll, sidsAndPeers } from "../../model/finding.ts";
 import type { Certificate } from "../../model/finding-types/connection-problems.ts";

@@ -1,8 +1,8 @@
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { MyidFile } from "../../evidence/config/myid-file.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { MyidFile } from "../../evidence/data-dir.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { findDuplicateServerLogs } from "../../facts/logs.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";

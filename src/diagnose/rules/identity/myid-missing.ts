@@ -1,7 +1,7 @@
 import { isSameServer } from "../../analysis/causes.ts";
 import { fullTextOf, idVariableOf } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { showsMissingMyid } from "../../evidence/pasted-text/myid-file-contents.ts";
+import { showsMissingMyid } from "../../evidence/pasted-text/printed-myids.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";

@@ -2,8 +2,8 @@ import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { checkStatefulSets } from "../../analysis/pod-names.ts";
 import { containerSetup, fullTextOf, notInPeerList } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isDynamic } from "../../evidence/config/zoo-cfg.ts";
-import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import { isDynamic } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import { type Finding, type FindingOf, includesAll } from "../../model/finding.ts";
 

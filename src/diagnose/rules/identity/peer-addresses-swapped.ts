@@ -1,7 +1,7 @@
 import { sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isWildcard } from "../../evidence/config/zoo-cfg.ts";
-import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import { isWildcard } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { type FindingOf, includesAll } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";

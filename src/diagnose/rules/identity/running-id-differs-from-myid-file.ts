@@ -1,8 +1,8 @@
 import { findTimestamps } from "../../../logs/time/parse-timestamp.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { MyidFile } from "../../evidence/config/myid-file.ts";
-import { folderOf } from "../../evidence/config/zoo-cfg.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { MyidFile } from "../../evidence/data-dir.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
+import { folderOf } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";

@@ -1,7 +1,7 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { MyidFile } from "../../evidence/config/myid-file.ts";
-import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
+import type { MyidFile } from "../../evidence/data-dir.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";

@@ -1,7 +1,7 @@
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
+import { findConfigOwner } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import { includesAll } from "../../model/finding.ts";

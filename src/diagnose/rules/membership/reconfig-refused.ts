@@ -1,6 +1,6 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
 import { lastLogs } from "../../facts/logs.ts";
 import { reconfigRefusals } from "../../model/finding-types/replication-problems.ts";

@@ -2,13 +2,7 @@ import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { disagreeOnOwnAddress, explainsTwoLeaders } from "../../analysis/causes.ts";
 import { ownersOf } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import {
-  type ConfigFile,
-  type ConfigServer,
-  findConfigOwner,
-  isWildcard,
-  versionOf,
-} from "../../evidence/config/zoo-cfg.ts";
+import { type ConfigFile, type ConfigServer, findConfigOwner, isWildcard, versionOf } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Evidence, Finding } from "../../model/finding.ts";
 import { type FindingOf, includesAll } from "../../model/finding.ts";

@@ -1,7 +1,7 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { Firewall } from "../../evidence/hosts/firewalls.ts";
-import type { FailedConnections } from "../../evidence/server-log/server-log-summary.ts";
+import type { FailedConnections } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, isOneHost, peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import { closingResponses } from "../../facts/responses.ts";

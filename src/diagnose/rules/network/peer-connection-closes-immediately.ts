@@ -1,9 +1,9 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { hasWrongAddressFor } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
-import { lookingDurationMs } from "../../evidence/server-log/looking-time.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import { lookingDurationMs } from "../../evidence/server-log/periods.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
+import { isFragment } from "../../evidence/server-log/summary.ts";
 import { findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { includesAny, peersOf, sidsAndPeers } from "../../model/finding.ts";
 import type { Occurrence } from "../../model/occurrence.ts";

@@ -1,9 +1,9 @@
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { checkListeningPorts } from "../../analysis/closed-ports.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type ConfigServer, findConfigOwner } from "../../evidence/config/zoo-cfg.ts";
-import { longerPeriod, lookingDurationMs } from "../../evidence/server-log/looking-time.ts";
-import type { FailedConnections, ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import { longerPeriod, lookingDurationMs } from "../../evidence/server-log/periods.ts";
+import type { FailedConnections, ServerLog } from "../../evidence/server-log/summary.ts";
+import { type ConfigServer, findConfigOwner } from "../../evidence/zoo-cfg.ts";
 import {
   type Facts,
   findingFromFiles,

@@ -2,7 +2,7 @@ import { hasLostVoteThread, hasWrongAddressFor, isSameServer, isSuspectedWildcar
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
+import { type ConfigFile, isWildcard } from "../../evidence/zoo-cfg.ts";
 import { findingFromFiles, findingsOf } from "../../facts/facts.ts";
 import { type FindingOf, peersOf, sidsAndPeers } from "../../model/finding.ts";
 

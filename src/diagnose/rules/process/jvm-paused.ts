@@ -1,6 +1,6 @@
 import { sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import { serversOnHost } from "../../facts/hosts.ts";
 import type { FindingOf } from "../../model/finding.ts";

@@ -1,7 +1,7 @@
-import { findProfileByIdVariable } from "../../../formats/containers/find-image.ts";
+import { findProfileByIdVariable } from "../../../formats/containers/images.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findCommonSetup } from "../../evidence/config/container-definitions.ts";
+import { findCommonSetup } from "../../evidence/containers.ts";
 import { findingsOf } from "../../facts/facts.ts";
 
 export const outOfMemoryRule: Rule<"out-of-memory"> = {

@@ -1,5 +1,5 @@
 import type { Rule } from "../../engine/rule.ts";
-import type { SupervisorReport } from "../../evidence/processes/process-supervisor-logs.ts";
+import type { SupervisorReport } from "../../evidence/processes/supervisors.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 
 export const supervisedRule: Rule<"supervised"> = {

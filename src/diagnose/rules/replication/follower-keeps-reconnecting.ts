@@ -1,5 +1,5 @@
 import type { Rule } from "../../engine/rule.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";

@@ -1,7 +1,7 @@
 import { sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
+import { isFragment } from "../../evidence/server-log/summary.ts";
 import { findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
 import { type FindingOf, includesAny } from "../../model/finding.ts";
 import type { Occurrence } from "../../model/occurrence.ts";

@@ -1,8 +1,8 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { leaderLossCauses } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
+import { isFragment } from "../../evidence/server-log/summary.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, sidsAndLeader } from "../../model/finding.ts";

@@ -3,7 +3,7 @@ import { leaderLossErrors } from "../../analysis/causes.ts";
 import { quorumSize } from "../../analysis/lost-leader.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { cached, findingFromLogs } from "../../facts/facts.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";
 import { parseSyncedSids } from "../../parse/java-errors.ts";

@@ -2,7 +2,7 @@ import { isBareIpv6 } from "../../../formats/containers/server-line.ts";
 import { groupBy } from "../../../trace/lists.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import type { ConfigFile } from "../../evidence/zoo-cfg.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import { decodeAsLatin1, invisibleCharacters } from "../../parse/java-properties-quirks.ts";

@@ -1,6 +1,6 @@
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import type { ConfigFile } from "../../evidence/zoo-cfg.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 

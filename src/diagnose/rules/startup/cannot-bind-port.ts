@@ -5,9 +5,9 @@ import { findHostAddressBindings, type HostAddressBinding } from "../../analysis
 import { classifyExits } from "../../analysis/process-exits.ts";
 import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findCommonSetup } from "../../evidence/config/container-definitions.ts";
-import type { FailureCount } from "../../evidence/server-log/count-error-messages.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import { findCommonSetup } from "../../evidence/containers.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import { findDuplicateServerLogs } from "../../facts/logs.ts";
 import { type Finding, type FindingOf, includesAll, includesAny } from "../../model/finding.ts";

@@ -1,5 +1,5 @@
 import type { Rule } from "../../engine/rule.ts";
-import { findConfigOwner, isDynamic } from "../../evidence/config/zoo-cfg.ts";
+import { findConfigOwner, isDynamic } from "../../evidence/zoo-cfg.ts";
 import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 
 export const emptyDynamicRule: Rule<"empty-dynamic"> = {

@@ -1,7 +1,7 @@
 import { sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
+import type { ConfigFile } from "../../evidence/zoo-cfg.ts";
 import { findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 
 export const noClientPortRule: Rule<"no-client-port"> = {

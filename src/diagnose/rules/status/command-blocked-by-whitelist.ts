@@ -2,7 +2,7 @@ import { sortUnique } from "../../../trace/lists.ts";
 import { isRepeatedlyStopped } from "../../analysis/process-exits.ts";
 import { findingFromResponses, responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findCommonSetup } from "../../evidence/config/container-definitions.ts";
+import { findCommonSetup } from "../../evidence/containers.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { FindingOf, Severity } from "../../model/finding.ts";

@@ -1,6 +1,6 @@
 import { responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
+import type { StatusResponse } from "../../evidence/status-responses.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 import type { Members } from "../../facts/membership.ts";
 import type { FindingOf } from "../../model/finding.ts";

@@ -1,7 +1,7 @@
 import { sortUnique } from "../../../trace/lists.ts";
 import { respondingSids, responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { StatusResponse } from "../../evidence/status/status-response-type.ts";
+import type { StatusResponse } from "../../evidence/status-responses.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
 

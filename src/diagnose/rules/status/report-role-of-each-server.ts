@@ -1,6 +1,6 @@
 import { findingFromResponses } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { StatusMode } from "../../evidence/status/status-response-type.ts";
+import type { StatusMode } from "../../evidence/status-responses.ts";
 import type { Facts } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import { currentResponses, responsesOfServingPeers } from "../../facts/responses.ts";

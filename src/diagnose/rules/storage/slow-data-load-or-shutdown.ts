@@ -1,6 +1,6 @@
 import type { Rule } from "../../engine/rule.ts";
-import { isFragment } from "../../evidence/server-log/detect-partial-log.ts";
-import type { ServerLog } from "../../evidence/server-log/server-log-summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
+import { isFragment } from "../../evidence/server-log/summary.ts";
 import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 

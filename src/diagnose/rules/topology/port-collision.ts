@@ -2,7 +2,7 @@ import { groupBy } from "../../../trace/lists.ts";
 import type { Collision } from "../../analysis/causes.ts";
 import { checkEachConfig, settingsByHost } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type ConfigFile, isWildcard } from "../../evidence/config/zoo-cfg.ts";
+import { type ConfigFile, isWildcard } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
 import type { PortUse } from "../../model/finding-types/config-problems.ts";

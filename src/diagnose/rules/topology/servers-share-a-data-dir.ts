@@ -1,7 +1,7 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { settingsByHost } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ConfigFile } from "../../evidence/config/zoo-cfg.ts";
+import type { ConfigFile } from "../../evidence/zoo-cfg.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 
 export const sharedFolderRule: Rule<"shared-folder"> = {

@@ -2,13 +2,14 @@ import { pathToLocation } from "../../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import { type ComposeServer, looksLikeCompose, readCompose } from "../../../formats/containers/compose-servers.ts";
-import { buildContainerServer } from "../../../formats/containers/docker-entrypoint-config.ts";
+import { buildContainerServer } from "../../../formats/containers/entrypoint.ts";
 import {
   extractContainers,
+  findKubernetesServers,
+  hasKnownId,
   type KubernetesObject,
   parseKubernetesObjects,
-} from "../../../formats/containers/kubernetes-objects.ts";
-import { findKubernetesServers, hasKnownId } from "../../../formats/containers/kubernetes-servers.ts";
+} from "../../../formats/containers/kubernetes.ts";
 import type { Property } from "../../../formats/java-properties.ts";
 import { fieldsOf } from "../../../formats/object-type-guards.ts";
 import { readYaml } from "../../../formats/yaml.ts";

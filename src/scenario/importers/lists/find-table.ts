@@ -1,7 +1,7 @@
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
-import { type Cell, parseRow, type Row, separators } from "../../../formats/text-table-rows.ts";
+import { type Cell, parseRow, type Row, separators } from "../../../formats/tables.ts";
 import type { Description } from "../../model/description.ts";
 import { matchColumnName, parseCellValue } from "../../parse-values/table-column-names.ts";
 import { findSidColumn, type Table, tableToDescription } from "./rows-to-servers.ts";

@@ -3,7 +3,7 @@ import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { pathToLocation } from "../../../errors/field-path.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
-import type { Cell, Row } from "../../../formats/text-table-rows.ts";
+import type { Cell, Row } from "../../../formats/tables.ts";
 import { parseStepFlag } from "../../flags/parse-flags.ts";
 import { type Description, renamedServerNotices, unreadFieldNotices } from "../../model/description.ts";
 import { findLetteredServers, type NamedServer, sidFromName } from "../../model/server-names.ts";

@@ -1,7 +1,7 @@
 import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
-import { rowFromCells } from "../../../formats/text-table-rows.ts";
+import { rowFromCells } from "../../../formats/tables.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import type { Description } from "../../model/description.ts";
 import { sidFromName } from "../../model/server-names.ts";

@@ -1,5 +1,5 @@
 import { InputError } from "../../../errors/input-error.ts";
-import { rowFromCells } from "../../../formats/text-table-rows.ts";
+import { rowFromCells } from "../../../formats/tables.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import type { Description } from "../../model/description.ts";
 import { findLetteredServers } from "../../model/server-names.ts";

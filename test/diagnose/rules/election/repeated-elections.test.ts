@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Collector } from "../../../../src/diagnose/input/evidence-collector.ts";
+import { Collector } from "../../../../src/diagnose/input/collector.ts";
 import type { ElectionSummary } from "../../../../src/logs/election-summary.ts";
 import type { StateReason } from "../../../../src/trace/format/events.ts";
 import { logOf, notificationEntry, refusedEntry, timedOutEntry } from "../../support/log-builder.ts";

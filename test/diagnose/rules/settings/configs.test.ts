@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { looksLikeConfig } from "../../../../src/diagnose/evidence/config/zoo-cfg.ts";
+import { looksLikeConfig } from "../../../../src/diagnose/evidence/zoo-cfg.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { cfg, findingsOf, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";

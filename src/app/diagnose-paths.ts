@@ -1,0 +1,71 @@
+import { isDataFileName, isEpochFile, isMyidFile } from "../diagnose/evidence/data-dir.ts";
+import type { Zone } from "../logs/time/time-zone.ts";
+import type { DiagnosisFilter, DiagnosisResult } from "./diagnose.ts";
+import { diagnose } from "./diagnose.ts";
+import { mountArchives } from "./files/archives.ts";
+import {
+  findLogsCollectingErrors,
+  isCompanionByContent,
+  mayBeTerminalOutput,
+  openLog,
+  toForwardSlashes,
+} from "./files/find-log-files.ts";
+import type { Io } from "./files/io.ts";
+import { isStatusResponseName } from "./files/recognize-log-files.ts";
+import type { LogListener } from "./logs/warnings.ts";
+
+export interface DiagnosisInputs {
+  readonly files: readonly string[];
+  /** Also reads inside archives. */
+  readonly io: Io;
+  readonly filter: Pick<DiagnosisFilter, "possiblyUnrelatedFiles" | "mayLackFiles" | "emptyArgumentErrors">;
+}
+
+export async function findDiagnosisInputs(
+  paths: readonly string[],
+  baseIo: Io,
+  listener: LogListener,
+): Promise<DiagnosisInputs> {
+  let mayLackFiles = false;
+  const io = await mountArchives(paths, baseIo, (warning) => {
+    mayLackFiles ||= warning.kind === "broken-archive";
+    listener.warn(warning);
+  });
+  const { files, faults: emptyArgumentErrors } = findLogsCollectingErrors(paths, io, isCompanionFile);
+  const named = new Set(paths.map((path) => toForwardSlashes(path, io)));
+  const guessed = files.filter((file) => !named.has(file) && (isNonComposeYaml(file) || mayBeTerminalOutput(file)));
+  return { files, io, filter: { possiblyUnrelatedFiles: new Set(guessed), mayLackFiles, emptyArgumentErrors } };
+}
+
+/** @throws InputError if no file has anything to diagnose */
+export function diagnoseInputs(
+  { files, io, filter }: DiagnosisInputs,
+  zone: Zone,
+  selection: Pick<DiagnosisFilter, "ignored" | "since" | "until">,
+  listener: LogListener,
+): Promise<DiagnosisResult> {
+  return diagnose(
+    files,
+    (file, warn) => listener.watch(openLog(file, io, warn)),
+    zone,
+    {
+      warn: (warning) => listener.warn(warning),
+      skew: (sid, ms, reference) => listener.notify({ kind: "clock-skew", sid, ms, reference }),
+    },
+    { ...selection, ...filter },
+  ).finally(() => listener.end());
+}
+
+function isNonComposeYaml(file: string): boolean {
+  return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/\\]*$/i.test(file);
+}
+
+function isCompanionFile(name: string, beginning: () => string): boolean {
+  if (isMyidFile(name) || isEpochFile(name) || isDataFileName(name) || isStatusResponseName(name)) return true;
+  if (/(?:^|[-_.])(?:describe|events?|pods?|journal(?:ctl)?|dmesg)(?![a-z]).*\.txt$/i.test(name)) return true;
+  // Kafka and NiFi use this name for zoo.cfg.
+  if (/^zookeeper(?:[-_.]?\d+)?\.properties$/i.test(name)) return true;
+  if (/^(?:docker-)?(?:compose|stack)[\w.-]*\.ya?ml$/i.test(name)) return true;
+  if (/\.(?:cfg|conf|dynamic)(?:\.dynamic)?(?:\.[0-9a-f]+)?$/i.test(name)) return true;
+  return isCompanionByContent(name, beginning);
+}

@@ -1,0 +1,101 @@
+import type { Evidence } from "../../model/finding.ts";
+import { isIpv4Loopback } from "../../parse/addresses.ts";
+import type { Document } from "../pasted-text/document.ts";
+
+interface HostsLine {
+  readonly address: string;
+  readonly names: readonly string[];
+}
+
+const hostsLine = /^\s*(\d{1,3}(?:\.\d{1,3}){3})\s+([a-z][^#]*)/i;
+
+/** @param isStrict whether to stop at the first character that is invalid in a host name */
+function parseHostsLine(line: string, isStrict = false): HostsLine | undefined {
+  const [, address, rest = ""] = hostsLine.exec(line) ?? [];
+  if (address === undefined) return undefined;
+  const names = isStrict ? rest.replace(/[^\w. \t-].*/s, "") : rest;
+  return { address, names: names.trim().split(/\s+/) };
+}
+
+export interface HostEntry extends HostsLine {
+  /** Where the file is, or "" if the host is not named. */
+  readonly host: string;
+  readonly evidence: Evidence;
+}
+
+const mentionsHostsFile = /^[^\S\n]*127\.0\.0\.1\s+\S*localhost\b|\/etc\/hosts\b/m;
+
+export function readHostEntries(document: Document): HostEntry[] {
+  if (!mentionsHostsFile.test(document.text)) return [];
+  return document.lines.flatMap((line, index): HostEntry[] => {
+    const entry = parseHostsLine(line, true);
+    if (!entry || isIpv4Loopback(entry.address)) return [];
+    return [{ host: document.hostAt(index), ...entry, evidence: document.evidenceAt(index) }];
+  });
+}
+
+/** A host whose own name resolves to a loopback address, such as zk1 to 127.0.1.1. */
+export interface LocalHostName {
+  readonly name: string;
+  readonly address: string;
+  /** Whether the input mentions hosts such as zk2, if this one is zk1. */
+  readonly hasSimilarHosts: boolean;
+  readonly evidence: Evidence;
+}
+
+/** Reads /etc/hosts and `ping`. If a name is listed twice, the first entry wins. */
+export function readLocalHostNames(whole: Document): LocalHostName[] {
+  const document = whole.withoutLogLines;
+  const found = new Map<string, LocalHostName>();
+  for (const [index, line] of document.lines.entries()) {
+    const entry = parseHostsLine(line) ?? parsePingHeader(line);
+    if (!entry) continue;
+    const name = document.hostAt(index);
+    if (found.has(name) || !entry.names.includes(name)) continue;
+    // Often only a log names the other hosts.
+    const hasSimilarHosts = namesSimilarHost(whole.text, name);
+    found.set(name, { name, address: entry.address, hasSimilarHosts, evidence: document.evidenceAt(index) });
+  }
+  return [...found.values()].filter(({ address }) => isIpv4Loopback(address));
+}
+
+function parsePingHeader(line: string): HostsLine | undefined {
+  const [, name = "", address] = /^PING ([\w.-]+) \((\d{1,3}(?:\.\d{1,3}){3})\)/.exec(line) ?? [];
+  return address === undefined ? undefined : { address, names: [name] };
+}
+
+function namesSimilarHost(text: string, host: string): boolean {
+  const stem = host.replace(/\d+$/, "");
+  const similar = text.match(new RegExp(`(?<![\\w.-])${stem.replaceAll(".", "\\.")}\\d+(?![\\w-])`, "g")) ?? [];
+  return stem !== host && similar.some((name) => name !== host);
+}
+
+export interface HostAddress {
+  /** Where the command ran, or "" if the host is not named. */
+  readonly host: string;
+  readonly address: string;
+  /** The name in a line of /etc/hosts, or the host that ran `ip addr` or `ifconfig`. */
+  readonly name: string;
+  readonly isOnLoopback: boolean;
+  readonly evidence: Evidence;
+}
+
+/** As in "1: lo: <LOOPBACK,UP>", "eth0 Link encap:Ethernet" and "ens33: flags=4163<UP>". */
+const interfaceHeader = /^(?:\d+: )?([\w.-]+)(?:@\S+)?:? +(?:Link encap:|flags=|<[A-Z])/;
+const interfaceAddress = /^\s*inet (?:addr:)?(\d{1,3}(?:\.\d{1,3}){3})(?:\/\d+)?\s/;
+
+export function readHostAddresses(document: Document): HostAddress[] {
+  if (!/^[^\S\n]*inet /m.test(document.text)) return [];
+  let isOnLoopback = false;
+  const addresses = document.lines.flatMap((line, index): HostAddress[] => {
+    const host = document.hostAt(index);
+    const interfaceName = interfaceHeader.exec(line)?.[1];
+    if (interfaceName !== undefined) isOnLoopback = /^lo\d*$/.test(interfaceName);
+    const evidence = document.evidenceAt(index);
+    const address = interfaceAddress.exec(line)?.[1];
+    if (address !== undefined) return [{ host, address, name: host, isOnLoopback, evidence }];
+    const entry = parseHostsLine(line);
+    return entry?.names.map((name) => ({ host, address: entry.address, name, isOnLoopback: false, evidence })) ?? [];
+  });
+  return addresses.filter(({ address }) => !isIpv4Loopback(address));
+}

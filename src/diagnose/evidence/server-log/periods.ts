@@ -1,0 +1,156 @@
+import type { LogRecord } from "../../../logs/records.ts";
+import type { Evidence } from "../../model/finding.ts";
+import { evidenceOf, type Occurrence } from "../../model/occurrence.ts";
+
+/** All times are in ms since 1970, and the maps are by peer. */
+export interface LookingPeriod {
+  readonly since: Evidence;
+  /** The server's last log line while it was LOOKING. */
+  until: number;
+  readonly firstVoteMs: Map<number, number>;
+  /** The last vote received or the last failed connection. */
+  readonly lastContactMs: Map<number, number>;
+  /** The longest time without contact that ended with a vote. */
+  readonly longestSilences: Map<number, TimeSpan>;
+  /** These are normal: a server drops its connection to a higher id, and waits for that peer to connect back. */
+  readonly droppedConnections: Map<number, Occurrence>;
+  readonly brokenConnections: Map<number, Occurrence>;
+  longestWaitMs: number;
+  timeouts: Occurrence | undefined;
+  /** The log line of a received vote was cut off. */
+  hasUnknownSender: boolean;
+  /** According to each peer's last vote. */
+  readonly peersWithLeader: Map<number, { readonly leader: number | null; readonly round: number }>;
+  /** At any time during this period. */
+  readonly peersThatHadLeader: Set<number>;
+  sentMs: number | undefined;
+  longestGapMs: number;
+}
+
+/** The longest time without a vote from `peer` or a failed connection to it that ends with a vote or at `until`. */
+export function longestSilence(looking: LookingPeriod, peer: number, until = looking.until): TimeSpan {
+  const { since, lastContactMs, longestSilences } = looking;
+  const now = { from: lastContactMs.get(peer) ?? since.ms ?? until, to: until };
+  const before = longestSilences.get(peer);
+  return before && before.to - before.from > now.to - now.from ? before : now;
+}
+
+export function longestSendGapMs({ longestGapMs, sentMs, until }: LookingPeriod): number {
+  return Math.max(longestGapMs, until - (sentMs ?? until));
+}
+
+export function lookingDurationMs({ since, until }: LookingPeriod): number {
+  return until - (since.ms ?? until);
+}
+
+export function longerPeriod(a: LookingPeriod | undefined, b: LookingPeriod | undefined): LookingPeriod | undefined {
+  return a && b ? (lookingDurationMs(b) > lookingDurationMs(a) ? b : a) : (a ?? b);
+}
+
+export function recordVoteSent(looking: LookingPeriod, ms: number): void {
+  looking.longestGapMs = Math.max(looking.longestGapMs, ms - (looking.sentMs ?? ms));
+  looking.sentMs = ms;
+}
+
+export function recordVoteReceived(looking: LookingPeriod, peer: number, ms: number): void {
+  looking.longestSilences.set(peer, longestSilence(looking, peer, ms));
+  if (!looking.firstVoteMs.has(peer)) looking.firstVoteMs.set(peer, ms);
+  looking.lastContactMs.set(peer, ms);
+}
+
+/** A downtime lasts from the last log line of one process to the start of the next. */
+
+/** In ms since 1970. */
+export interface TimeSpan {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Limits the memory used for a damaged log. */
+const maxDowntimes = 1000;
+
+export class UptimeTracker {
+  readonly #downtimes: TimeSpan[] = [];
+  #lastMs = Number.POSITIVE_INFINITY;
+  #pauseBeforeLooking: TimeSpan | undefined;
+
+  add({ entry, ms }: LogRecord): void {
+    const pause = { from: this.#lastMs, to: ms };
+    if (entry.kind === "start") {
+      // An inferred restart has no startup line, but a server logs "LOOKING" soon after it starts.
+      const downtime = entry.isInferred ? (this.#pauseBeforeLooking ?? pause) : pause;
+      if (downtime.to > downtime.from && this.#downtimes.length < maxDowntimes) this.#downtimes.push(downtime);
+    }
+    if (entry.kind === "state" || entry.kind === "start") {
+      this.#pauseBeforeLooking = entry.kind === "state" && entry.state === "LOOKING" ? pause : undefined;
+    }
+    this.#lastMs = ms;
+  }
+
+  uptimeWithin({ from, to }: TimeSpan): TimeSpan[] {
+    let uptimes = to > from ? [{ from, to }] : [];
+    for (const downtime of this.#downtimes) {
+      uptimes = uptimes
+        .flatMap((one) => [
+          { from: one.from, to: Math.min(one.to, downtime.from) },
+          { from: Math.max(one.from, downtime.to), to: one.to },
+        ])
+        .filter((one) => one.to > one.from);
+    }
+    return uptimes;
+  }
+}
+
+const duplicateLineWindowMs = 1000;
+
+/** These show that a server is active again after it stopped leading or following. */
+const activityKinds: ReadonlySet<string> = new Set([
+  "start",
+  "state",
+  "timeout",
+  "notification",
+  "phase",
+  "sync",
+  "quorum",
+  "learner",
+]);
+
+interface Stall {
+  readonly from: Evidence;
+  readonly to: Evidence;
+  readonly ms: number;
+}
+
+/** Finds the slowest load or save of data, and the longest time from the end of a role to the next election. */
+export class StallTracker {
+  slowestDataAccess: Stall | undefined;
+  slowestShutdown: Stall | undefined;
+  #roleEndLine: Evidence | undefined;
+
+  add(record: LogRecord): void {
+    const { entry, ms } = record;
+    const isSlow = entry.kind === "failure" && entry.signature === "slow-data";
+    const tookMs = entry.kind === "loaded" ? entry.tookMs : isSlow ? Number(entry.args["ms"]) : undefined;
+    if (tookMs !== undefined) {
+      const to = evidenceOf(record);
+      this.slowestDataAccess = longer(this.slowestDataAccess, { from: to, to, ms: tookMs });
+    }
+    // A server logs two lines when it stops leading or following. The shutdown begins at the first.
+    if (entry.kind === "left" && !(ms - (this.#roleEndLine?.ms ?? 0) < duplicateLineWindowMs))
+      this.#roleEndLine = evidenceOf(record);
+    const endsShutdown = entry.kind === "look" || (entry.kind === "state" && entry.state === "LOOKING") || isSlow;
+    if (this.#roleEndLine && endsShutdown) {
+      const to = evidenceOf(record);
+      this.slowestShutdown = longer(this.slowestShutdown, {
+        from: this.#roleEndLine,
+        to,
+        ms: ms - (this.#roleEndLine.ms ?? ms),
+      });
+    }
+    if (endsShutdown || activityKinds.has(entry.kind)) this.#roleEndLine = undefined;
+  }
+}
+
+function longer(one: Stall | undefined, other: Stall): Stall {
+  return one && one.ms >= other.ms ? one : other;
+}

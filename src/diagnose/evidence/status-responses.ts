@@ -1,0 +1,109 @@
+import type { ServerMode } from "../../formats/server-status-response.ts";
+import { sidFromName } from "../../logs/sid-from-name.ts";
+import { groupBy } from "../../trace/lists.ts";
+import type { Evidence } from "../model/finding.ts";
+
+/** "running" and "unready" are states that a tool such as kubectl shows. */
+export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
+
+export interface StatusResponse {
+  /** Looked up by host in the configurations and logs, or guessed from a name such as zk1. */
+  readonly sid: number | undefined;
+  /** "" if unknown. */
+  readonly host: string;
+  readonly port: number | null;
+  /** The path in zkServer.sh's "Using config:" line, or "". */
+  readonly config: string;
+  readonly mode: StatusMode;
+  /** A healthy leader with `leaderServes=no` reports "not serving". */
+  readonly isNonServingLeader?: true;
+  readonly zxid: string | null;
+  readonly nodes: { readonly count: number; readonly evidence: Evidence } | null;
+  /** The number of synchronized followers, from a leader's mntr. */
+  readonly synced: number | null;
+  /** From mntr. */
+  readonly voters: number | null;
+  readonly leader: number | null;
+  /** The four-letter word that the server refused to run. */
+  readonly command: string | null;
+  readonly evidence: Evidence;
+  /** The line at which this server's part of a terminal session begins. */
+  readonly since?: number;
+}
+
+export const emptyStatusDetails = {
+  port: null,
+  config: "",
+  zxid: null,
+  nodes: null,
+  synced: null,
+  voters: null,
+  leader: null,
+  command: null,
+};
+
+const modesWithoutRole: ReadonlySet<StatusMode> = new Set(["alive", "refused"]);
+
+/**
+ * Drops the responses that a later one contradicts. A terminal session can show a server before and after a restart.
+ */
+export function selectLatestResponses(answers: readonly StatusResponse[]): StatusResponse[] {
+  const received = answers.filter(({ mode }) => mode !== "unreachable");
+  const current = new Map(
+    groupBy(received, ({ host }) => host)
+      .flatMap((group) => latestPerServer(group))
+      .map((answer) => [answer.evidence, answer]),
+  );
+  return answers.flatMap((answer, at) => {
+    if (answer.mode === "leader" && isDeposed(answer, at, answers)) return [];
+    if (answer.mode !== "unreachable") return current.get(answer.evidence) ?? [];
+    return answers.slice(at).some((later) => respondsLater(answer, later)) ? [] : [answer];
+  });
+}
+
+/** Whether another server later changed from follower to leader. */
+function isDeposed(answer: StatusResponse, at: number, answers: readonly StatusResponse[]): boolean {
+  return answers.slice(at).some((later, offset) => {
+    if (later.mode !== "leader" || isSameServer(later, answer) || !isIdentified(later)) return false;
+    const before = answers.slice(0, at + offset);
+    return before.some((one) => one.mode === "follower" && isSameServer(one, later));
+  });
+}
+
+function isSameServer(one: StatusResponse, other: StatusResponse): boolean {
+  return one.host === other.host && one.config === other.config;
+}
+
+/** A configuration path such as zk2/zoo.cfg also identifies the sender. */
+function isIdentified({ host, config }: StatusResponse): boolean {
+  return host !== "" || sidFromName(config, false) !== undefined;
+}
+
+function respondsLater({ host, port }: StatusResponse, later: StatusResponse): boolean {
+  return host !== "" && later.host === host && later.port === port && later.mode !== "unreachable";
+}
+
+/** Servers on one host are told apart by their configuration path or port. */
+function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
+  const [keyOf] = [({ config }: StatusResponse) => config, ({ port }: StatusResponse) => String(port ?? "")].filter(
+    (placeOf) => new Set(answers.map(placeOf).filter(Boolean)).size > 1,
+  );
+  if (!keyOf) return dropOutdated(answers);
+  return groupBy(answers, keyOf).flatMap((group) =>
+    dropOutdated(group).map((answer) => identifyOnSharedHost(answer, keyOf(answer))),
+  );
+}
+
+/** Responses with an unknown sender may come from different servers, so all are kept. */
+function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
+  if (!answers.every(isIdentified)) return [...answers];
+  const last = answers.findLast(({ mode }) => !modesWithoutRole.has(mode));
+  return answers.filter(({ mode }) => modesWithoutRole.has(mode) || mode === last?.mode);
+}
+
+function identifyOnSharedHost(answer: StatusResponse, configOrPort: string): StatusResponse {
+  const sid = sidFromName(answer.config, false);
+  const host =
+    answer.host === "" || configOrPort === "" ? answer.host : `${answer.host}:${answer.port ?? configOrPort}`;
+  return { ...answer, sid, host };
+}

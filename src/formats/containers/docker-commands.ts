@@ -1,0 +1,156 @@
+import { splitLines } from "../../text/line-and-column.ts";
+import { splitShellWords, unrollLoop } from "../shell-commands.ts";
+import { looksLikeEnsemble } from "./compose-network.ts";
+import type { ComposeServer } from "./compose-servers.ts";
+import { buildContainerServer, serverIdVariables, serverListVariables, type Unevaluated } from "./entrypoint.ts";
+import { type Variable, Variables } from "./env-variables.ts";
+import { parseImageVersion, variablesOfImage } from "./images.ts";
+import { parsePortMappings, parsePublishedPorts, suppliesConfig } from "./ports-and-volumes.ts";
+
+const optionWithoutValue =
+  /^(?:-[dhitP]+|--(?:detach|interactive|tty|rm|init|privileged|publish-all|read-only)|--[\w-]+=.*)$/;
+
+/** These inspect a container instead of starting the server. */
+const inspectionCommand = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|ping|zkCli\.sh)$/;
+
+/** Skips servers that look standalone. */
+export function parseDockerRunCommands(text: string): ComposeServer[] {
+  const lines = splitLines(text);
+  const hasNetworkConnect = /\b(?:docker|podman) network connect\b/.test(text);
+  const isEnsemble = /^[^\S\n]*server\.\d+ *=/m.test(text);
+  const servers = lines.flatMap((line, at) => {
+    if (!/\b(?:docker|podman) (?:container )?run\b/.test(line)) return [];
+    let to = at;
+    while (/\\\s*$/.test(lines[to] ?? "") && to + 1 < lines.length) to++;
+    return unrollLoop(lines, at, to).flatMap((own) => parseCommand(own, at + 1, hasNetworkConnect) ?? []);
+  });
+  const found = isEnsemble ? servers : markUnlisted(servers);
+  return found.flatMap(({ hasMountedConfig, setsIdOrServerList, firstLine, ...server }) =>
+    setsIdOrServerList || isEnsemble || server.unlisted !== undefined ? [server] : [],
+  );
+}
+
+function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] {
+  const withoutList = servers.filter(
+    ({ setup, ignored, hasMountedConfig }) => setup && !setup.isListSet && !hasMountedConfig && !ignored[0],
+  );
+  const serverIds = new Set(withoutList.flatMap(({ setup, myid }) => (setup?.isIdSet && myid ? [myid.text] : [])));
+  const names = withoutList.map(({ name }) => name);
+  const isEnsemble = serverIds.size > 1 || looksLikeEnsemble(names, []);
+  return servers.map((server) =>
+    isEnsemble && names.includes(server.name) ? { ...server, unlisted: server.firstLine } : server,
+  );
+}
+
+interface StartedContainer extends ComposeServer {
+  readonly hasMountedConfig: boolean;
+  readonly setsIdOrServerList: boolean;
+  readonly firstLine: number;
+}
+
+interface Word {
+  readonly text: string;
+  readonly line: number;
+}
+
+/** Undefined if the command does not start ZooKeeper, or uses shell variables for its settings. */
+function parseCommand(
+  lines: readonly string[],
+  first: number,
+  hasNetworkConnect: boolean,
+): StartedContainer | undefined {
+  const words = lines.flatMap((line, at) => splitShellWords(line).map((text): Word => ({ text, line: first + at })));
+  const begin = words.findIndex(({ text }) => text === "run") + 1;
+  const variables = new Map<string, Variable>();
+  let name = "";
+  let network = "";
+  const ports: string[] = [];
+  const volumes: string[] = [];
+  const outside: Unevaluated[] = [];
+  // All ports are published, or the container has its own IP address.
+  let areAllPortsOpen = false;
+  let hasMountedConfig = false;
+  let isScripted = false;
+  let isLinked = hasNetworkConnect;
+  let at = begin;
+  for (; at < words.length && words[at]?.text.startsWith("-"); at++) {
+    const { text, line } = words[at] as Word;
+    const [, option = text, inside] = /^(--[\w-]+)=(.*)$/s.exec(text) ?? [];
+    const value = inside ?? (optionWithoutValue.test(text) ? "" : (words[++at]?.text ?? ""));
+    if (option === "--name") name = value;
+    if (/^--net(?:work)?$/.test(option)) network = value;
+    isLinked ||= /^--(?:link|add-host|dns|pod)$/.test(option);
+    hasMountedConfig ||=
+      /^(?:-v|--volume|--mount|--env-file)$/.test(option) && /conf|\.cfg|\.properties|\.env/.test(value);
+    if (option === "-v" || option === "--volume") volumes.push(value);
+    if (option === "--env-file") outside.push({ kind: "file", name: value });
+    isScripted ||= option === "--entrypoint";
+    if (option === "-p" || option === "--publish") ports.push(value);
+    areAllPortsOpen ||= /^(?:-[dhitP]*P[dhitP]*|--publish-all|--ip)$/.test(option);
+    const [, key, content] = /^(\w+)(?:=(.*))?$/s.exec(value) ?? [];
+    // `-e NAME` takes its value from the user's shell.
+    if ((option === "-e" || option === "--env") && key !== undefined)
+      variables.set(key, { value: content ?? `\${${key}}`, line });
+  }
+  const image = words[at];
+  if (inspectionCommand.test(words[at + 1]?.text ?? "")) return undefined;
+  const setsIdOrServerList = [...serverIdVariables, ...serverListVariables].some((one) => variables.has(one));
+  const isZooKeeper = setsIdOrServerList || variablesOfImage(image?.text ?? "") !== undefined;
+  if (
+    !image ||
+    !isZooKeeper ||
+    [...variables].some(([key, { value }]) => key.startsWith("ZOO") && value.startsWith("$"))
+  )
+    return undefined;
+  const version = parseImageVersion(image.text, () => image.line);
+  // Docker's default network does not resolve container names.
+  const hasNoDns = (network === "" || network === "bridge") && !isLinked;
+  const neighbours = network === "host" ? undefined : hasNoDns ? [] : "untold";
+  const published = neighbours && !areAllPortsOpen ? parsePublishedPorts(ports) : undefined;
+  if (isScripted) outside.push({ kind: "script", name: name || image.text });
+  if (suppliesConfig(volumes)) outside.push({ kind: "config", name: name || image.text });
+  const server = buildContainerServer(name, image.text, new Variables(variables, first), outside);
+  const own = { ...server, ...(!setsIdOrServerList && { settings: [] }) };
+  const more = {
+    ...(published && { forwarded: parsePortMappings(ports) }),
+    ...(hasMountedConfig && { isOpen: true as const }),
+  };
+  return {
+    ...own,
+    ...more,
+    neighbours,
+    published,
+    copies: 1,
+    version,
+    hasMountedConfig,
+    setsIdOrServerList,
+    firstLine: first,
+  };
+}
+
+/** `ZOO_MY_ID=1` in a shell script, a list, a Dockerfile or JSON. */
+const variable = /^[\s>]*(?:[-*] +|export +|ENV +|declare -x +)?["']?((?:ZOO|ZOOKEEPER)_\w+)["']?(?: *[=:] *| +)(.*)$/;
+
+/** Reads output such as that of `env` or `docker inspect`. Returns only the servers that have a server list. */
+export function parseEnvDumps(text: string): ComposeServer[] {
+  const servers: ComposeServer[] = [];
+  let currentVariables = new Map<string, { value: string; line: number }>();
+  const finishServer = () => {
+    const [first] = currentVariables.values();
+    const server =
+      first && buildContainerServer(`line ${first.line}`, undefined, new Variables(currentVariables, first.line));
+    if (server?.settings.some(({ key }) => key.startsWith("server.")))
+      servers.push({ ...server, neighbours: undefined, published: undefined, copies: 1, version: undefined });
+    currentVariables = new Map();
+  };
+  for (const [at, line] of splitLines(text).entries()) {
+    const [, name, rest = ""] = variable.exec(line) ?? [];
+    // The output of `$(hostname)` is not known.
+    if (name === undefined || /^["']?(?:\$\(|`)/.test(rest)) continue;
+    // A repeated name starts the next server.
+    if (currentVariables.has(name)) finishServer();
+    currentVariables.set(name, { value: rest.replace(/^["']|["'],?\s*$|,\s*$|(?<!\s)\s+$/g, ""), line: at + 1 });
+  }
+  finishServer();
+  return servers;
+}

@@ -1,0 +1,314 @@
+/** Predicts the zoo.cfg and myid files that a Docker image writes at startup from its environment variables. */
+
+import type { Property } from "../java-properties.ts";
+import { findPlaceholders, hasPlaceholder, type Variable, Variables } from "./env-variables.ts";
+import {
+  bitnamiImage,
+  confluentImage,
+  describeSetup,
+  findImageProfile,
+  type ImageProfile,
+  officialImage,
+  type Setup,
+} from "./images.ts";
+import { parseServerAddress } from "./server-line.ts";
+
+const configurableImages = [officialImage, bitnamiImage, confluentImage];
+
+export const serverIdVariables: readonly string[] = configurableImages.map(({ variables }) => variables.id);
+export const serverListVariables: readonly string[] = [
+  ...new Set(configurableImages.map(({ variables }) => variables.list)),
+];
+
+/** A possible source of a container's ZooKeeper settings that zk-elect cannot read, such as a mounted zoo.cfg. */
+export interface Unevaluated {
+  /**
+   * The kind of thing that may change a container's ZooKeeper settings:
+   *
+   * - "variable": an environment variable whose value is set elsewhere.
+   * - "file": a file with variables or a server id.
+   * - "config": a mounted configuration file.
+   * - "image": an unknown Docker image.
+   * - "script": the container's start command.
+   */
+  readonly kind: "variable" | "file" | "config" | "image" | "script";
+  /**
+   * The name of the variable, file or Docker image that may change the ZooKeeper settings. For a start command or a
+   * mounted zoo.cfg, it is the container's name.
+   */
+  readonly name: string;
+}
+
+/** The image reads `wanted` instead. */
+export interface IgnoredVariable {
+  readonly name: string;
+  readonly wanted: string;
+  readonly line: number;
+  /** Set for one variable per server, as in `ZOOKEEPER_SERVER_1=zk1:2888:3888`. `id` names the image's id variable. */
+  readonly server?: { readonly place: string; readonly id: string };
+}
+
+export type VariableProblem = ListProblem | "no-client-port" | "no-id";
+
+export interface BadVariable {
+  readonly name: string;
+  readonly problem: VariableProblem;
+  readonly line: number;
+}
+
+interface ContainerSetting extends Property {
+  /** An unknown variable, file or image may change the value. */
+  readonly isAssumed?: boolean;
+}
+
+export interface ContainerServer {
+  readonly name: string;
+  /** `line` points to the setting's variable or, for a default, to the container's definition. */
+  readonly settings: readonly ContainerSetting[];
+  /** Undefined if it is not known, or if a standalone server has no id. */
+  readonly myid: { readonly text: string; readonly line: number } | undefined;
+  readonly ignored: readonly IgnoredVariable[];
+  readonly badVariables: readonly BadVariable[];
+  /** Undefined for an unknown image. */
+  readonly setup: Setup | undefined;
+  readonly unevaluated: readonly Unevaluated[];
+}
+
+/**
+ * @param image if undefined, it is guessed from the names of the variables
+ * @param externalInfluences mounted files and start commands that may change the settings
+ */
+export function buildContainerServer(
+  name: string,
+  image: string | undefined,
+  given: Variables,
+  externalInfluences: readonly Unevaluated[] = [],
+): ContainerServer {
+  const known = findImageProfile(image ?? "");
+  const profile = known ?? guessProfile(given);
+  const isUnknownImage = image !== undefined && !known;
+  const { variables, files } = resolveValueFiles(given, profile);
+  const { id: idVariable, list: listVariable } = profile.variables;
+  const list = variables.get(...(known ? [listVariable] : serverListVariables));
+  const format = isUnknownImage && profile !== confluentImage ? undefined : profile.listFormat;
+  const { entries, problem } = parseServerList(list?.value ?? "", format);
+  // An unknown image may have its own format.
+  const isReadable = !isUnknownImage || !entries.some(isMalformed);
+  const lines = list && isReadable ? entries.map((entry) => ({ ...entry, line: list.line, column: 1 })) : [];
+
+  const isFullyKnown = known !== undefined && externalInfluences.length === 0;
+  const isAsWritten = known !== undefined && externalInfluences.every(({ kind }) => kind === "file");
+  const ignored = isFullyKnown && idVariable ? findIgnoredVariables(profile, variables) : [];
+  const id = variables.get(...(known ? [idVariable] : serverIdVariables));
+  const hasDefaultId = isFullyKnown && lines.length > 0 && !profile.requiresIdAndPort;
+  const myid = id?.value
+    ? id
+    : hasDefaultId
+      ? { value: "1", line: ignored[0]?.line ?? variables.definitionLine }
+      : undefined;
+  return {
+    name,
+    settings: [
+      { key: "dataDir", value: profile.dataDir, line: variables.definitionLine, column: 1 },
+      ...readSettings(profile, variables, externalInfluences.length === 0).map((one) =>
+        isUnknownImage ? { ...one, isAssumed: true } : one,
+      ),
+      ...lines,
+    ],
+    myid: myid && !hasPlaceholder(myid.value) ? { text: myid.value, line: myid.line } : undefined,
+    ignored,
+    badVariables: [
+      ...(isAsWritten && list && problem ? [{ name: listVariable, problem, line: list.line }] : []),
+      ...(isFullyKnown ? findMissingVariables(profile, variables, ignored) : []),
+    ],
+    setup: known && describeSetup(known, (variable) => variables.get(variable)?.value),
+    unevaluated: [
+      ...(isUnknownImage ? [{ kind: "image", name: image || name } as const] : []),
+      ...externalInfluences,
+      ...files,
+      ...findUnknownValues(profile, given),
+    ],
+  };
+}
+
+function guessProfile(variables: Variables): ImageProfile {
+  if (variables.has(bitnamiImage.variables.id)) return bitnamiImage;
+  const isZoo = variables.get(officialImage.variables.id, officialImage.variables.list) !== undefined;
+  return !isZoo && variables.all.some(({ name }) => name.startsWith("ZOOKEEPER_")) ? confluentImage : officialImage;
+}
+
+function isMalformed({ key, value }: Pick<Property, "key" | "value">): boolean {
+  return key.startsWith("server.") && !parseServerAddress(value);
+}
+
+function namesReadBy({ variables, settings, extraLines, numberedSettings = {} }: ImageProfile): string[] {
+  const more = [...Object.values(settings), ...Object.values(numberedSettings)];
+  return [variables.id, variables.list, ...more, ...(extraLines ? [extraLines] : [])];
+}
+
+/** `ZOO_SERVERS_FILE` names a file that zk-elect cannot see, so `ZOO_SERVERS` gets a placeholder. */
+function resolveValueFiles(variables: Variables, profile: ImageProfile) {
+  const all = new Map<string, Variable>(variables.all.map((one) => [one.name, one]));
+  const files: Unevaluated[] = [];
+  for (const name of profile.readsValuesFromFiles ? namesReadBy(profile) : []) {
+    const file = variables.get(`${name}_FILE`);
+    if (!file) continue;
+    all.set(name, { value: `$${name}`, line: file.line });
+    files.push({ kind: "file", name: file.value });
+  }
+  return { variables: new Variables(all, variables.definitionLine), files };
+}
+
+function findUnknownValues(profile: ImageProfile, variables: Variables): Unevaluated[] {
+  const names = namesReadBy(profile).flatMap((name) => findPlaceholders(variables.get(name)?.value ?? ""));
+  return names.map((name) => ({ kind: "variable", name }));
+}
+
+function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: boolean): ContainerSetting[] {
+  const { settings, defaults, yesNoSettings = [] } = profile;
+  const extra = readExtraSettings(profile, variables);
+  const keys = new Set([...Object.keys(settings), ...Object.keys(defaults)]);
+  for (const { key } of extra) keys.delete(key);
+  const mapped = [...keys].flatMap((key): ContainerSetting[] => {
+    const set = variables.get(settings[key] ?? "");
+    const place = { key, line: set?.line ?? variables.definitionLine, column: 1 };
+    if (set?.value && !hasPlaceholder(set.value))
+      return [
+        { ...place, value: yesNoSettings.includes(key) ? String(/^(?:yes|true|1)$/i.test(set.value)) : set.value },
+      ];
+    const value = defaults[key];
+    return value === undefined ? [] : [{ ...place, value, isAssumed: !areAllKnown || Boolean(set?.value) }];
+  });
+  return [...mapped, ...extra.filter(({ key, value }) => !hasPlaceholder(key + value))];
+}
+
+function readExtraSettings({ extraLines, extraPrefix, numberedSettings = {} }: ImageProfile, variables: Variables) {
+  return variables.all.flatMap(({ name, value, line }): Property[] => {
+    const setting = (key: string, text: string) => ({ key, value: text, line, column: 1 });
+    if (name === extraLines)
+      return Array.from(value.matchAll(/(?<!\S)([^\s=]+)=(\S*)/g), ([, key = "", text = ""]) => setting(key, text));
+    if (extraPrefix && name.startsWith(extraPrefix))
+      return [setting(name.slice(extraPrefix.length).replaceAll("_", "."), value)];
+    const prefix = Object.keys(numberedSettings).find((key) => numberedSettings[key] === name);
+    return prefix && value ? value.split(";").map((text, index) => setting(`${prefix}.${index + 1}`, text)) : [];
+  });
+}
+
+function findIgnoredVariables({ variables: { id, list } }: ImageProfile, variables: Variables): IgnoredVariable[] {
+  const insteadOf = (wanted: string, names: readonly string[]) =>
+    variables.all.flatMap(({ name, line }) =>
+      names.includes(name) && !variables.has(wanted) ? [{ name, wanted, line }] : [],
+    );
+  // Every known image ignores variables such as `ZOOKEEPER_SERVER_1=zk1:2888:3888`.
+  const perServer = (variables.has(list) ? [] : variables.all).flatMap(({ name, value, line }) => {
+    const [, place] = /^(?:server\.\d+=)?([^\s=:;,|]+:\d+:\d+)/.exec(value) ?? [];
+    return place !== undefined && /SERVER_?\d+$/i.test(name)
+      ? [{ name, wanted: list, line, server: { place, id } }]
+      : [];
+  });
+  const lists = [...insteadOf(list, serverListVariables), ...perServer];
+  const isStandalone = lists.length === 0 && !variables.has(list);
+  return [...(isStandalone ? [] : insteadOf(id, serverIdVariables)), ...lists];
+}
+
+function findMissingVariables(
+  { requiresIdAndPort, variables: { id, list }, settings }: ImageProfile,
+  variables: Variables,
+  ignored: readonly IgnoredVariable[],
+): BadVariable[] {
+  if (!requiresIdAndPort) return [];
+  const isSet = (name = "") => Boolean(variables.get(name)?.value);
+  const { clientPort = "", secureClientPort } = settings;
+  const missing: BadVariable[] = [];
+  if (!isSet(clientPort) && !isSet(secureClientPort))
+    missing.push({ name: clientPort, problem: "no-client-port", line: variables.definitionLine });
+  if (isSet(list) && !isSet(id) && !ignored.some(({ wanted }) => wanted === id))
+    missing.push({ name: id, problem: "no-id", line: variables.definitionLine });
+  return missing;
+}
+
+/** Omits assumed values. If the container mounts its own zoo.cfg, only `dataDir` is certain. */
+export function selectCertainSettings({ settings, unevaluated }: ContainerServer): Property[] {
+  const isMounted = unevaluated.some(({ kind }) => kind === "config");
+  return settings.filter(({ key, isAssumed }) => (isMounted ? key === "dataDir" : !isAssumed));
+}
+
+interface ListEntry {
+  readonly key: string;
+  readonly value: string;
+}
+
+/** The reason why a Docker image cannot use the server list in an environment variable such as ZOO_SERVERS. */
+type ListProblem = "list-format" | "bare-addresses" | "client-port-suffix" | "empty-entry";
+
+interface ServerList {
+  /** Empty if a placeholder makes the list unreadable. */
+  readonly entries: readonly ListEntry[];
+  readonly problem: ListProblem | undefined;
+}
+
+/** Parses a variable such as ZOO_SERVERS. An undefined `format` accepts the formats of all images. */
+function parseServerList(list: string, format: ImageProfile["listFormat"]): ServerList {
+  const entries = splitList(list, format).map(dropUnknownClientPort);
+  const hasUnknownValue = entries.some(({ key, value }) => hasPlaceholder(key + value) && !isComplete({ key, value }));
+  if (hasUnknownValue || list.includes("{{")) return { entries: [], problem: undefined };
+  const problem = findListProblem(list, entries, format);
+  // Bitnami's image runs standalone if its list has only one server.
+  const isStandalone = format === "addresses" && entries.length === 1 && isComplete(entries[0]) && !problem;
+  return { entries: isStandalone ? [] : entries, problem };
+}
+
+function isComplete(entry: ListEntry | undefined): boolean {
+  return entry !== undefined && !hasPlaceholder(entry.key) && parseServerAddress(entry.value) !== undefined;
+}
+
+/** Without a client port such as `;${PORT}`, the rest of the entry can be validated. */
+function dropUnknownClientPort({ key, value }: ListEntry): ListEntry {
+  return { key, value: value.replace(/;[^;]*\$[^;]*$/, "") };
+}
+
+const namedEntry = /\bserver\.[^\s=:]+=/;
+
+function splitList(list: string, format: ImageProfile["listFormat"]): ListEntry[] {
+  if (format === "semicolons") return splitAtSemicolons(list);
+  // The official image splits only at whitespace.
+  const namedSeparator = format?.startsWith("lines") ? /\s+/ : /[\s,]+/;
+  const parts = list.split(namedEntry.test(list) ? namedSeparator : /[\s,;]+/).filter(Boolean);
+  return parts.map((part, index) => {
+    // The official image copies every word into zoo.cfg, even `tickTime=2000`.
+    const [, key, value = ""] = /^([\w.]+|server\.[^=]+)=(.*)$/.exec(part) ?? [];
+    if (key !== undefined) return { key, value };
+    const [, address = part, id = index + 1] = /^(.*?)(?:::(\d+))?$/.exec(part) ?? [];
+    return { key: `server.${id}`, value: address };
+  });
+}
+
+/** Splits `zk1:2888:3888;zk2:2888:3888`. An entry may start with its id, as in `1|zk1:2888:3888`. */
+function splitAtSemicolons(list: string): ListEntry[] {
+  const parts = list.split(";").filter((part) => part.trim() !== "");
+  return parts.map((part, index) => {
+    const [, id = index + 1, value = part] = /^\s*(\d+)\|(.*)$/.exec(part) ?? [];
+    return { key: `server.${id}`, value: value.trim() };
+  });
+}
+
+function findListProblem(
+  list: string,
+  entries: readonly ListEntry[],
+  format: ImageProfile["listFormat"],
+): ListProblem | undefined {
+  if (format === undefined || entries.length === 0) return undefined;
+  if (format === "semicolons") return list.split(";").some((part) => part.trim() === "") ? "empty-entry" : undefined;
+  if (format === "addresses") return isAddressList(list) ? undefined : "list-format";
+  if (!list.includes("=")) return "bare-addresses";
+  const hasClientPort = entries.some(({ value }) => /:\d+(?::\w+)?;(?:[^;=]*:)?\d+$/.test(value));
+  return format === "lines-without-client-port" && hasClientPort ? "client-port-suffix" : undefined;
+}
+
+/** As Bitnami's `zookeeper_validate`: all entries are `host:port:port`, and either all or none end with `::ID`. */
+function isAddressList(list: string): boolean {
+  const entry = list.includes("::")
+    ? /^[^=]+:\d+:\d+(?::observer|:participant)?::\d+$/
+    : /^[^=]+:\d+:\d+(?::observer|:participant)?$/;
+  return list.split(/[\s,;]+/).every((part) => part === "" || hasPlaceholder(part) || entry.test(part));
+}

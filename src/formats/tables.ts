@@ -1,0 +1,139 @@
+import { positionAt } from "../text/line-and-column.ts";
+
+interface Separator {
+  readonly pattern: RegExp;
+  /** It can also appear before the first cell, as `|` does in Markdown. */
+  readonly isFrame: boolean;
+  /** It strongly suggests a table. Spaces do not, because any text has them. */
+  readonly isSure?: true;
+}
+
+/** Most reliable first. */
+export const separators: readonly Separator[] = [
+  { pattern: /\t/u, isFrame: false, isSure: true },
+  { pattern: /[|│┃｜]/u, isFrame: true, isSure: true },
+  { pattern: /[;；]/u, isFrame: false, isSure: true },
+  { pattern: /[,，]/u, isFrame: false, isSure: true },
+  { pattern: /[ \u3000]{2,}/u, isFrame: true },
+  { pattern: /[ \u3000]+/u, isFrame: true },
+];
+
+export interface Cell {
+  readonly text: string;
+  /** `line` and `column` count from 1. */
+  readonly line: number;
+  readonly column: number;
+}
+
+export interface Row {
+  /** Without trailing empty cells. A border such as `|---|` has none. */
+  readonly cells: readonly Cell[];
+  readonly line: number;
+  readonly isSeparated: boolean;
+}
+
+/** Lets other formats reuse the table importer. All cells get the position `at`. */
+export function rowFromCells(text: string, at: number, cells: readonly string[]): Row {
+  const place = positionAt(text, at);
+  return { cells: cells.map((cell) => ({ text: cell, ...place })), line: place.line, isSeparated: true };
+}
+
+/** As in `| --- | --- |`, `+----+` and `├────┤`. */
+const borderLine = /^[\s|+:=\-\u2500-\u257f]*$/;
+
+/** Jira or Confluence markup: `||sid||zxid||`. */
+const wikiHeader = /^\s*\|\|(?:[^|]+\|\|)+\s*$/;
+
+export function parseRow(rawLine: string, lineNumber: number, { pattern, isFrame }: Separator): Row {
+  if (borderLine.test(rawLine)) return { cells: [], line: lineNumber, isSeparated: false };
+  const line = wikiHeader.test(rawLine) ? rawLine.replaceAll("||", " |") : rawLine;
+  const cells: Cell[] = [];
+  let begin = 0;
+  const add = (end: number) => {
+    const cell = line.slice(begin, end);
+    const indent = cell.length - cell.trimStart().length;
+    cells.push({ text: stripCellMarkup(cell.trim()), line: lineNumber, column: begin + indent + 1 });
+  };
+  for (const { 0: part, index } of line.matchAll(new RegExp(`"(?:[^"]|"")*"|${pattern.source}`, "gu"))) {
+    if (part.startsWith('"')) continue;
+    add(index);
+    begin = index + part.length;
+  }
+  add(line.length);
+  const isSeparated = cells.length > 1;
+  if (isFrame && cells[0]?.text === "") cells.shift();
+  while (cells.at(-1)?.text === "") cells.pop();
+  return { cells, line: lineNumber, isSeparated };
+}
+
+/** A leading `=` or `'` marks a spreadsheet cell as text. */
+function stripCellMarkup(cell: string): string {
+  return (
+    cell
+      .replace(/^=?"(.*)"$/su, "$1")
+      .replace(/^'(?=\w)/, "")
+      .replace(/^[*_`]+|[*_`]+$/g, "")
+      // Strip the brackets around a whole row: `(1, 8)`, `| (1, 8) |`.
+      .replace(/^\|?\s*[(（](?=[^)）]*$)/, "")
+      .replace(/^([^(（]*)[)）]\s*\|?$/, "$1")
+      .trim()
+  );
+}
+
+/** A quoted cell must be next to a comma, semicolon or tab. */
+const breakOrCell = /\n|(?<=[,;\t])"[^"]*(?:""[^"]*)*"(?=[,;\t]|$)|^"[^"]*(?:""[^"]*)*"(?=[,;\t])/gm;
+
+/** Makes each CSV row one line. Empty lines after it keep the line numbers of later rows. */
+export function joinQuotedLines(text: string): string {
+  if (!text.includes('"')) return text;
+  let removed = 0;
+  return text.replace(breakOrCell, (match) => {
+    if (match === "\n") {
+      const breaks = "\n".repeat(1 + removed);
+      removed = 0;
+      return breaks;
+    }
+    const lines = match.split(/\r?\n/);
+    removed += lines.length - 1;
+    return lines.join(" ");
+  });
+}
+
+const rowPattern = /<tr\b[^>]*>([\s\S]*?)(?=<\/?(?:tr|table|tbody|thead|tfoot)\b|$)/gi;
+const cellPattern = /<t[dh]\b[^>]*>([\s\S]*?)(?=<\/?t[dhr]\b|$)/gi;
+const entities: Readonly<Record<string, string>> = {
+  nbsp: " ",
+  amp: "&",
+  lt: "<",
+  gt: ">",
+  quot: '"',
+  ensp: " ",
+  emsp: " ",
+};
+
+/** Gives one tab-separated line per row, at its line number if possible. Undefined if there is no HTML table. */
+export function htmlTablesToText(text: string): string | undefined {
+  if (!/<t[dh]\b/i.test(text) || !/^\s*</.test(text)) return undefined;
+  const lines: string[] = [];
+  let [read, line] = [0, 0];
+  for (const { 1: row = "", index } of text.matchAll(rowPattern)) {
+    line += text.slice(read, index).split("\n").length - 1;
+    read = index;
+    lines[Math.max(line, lines.length)] = [...row.matchAll(cellPattern)]
+      .map(([, cell = ""]) => htmlToPlainText(cell))
+      .join("\t");
+  }
+  return Array.from(lines, (line = "") => line).join("\n");
+}
+
+function htmlToPlainText(cell: string): string {
+  return cell
+    .replace(/<(?:script|style)\b[\s\S]*?<\/(?:script|style)>|<[^>]*>/gi, " ")
+    .replace(/&#(x?)([\da-f]{1,6});/gi, (_, x: string, code: string) => {
+      const point = Number.parseInt(code, x ? 16 : 10);
+      return point <= 0x10ffff ? String.fromCodePoint(point) : " ";
+    })
+    .replace(/&(\w+);/g, (entity, name: string) => entities[name] ?? entity)
+    .replace(/\s+/g, " ")
+    .trim();
+}
