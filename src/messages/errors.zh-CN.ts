@@ -13,7 +13,7 @@ const types = new Map([
 const suchAs = (example: string) => `（例如 ${example}）`;
 const integer = (min: number, max: number) => `${min} 到 ${max} 的整数`;
 
-export const phrasesZhCN: MessagePartCatalog = {
+export const phrases: MessagePartCatalog = {
   written: (text) => text,
 
   line: (number) => `第 ${number} 行`,
@@ -103,7 +103,7 @@ export const phrasesZhCN: MessagePartCatalog = {
   EFBIG: "文件太大",
 };
 
-const formatPart = (phrase: MessagePart) => formatByCode(phrasesZhCN, phrase);
+const formatPart = (phrase: MessagePart) => formatByCode(phrases, phrase);
 const mustBe = (what: MessagePart) => `应为${padAfterChinese(formatPart(what))}`;
 const found = (what: MessagePart) => `实际是${padAfterChinese(formatPart(what))}`;
 const sidsText = (sids: SidSummary) =>

@@ -2,7 +2,7 @@ import { formatSpan } from "./format-numbers.ts";
 import { capitalize, list } from "./grammar.en.ts";
 import { type LinkName, parseNetworkLinks, type SlowLinks } from "./scenario-steps.ts";
 
-export function formatLink({ from, to, both }: LinkName): string {
+function formatLink({ from, to, both }: LinkName): string {
   if (both && from !== undefined && to !== undefined) return `between S${from} and S${to}`;
   // With only one server given, `both` means all links to and from that server.
   if (both) return `to and from S${from ?? to}`;

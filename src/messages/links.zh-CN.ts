@@ -2,7 +2,7 @@ import { formatSpan } from "./format-numbers.ts";
 import { list } from "./grammar.zh-CN.ts";
 import { type LinkName, parseNetworkLinks, type SlowLinks } from "./scenario-steps.ts";
 
-export function linkText({ from, to, both }: LinkName): string {
+function linkText({ from, to, both }: LinkName): string {
   if (both && from !== undefined && to !== undefined) return `S${from} 与 S${to} 之间`;
   if (both) return `S${from ?? to} 收发`;
   if (from === undefined) return `发往 S${to}`;

@@ -33,7 +33,7 @@ function blockMarkdown(block: Block): string {
     case "table":
       return tableMarkdown(block.table);
     case "election-table":
-      return electionTableToMarkdown(block.electionTable, block.join, escapeMarkdown);
+      return electionTableToMarkdown(block.electionTable, block.join);
   }
 }
 
@@ -62,11 +62,7 @@ function escapeMarkdown(text: string): string {
 /** With more columns, identical ones are merged. */
 const maxColumns = 12;
 
-function electionTableToMarkdown(
-  electionTable: ElectionTable,
-  join: HeaderJoiner,
-  escapeText: (text: string) => string,
-): string {
+function electionTableToMarkdown(electionTable: ElectionTable, join: HeaderJoiner): string {
   const { columns, counts, rows } =
     electionTable.columns.length > maxColumns
       ? mergeEqualColumns(dropShortOnlyRows(electionTable), join, false)
@@ -74,13 +70,13 @@ function electionTableToMarkdown(
   const head = ["", ...columns, ...(counts === undefined ? [] : [counts])];
   const line = (cells: readonly string[]) => `| ${cells.join(" | ")} |`;
   const rowText = ({ label, within, cells, count }: ElectionTableRow) => {
-    const first = `${within ? "&nbsp;&nbsp;" : ""}${escapeText(label)}`;
-    const texts = cells.length === 0 ? columns.map(() => "") : cells.map((cell) => cellText(cell, escapeText));
-    return line([first, ...texts, ...(counts === undefined ? [] : [escapeText(count ?? "")])]);
+    const first = `${within ? "&nbsp;&nbsp;" : ""}${escapeMarkdown(label)}`;
+    const texts = cells.length === 0 ? columns.map(() => "") : cells.map((cell) => cellText(cell));
+    return line([first, ...texts, ...(counts === undefined ? [] : [escapeMarkdown(count ?? "")])]);
   };
-  return [line(head.map(escapeText)), line(head.map(() => "---")), ...rows.map(rowText)].join("\n");
+  return [line(head.map(escapeMarkdown)), line(head.map(() => "---")), ...rows.map(rowText)].join("\n");
 }
 
-function cellText({ text, changed, tone }: ElectionTableCell, asText: (text: string) => string): string {
-  return changed || tone === "leads" ? `**${asText(text)}**` : asText(text);
+function cellText({ text, changed, tone }: ElectionTableCell): string {
+  return changed || tone === "leads" ? `**${escapeMarkdown(text)}**` : escapeMarkdown(text);
 }

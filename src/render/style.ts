@@ -28,29 +28,6 @@ export function symbolsFor(ascii: boolean): Symbols {
     : { arrow: "→", check: "✔", dot: "·", to: "–", bar: "█", electionEpoch: "n.round in logs; 选举轮次" };
 }
 
-const asciiBox = {
-  top: "-",
-  "top-mid": "+",
-  "top-left": "+",
-  "top-right": "+",
-  bottom: "-",
-  "bottom-mid": "+",
-  "bottom-left": "+",
-  "bottom-right": "+",
-  left: "|",
-  "left-mid": "+",
-  mid: "-",
-  "mid-mid": "+",
-  right: "|",
-  "right-mid": "+",
-  middle: "|",
-};
-
-/** An empty object selects the box-drawing characters of cli-table3. */
-export function borderCharactersFor(ascii: boolean): Record<string, string> {
-  return ascii ? asciiBox : {};
-}
-
 export function plainStyle(language: Language = "en", width = 80, ascii = false): Style {
   return { messages: tableMessagesOf(language), width, ascii, chalk: new Chalk({ level: 0 }) };
 }

@@ -1,7 +1,7 @@
 import CliTable from "cli-table3";
 import type { Block, Cell, CellLine, Table } from "./document.ts";
 import { electionTableToText } from "./election-table/text.ts";
-import { borderCharactersFor, type Style } from "./style.ts";
+import type { Style } from "./style.ts";
 import { minCellWidth, widthOf, wrap, wrapCell } from "./text-width.ts";
 
 export function blocksToText(blocks: readonly Block[], style: Style): string {
@@ -94,6 +94,24 @@ function blockText(block: Exclude<Block, Entry>, { chalk, width, ascii }: Style)
   }
 }
 
+const asciiBox = {
+  top: "-",
+  "top-mid": "+",
+  "top-left": "+",
+  "top-right": "+",
+  bottom: "-",
+  "bottom-mid": "+",
+  "bottom-left": "+",
+  "bottom-right": "+",
+  left: "|",
+  "left-mid": "+",
+  mid: "-",
+  "mid-mid": "+",
+  right: "|",
+  "right-mid": "+",
+  middle: "|",
+};
+
 type TableStyle = Pick<Style, "chalk" | "width" | "ascii">;
 
 function tableText(whole: Table, style: TableStyle): string {
@@ -110,7 +128,7 @@ function tableText(whole: Table, style: TableStyle): string {
   const cliTable = new CliTable({
     head: heads.map((lines) => lines.map((text) => style.chalk.dim(text)).join("\n")),
     style: { head: [], border: [], "padding-left": 1, "padding-right": 1 },
-    chars: borderCharactersFor(style.ascii),
+    chars: style.ascii ? asciiBox : {},
   });
   const item = flexible === undefined ? 0 : longestLineWidth(table, flexible);
   for (const row of table.rows) {

@@ -23,7 +23,7 @@ import {
 import { allMyths, type MythId } from "../rules/myths.ts";
 import { mythMessagesOf } from "../translations.ts";
 import type { QuizMessages } from "./messages.en.ts";
-import { type Mistake, type Question, refutingScenarios, type VoteQuestion } from "./questions.ts";
+import { type Choice, type Mistake, type Question, refutingScenarios, type VoteQuestion } from "./questions.ts";
 
 export interface RenderedChoice {
   /** The letter to type for this choice: a, b, c or d. */
@@ -126,7 +126,7 @@ function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTabl
     }
     case "needed": {
       const { voters, up, choices } = question;
-      const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? 0;
+      const right = rightValueOf(choices) ?? 0;
       return { text: words.needed(voters, up), choices: numbers(choices), because: because.needed(right, voters) };
     }
     case "decision": {
@@ -155,7 +155,7 @@ function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTabl
     }
     case "data": {
       const { sid, leader, choices } = question;
-      const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? "gets";
+      const right = rightValueOf(choices) ?? "gets";
       return {
         text: words.data(sid, leader, zxid(question.zxid), zxid(question.leaderZxid)),
         choices: choices.map(({ value }) => words.fate(value, sid, leader)),
@@ -183,7 +183,7 @@ function voteTexts(question: VoteQuestion, notation: ElectionTableNotation, word
     ...{ from, vote: write(vote) },
     election: epoch === electionEpoch ? undefined : { epoch, isNewer: epoch > electionEpoch },
   }));
-  const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? holds;
+  const right = rightValueOf(choices) ?? holds;
   const newest = Math.max(...heard.map((one) => one.electionEpoch));
   const restarts = newest > electionEpoch ? [words.restarts(sid, newest, write(initial))] : [];
   const explainWinOver = (votes: readonly Vote[]) => {
@@ -198,6 +198,10 @@ function voteTexts(question: VoteQuestion, notation: ElectionTableNotation, word
     because: words.reasons([...restarts, wins]),
     against: choices.map(({ value }) => (isOneElection ? explainWinOver([value]) : undefined)),
   };
+}
+
+function rightValueOf<Value>(choices: readonly Choice<Value>[]): Value | undefined {
+  return choices.find(({ mistake }) => mistake === undefined)?.value;
 }
 
 function distinct(votes: readonly Vote[]): Vote[] {
@@ -218,7 +222,7 @@ function explainLeaderAnswer(
   notation: ElectionTableNotation,
   { because }: QuizMessages,
 ): string {
-  const right = choices.find(({ mistake }) => mistake === undefined)?.value ?? null;
+  const right = rightValueOf(choices) ?? null;
   if (right === null) {
     const { need, of } = supportOf(view.trace.header.cluster, []);
     return because.noMajority(need, of);

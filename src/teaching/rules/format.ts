@@ -12,14 +12,13 @@ import {
   buildRulesData,
   listMyths,
   type MythEntry,
+  type RulesData,
   renderMyths,
   renderRulesPage,
   renderTermRules,
 } from "./overview.ts";
 
 export type RulesSubject = { readonly term: string } | "page" | "myths" | "source";
-
-type RulesData = ReturnType<typeof buildRulesData>;
 
 export interface RulesDocument extends Partial<RulesData> {
   readonly type: "rules";
@@ -90,7 +89,7 @@ function allMyths(language: Language): RulesOutput {
         { kind: "heading", text: texts.groups[group] },
         ...renderMyths(
           entries.filter((entry) => entry.group === group),
-          rules.quoted,
+          rules,
         ),
       ]),
     ],

@@ -183,10 +183,4 @@ export const texts = {
   which: "Which is right?",
 };
 
-export interface MythMessages {
-  readonly title: string;
-  readonly note: string;
-  readonly which: string;
-  readonly groups: Readonly<Record<MythGroup, string>>;
-  readonly myths: Readonly<Record<MythId, MythText>>;
-}
+export type MythMessages = typeof texts;

@@ -151,16 +151,15 @@ function commandOf(scenario: string): string {
 
 export function renderRulesPage(texts: RulesMessages): Block[] {
   const { questions, misunderstandings } = buildRulesData(texts);
+  const isListed = ({ id }: { readonly id: string }) => !lookupOnlyIds.includes(id);
   return [
     { kind: "title", text: texts.title },
     ...texts.first.map((text): Block => ({ kind: "entry", text })),
     { kind: "heading", text: texts.asked, note: texts.notTrue.note },
-    ...questions.filter(({ id }) => !lookupOnlyIds.includes(id)).flatMap(questionBlocks),
+    ...questions.filter(isListed).flatMap(questionBlocks),
     ...epochBlocks(texts),
     { kind: "heading", text: texts.notTrue.title, note: "zk-elect rules --myths" },
-    ...misunderstandings
-      .filter(({ id }) => !lookupOnlyIds.includes(id))
-      .flatMap((one) => misconceptionBlocks(one, texts)),
+    ...renderMyths(misunderstandings.filter(isListed), texts),
     { kind: "heading", text: texts.more, note: "zk-elect rules epoch" },
   ];
 }
@@ -191,7 +190,7 @@ export function renderTermRules(
     ...rules.map(({ term: label, text }): Block => ({ kind: "entry", label, text })),
     ...(epochs.length > 0 ? epochBlocks(texts) : []),
     ...(misunderstandings.length > 0 ? [{ kind: "heading", text: texts.notTrue.title } as const] : []),
-    ...misunderstandings.flatMap((one) => misconceptionBlocks(one, texts)),
+    ...renderMyths(misunderstandings, texts),
   ];
 }
 
@@ -219,13 +218,6 @@ function questionBlocks({ question, answer, command }: Question): Block[] {
   ];
 }
 
-function misconceptionBlocks({ claim, truth, command }: Misunderstanding, { quoted }: RulesMessages): Block[] {
-  return [
-    { kind: "subheading", text: quoted(claim), note: command },
-    { kind: "line", text: truth },
-  ];
-}
-
 function epochBlocks(texts: RulesMessages): Block[] {
   return [
     { kind: "heading", text: texts.epochs.title, note: commandOf("old-epoch-loses") },
@@ -247,7 +239,7 @@ export function listMyths({ myths }: MythMessages, about?: TermId): MythEntry[] 
     .map(({ id, group, run }) => ({ id, group, ...myths[id], command: `zk-elect ${run}` }));
 }
 
-export function renderMyths(entries: readonly MythEntry[], quoted: (claim: string) => string): Block[] {
+export function renderMyths(entries: readonly (MythEntry | Misunderstanding)[], { quoted }: RulesMessages): Block[] {
   return entries.flatMap(({ claim, truth, command }): Block[] => [
     { kind: "subheading", text: quoted(claim), note: command },
     { kind: "line", text: truth },

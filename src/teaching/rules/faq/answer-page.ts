@@ -132,7 +132,7 @@ function buildPage({ about, entries, place, myths }: Found, language: Language):
     ...(place ? renderTourStop(place, sourceTourMessagesOf(language)) : []),
     ...renderTermRules(rules, rest),
     ...(skipsMythHeading ? [] : [{ kind: "heading", text: rules.notTrue.title } as const]),
-    ...renderMyths(myths, rules.quoted),
+    ...renderMyths(myths, rules),
   ];
   return { blocks, data: { ...about, terms: entries, myths } };
 }

@@ -77,7 +77,8 @@ function findAnswerPage(question: string, words: readonly Token[], language: Lan
   const entry = findFaqEntry(words);
   const counts = isAboutUncoveredSystem(question) ? [] : parseQuorumQuestion(question);
   const quorumEntry = counts.length > 0 ? findQuorumFaqEntry(entry, counts, words) : undefined;
-  const page = (quorumEntry ?? entry) && buildPageForEntry((quorumEntry ?? entry) as FaqEntry, language);
+  const chosen = quorumEntry ?? entry;
+  const page = chosen && buildPageForEntry(chosen, language);
   if (!page) return undefined;
   // A plain definition, as for "what is a zxid", gets no related entries.
   if (!quorumEntry && !faqAnswers.some((answer) => answer.entry === entry)) return page;
