@@ -13,6 +13,8 @@ import { maxMegabytes, maxPathDepth as maxPathParts } from "../src/formats/archi
 import { alwaysAllowedBytes, maxRatio } from "../src/formats/archives/size-limit.ts";
 import { maxTasks } from "../src/formats/containers/compose-project.ts";
 import { maxAliases } from "../src/formats/yaml.ts";
+import * as lab from "../src/lab/plan.ts";
+import { maxWrites as maxLabWrites } from "../src/lab/prelude.ts";
 import { maxLength as maxExportBytes } from "../src/logs/exports/json.ts";
 import { maxRun } from "../src/logs/long-words.ts";
 import { maxServersPerLog } from "../src/logs/read/line-author.ts";
@@ -73,6 +75,10 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "events in one run, under the other protocols": [maxInputs],
   "trace lines that waits add, under the other protocols, except with `simulate --json`": [maxKeptWaitLines],
   "`--runs`": [maxRuns],
+  "real servers": [lab.maxServers],
+  "steps on real servers": [lab.maxSteps],
+  "writes in one step, or the counter of the initial leader's zxid": [maxLabWrites],
+  "epoch on real servers": [lab.maxEpoch],
   "`--questions`": [maxQuestions],
   "simulations tried for one server": [maxTrials],
   "time without progress in one tried simulation": [stalledAfterResends],

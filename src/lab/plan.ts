@@ -82,10 +82,10 @@ function toDisk({ currentEpoch, acceptedEpoch, snapshot, log: runs }: History): 
 }
 
 /** Each server is a JVM that needs about 100 MB of memory. */
-const maxServers = 12;
-const maxSteps = 100;
+export const maxServers = 12;
+export const maxSteps = 100;
 /** From epoch 2^31 on, a zxid would be negative in Java. */
-const maxEpoch = 2 ** 30;
+export const maxEpoch = 2 ** 30;
 
 function findUnsupported(cluster: Cluster): LabProblem[] {
   const { protocol = "zookeeper", servers, steps, network, timing } = cluster;

@@ -11,11 +11,12 @@ const introduction = `# Findings of \`diagnose\`
 
 This page lists everything that [\`diagnose\`](diagnose.md) can report. \`npm run golden\` generates it from the rules in \`src/diagnose/rules/\`.
 
-- **Kind** is the \`kind\` in \`--json\`, and the value for \`--ignore\`. It links to the rule's source.
+- **Kind** is the \`kind\` in \`--json\`, and the value for \`--ignore\`.
 - **Severity** applies while the fault lasts. Notes do not count as problems.
 - **Input** is where the fault can show. "Containers" are Compose files, \`docker run\` commands, Kubernetes manifests and pod lists.
 - **Basis** is the \`basis\` in \`--json\`. It is "observed" if the quoted lines show the fault, and "inferred" if the fault is concluded from
   missing lines or is only the likeliest cause. An inferred finding never comes before an observed cause for the same servers.
+- **Rule** is the source file, in the topic's folder of \`src/diagnose/rules/\`.
 
 A finding that only follows from another one is left out of the text, and has \`"explained": true\` in \`--json\`. A note is never a cause.
 In a rule's source, \`causedBy\` and \`explains\` list its possible causes and symptoms.`;
@@ -49,13 +50,14 @@ function topicSection(topic: string, all: readonly AnyRule[]): string {
   const rows = all
     .filter(({ kind }) => files.has(kind))
     .map(({ kind, summary, severities, needs, basis }) => [
-      `[\`${kind}\`](../src/diagnose/rules/${topic}/${files.get(kind)})`,
+      `\`${kind}\``,
       summary,
       severities.join(", "),
       needs.join(", "),
       typeof basis === "string" ? basis : "either",
+      `\`${files.get(kind)}\``,
     ]);
-  return `## ${topic.charAt(0).toUpperCase()}${topic.slice(1)}\n\n${table(["Kind", "Meaning", "Severity", "Input", "Basis"], rows)}`;
+  return `## ${topic.charAt(0).toUpperCase()}${topic.slice(1)}\n\n${table(["Kind", "Meaning", "Severity", "Input", "Basis", "Rule"], rows)}`;
 }
 
 function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
