@@ -57,7 +57,7 @@ export function findSmallestChange(scenario: RerunnableScenario, sid: number): S
 }
 
 /** If both set the same field of a server, `others` takes precedence. */
-export function mergeChanges(changes: readonly Change[], others: readonly Change[]): Change[] {
+function mergeChanges(changes: readonly Change[], others: readonly Change[]): Change[] {
   const replaced = new Set(others.map(targetOf));
   return [...changes.filter((change) => !replaced.has(targetOf(change))), ...others];
 }

@@ -86,11 +86,7 @@ export function describeSlideResult(
   return [exceptions.at(-1) ?? words.rule, ...describeOverlaps(view, chapters, words)];
 }
 
-export function describeOverlaps(
-  view: ZooKeeperView,
-  chapters: readonly Chapter[],
-  words: ElectionTableMessages,
-): string[] {
+function describeOverlaps(view: ZooKeeperView, chapters: readonly Chapter[], words: ElectionTableMessages): string[] {
   const statements = findOverlaps(timelineOf(view), chapters[0]?.segment.from ?? 0);
   return statements.map((statement) => describeStatement(statement, words));
 }
