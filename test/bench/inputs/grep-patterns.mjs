@@ -3,11 +3,11 @@ import { build } from "esbuild";
 
 const source = `
   import { electionPatterns } from "./patterns/election-messages.ts";
-  import { failurePatterns } from "./patterns/index.ts";
-  import { fileHeadingKeywords, idKeywords } from "./identity/which-server-wrote-line.ts";
+  import { failurePatterns } from "./patterns/failures.ts";
+  import { fileHeadingKeywords, idKeywords } from "./read/line-author.ts";
   import { abortedPattern, ensembleIdentityPatterns } from "./patterns/startup-errors.ts";
   import { nonMemberVotePatterns } from "./patterns/connection-errors.ts";
-  import { KeywordIndex } from "./scan/map-keywords-to-log-patterns.ts";
+  import { KeywordIndex } from "./read/pattern-index.ts";
   const wordsOf = (...patterns) => new KeywordIndex(patterns.flat(), [...idKeywords, ...fileHeadingKeywords]).words;
   export const trace = wordsOf(electionPatterns, ensembleIdentityPatterns, nonMemberVotePatterns, abortedPattern);
   export const diagnose = wordsOf(electionPatterns, failurePatterns);
