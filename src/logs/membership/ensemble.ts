@@ -46,11 +46,6 @@ function membershipOf(members: readonly ConfiguredMember[]): Membership {
   return { voters: of("participant"), observers: of("observer") };
 }
 
-/**
- * Normally, a broken election connection shows that a peer has stopped. But a reconfiguration closes all of them, so
- * afterwards the leader's log must show who stops.
- */
-
 /** If all logs end sooner than this after a disconnection, the whole ensemble may have been shut down. */
 export const minSurvivalMs = 3000;
 
@@ -68,6 +63,7 @@ export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[
 }
 
 /**
+ * Normally, a broken election connection shows that a peer has stopped, but a reconfiguration closes all of them.
  * A learner has stopped if the leader disconnects it, and it shows no more activity until a restart. Returns each such
  * sid by the leader's record.
  */

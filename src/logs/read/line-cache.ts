@@ -1,8 +1,3 @@
-/**
- * Caches parsed log lines, because a long log repeats the same messages. Lines are compared as bytes, ignoring their
- * timestamps.
- */
-
 import { daysFromCivil } from "../time/time-zone.ts";
 import type { ParsedLine } from "./line-parser.ts";
 import type { FoundLine } from "./line-scanner.ts";
@@ -22,6 +17,7 @@ interface CachedLine {
   readonly zoneSuffix: string;
 }
 
+/** A long log repeats the same messages. Lines are compared as bytes, ignoring their timestamps. */
 export class LineCache {
   readonly #read: (line: FoundLine) => ParsedLine | undefined;
   readonly #time = new ByteTimestampParser();

@@ -81,7 +81,6 @@ export class VotesBeforeElection {
  * to the back of the receive queue (`recvqueue.put` in lookForLeader). So the order of handling can differ from the
  * log's.
  */
-
 export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vote: Vote): boolean {
   if (!finalizing || vote.leader === null) return false;
   const index = self.verifier.indexOf(vote.leader);
