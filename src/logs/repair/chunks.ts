@@ -5,7 +5,7 @@
 export async function* mapLines(
   chunks: AsyncIterable<Uint8Array>,
   transform: (line: string) => string,
-  flush: () => string,
+  flush = () => "",
 ): AsyncGenerator<Uint8Array> {
   let rest = "";
   for await (const chunk of chunks) {
@@ -21,6 +21,17 @@ export async function* mapLines(
 export function stripCarriageReturn(line: string): string {
   return line.replace(/\r$/, "");
 }
+
+/** Reads the first chunk, if there is one. `all` still yields every chunk. */
+export async function peek(
+  chunks: AsyncIterable<Uint8Array>,
+): Promise<{ first: Uint8Array | undefined; all: AsyncGenerator<Uint8Array> }> {
+  const rest = chunks[Symbol.asyncIterator]();
+  const { done, value } = await rest.next();
+  return done ? { first: undefined, all: noChunks() } : { first: value, all: prependChunk(value, rest) };
+}
+
+async function* noChunks(): AsyncGenerator<Uint8Array> {}
 
 export async function* prependChunk(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
   yield first;

@@ -5,7 +5,7 @@ import { type ExportedRecords, isJsonDocument, parseJsonDocument, readWholeText 
 import { isYamlExport, parseYamlExport } from "../exports/yaml.ts";
 import { shortenLongRuns } from "../long-words.ts";
 import { findTimestamps } from "../time/parse-timestamp.ts";
-import { mapLines, prependChunk } from "./chunks.ts";
+import { mapLines, peek, prependChunk, stripCarriageReturn } from "./chunks.ts";
 import { hasServerHeadings, normalizeServerHeadings } from "./server-headings.ts";
 import { hasSplitHeaders, isJavaUtilLogging, joinSplitHeaders, joinTwoLineEntries } from "./two-line-entries.ts";
 import {
@@ -43,11 +43,9 @@ export async function repairLog(
   meaningOf: LineInterpreter,
   file: string,
 ): Promise<RepairedLog> {
-  const rest = chunks[Symbol.asyncIterator]();
-  const first = await rest.next();
-  const all = first.done ? noChunks() : prependChunk(first.value, rest);
-  if (first.done) return repairLines(all, meaningOf, file);
-  const head = latin1(first.value);
+  const { first, all } = await peek(chunks);
+  if (!first) return repairLines(all, meaningOf, file);
+  const head = latin1(first);
   const separator = detectSeparator(head);
   if (separator !== undefined) return repairExport(all, meaningOf, file, (text) => csvToJsonLines(text, separator));
   if (isYamlExport(head)) return repairExport(all, meaningOf, file, parseYamlExport);
@@ -61,10 +59,8 @@ async function repairLines(
   meaningOf: LineInterpreter,
   file: string,
 ): Promise<RepairedLog> {
-  const rest = chunks[Symbol.asyncIterator]();
-  const first = await rest.next();
-  const all = first.done ? noChunks() : prependChunk(first.value, rest);
-  const head = first.done ? [] : linesOf(latin1(first.value)).slice(0, maxLines).map(shortenLongRuns);
+  const { first, all } = await peek(chunks);
+  const head = first ? linesOf(latin1(first)).slice(0, maxLines).map(shortenLongRuns) : [];
   if (isGrepExcerpt(head))
     return { ...(await repairLines(normalizeGrepPrefixes(all), meaningOf, file)), isExcerpt: true };
   const cutDates = findTruncatedDates(head);
@@ -113,8 +109,6 @@ async function* inBuffers(lines: readonly Buffer[]): AsyncGenerator<Uint8Array> 
   for (let at = 0; at < lines.length; at += 10_000) yield Buffer.concat(lines.slice(at, at + 10_000));
 }
 
-async function* noChunks(): AsyncGenerator<Uint8Array> {}
-
 /** One character per byte, which loses nothing, whatever the real encoding is. */
 function latin1(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
@@ -124,7 +118,7 @@ function linesOf(text: string): string[] {
   const lines = text.split("\n");
   // Drop the last line, which is either empty or continued in the next chunk.
   if (lines.length > 1) lines.pop();
-  return lines.map((line) => line.replace(/\r$/, ""));
+  return lines.map(stripCarriageReturn);
 }
 
 const timestampSearchLength = 120;
@@ -165,7 +159,7 @@ async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number):
   let rest = "";
   let [line, breaks, fillsWidth] = ["", 0, false];
   const take = (next: string): string => {
-    const bare = next.replace(/\r$/, "");
+    const bare = stripCarriageReturn(next);
     const isContinuation = fillsWidth && !startsOwnLine(bare);
     const done = isContinuation ? "" : `${line}${"\n".repeat(breaks)}`;
     line = isContinuation ? line + bare : bare;
@@ -262,7 +256,7 @@ function normalizeGrepPrefixes(chunks: AsyncIterable<Uint8Array>): AsyncGenerato
     );
     return `${named}\n`;
   };
-  return mapLines(chunks, take, () => "");
+  return mapLines(chunks, take);
 }
 
 /** Matches a line that starts with a complete date, year first or year last, followed by a time. */
@@ -290,11 +284,7 @@ function restoreTruncatedDates(
   missing: ReadonlyMap<number, string>,
 ): AsyncGenerator<Uint8Array> {
   let at = 0;
-  return mapLines(
-    chunks,
-    (line) => `${missing.get(at++) ?? ""}${line}\n`,
-    () => "",
-  );
+  return mapLines(chunks, (line) => `${missing.get(at++) ?? ""}${line}\n`);
 }
 
 /** A few repeated lines are normal, because a server can log the same text twice in one ms. */
@@ -346,5 +336,5 @@ function removeDuplicatedLines(
     repeatedCount = 0;
     return `${line}\n`;
   };
-  return mapLines(chunks, take, () => "");
+  return mapLines(chunks, take);
 }

@@ -1,5 +1,5 @@
 import { withMinFirstChunk } from "../../text/detect-encoding.ts";
-import { mapLines, prependChunk } from "./chunks.ts";
+import { mapLines, peek } from "./chunks.ts";
 
 /** Matches the ESC character of a colour code, also in printable forms such as `^[` (`cat -v`) or `#033` (rsyslog). */
 const escapeForms = "(?:\\^\\[|#033|\\\\u001[bB]|\\\\x1[bB]|\\\\033|\\\\e|\\xe2\\x90\\x9b|\\x1b)";
@@ -91,16 +91,7 @@ function removeMarkup(line: string, marks: RegExp): string {
  * Removes colour codes, HTML and other markup from a copied log. Each chunk is consumed before the next is requested.
  */
 export async function* stripMarkup(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const rest = withMinFirstChunk(chunks, headLength)[Symbol.asyncIterator]();
-  const first = await rest.next();
-  if (first.done) return;
-  const all = prependChunk(first.value, rest);
-  const marks = detectMarkup(first.value);
-  yield* marks
-    ? mapLines(
-        all,
-        (line) => `${removeMarkup(line, marks)}\n`,
-        () => "",
-      )
-    : all;
+  const { first, all } = await peek(withMinFirstChunk(chunks, headLength));
+  const marks = first && detectMarkup(first);
+  yield* marks ? mapLines(all, (line) => `${removeMarkup(line, marks)}\n`) : all;
 }

@@ -1,4 +1,4 @@
-import { dateOf, daysFromCivil, offsetOf, timeOfDay, type Zone } from "./time-zone.ts";
+import { dateOf, dayMs, daysFromCivil, offsetOf, timeOfDay, type Zone } from "./time-zone.ts";
 
 export interface Timestamp {
   /** The timestamp as written in the line. A Unix or TAI64N timestamp is converted to ISO 8601. */
@@ -16,7 +16,6 @@ export interface Timestamp {
   readonly tickMs: number;
 }
 
-const dayMs = 86_400_000;
 const monthNames = "jan feb mar apr may jun jul aug sep oct nov dec".split(" ");
 
 const month = "(?<name>Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*\\.?";
@@ -196,6 +195,6 @@ export class YearAndZoneResolver {
   private inYear(stamp: Timestamp, month: number): number {
     if (this.month - month > 6) this.year++;
     this.month = month;
-    return stamp.local + (daysFromCivil(this.year, month, 1) - daysFromCivil(0, month, 1)) * 86_400_000;
+    return stamp.local + (daysFromCivil(this.year, month, 1) - daysFromCivil(0, month, 1)) * dayMs;
   }
 }

@@ -1,6 +1,6 @@
-import { daysFromCivil, offsetOf, type Zone } from "./time-zone.ts";
+import { msOfDay, parseZoneOffset } from "./parse-timestamp.ts";
+import { dayMs, daysFromCivil, offsetOf, type Zone } from "./time-zone.ts";
 
-const dayMs = 86_400_000;
 const timeArgumentPattern =
   /^(?:(\d{4})-(\d\d)-(\d\d)(?:[ T]|$))?(?:(\d\d):(\d\d)(?::(\d\d)(?:[.,](\d{1,3}))?)?)?(Z|[+-]\d\d:?\d\d)?$/;
 
@@ -21,11 +21,10 @@ export function parseTimeArgument(text: string, zone: Zone): TimeArgument | unde
   const isDay =
     year === undefined || (Number(month) >= 1 && Number(month) <= 12 && Number(day) >= 1 && Number(day) <= 31);
   if (!isTime || !isDay) return undefined;
-  const minutes = Number(hour ?? 0) * 60 + Number(minute ?? 0);
-  const ofDay = minutes * 60_000 + Number(second ?? 0) * 1000 + Number((fraction ?? "0").padEnd(3, "0"));
+  const ofDay = msOfDay(hour ?? "0", minute ?? "0", second ?? "0", fraction);
   if (year === undefined) return zoneText === undefined ? { ms: undefined, ofDay } : undefined;
   const local = daysFromCivil(Number(year), Number(month), Number(day)) * dayMs + ofDay;
-  return { ms: local - (zoneText === undefined ? offsetOf(zone, local) : readOffset(zoneText)), ofDay };
+  return { ms: local - (zoneText === undefined ? offsetOf(zone, local) : parseZoneOffset(zoneText)), ofDay };
 }
 
 /** If `moment` has no date, only the time of day is compared. */
@@ -34,10 +33,4 @@ export function isBefore(ms: number, moment: TimeArgument, zone: Zone): boolean 
   // `offsetOf` expects a local time but gets UTC, so this can be an hour off around a daylight saving change.
   const local = ms + offsetOf(zone, ms);
   return ((local % dayMs) + dayMs) % dayMs < moment.ofDay;
-}
-
-function readOffset(text: string): number {
-  const [, sign, hours, minutes] = /^([+-])(\d\d):?(\d\d)$/.exec(text) ?? [];
-  if (sign === undefined) return 0;
-  return (Number(hours) * 60 + Number(minutes)) * 60_000 * (sign === "-" ? -1 : 1);
 }

@@ -1,6 +1,8 @@
 /** A time zone: its offset from UTC in ms (east is positive), or an IANA name such as "Asia/Shanghai". */
 export type Zone = number | string;
 
+export const dayMs = 86_400_000;
+
 const formats = new Map<string, Intl.DateTimeFormat>();
 /** Offsets are cached per quarter hour, because a time zone changes its offset only on a full quarter hour. */
 const quarterMs = 15 * 60_000;
