@@ -100,9 +100,9 @@ describe("discovery", () => {
       "┌──────────┬───────────┬───────────────┬──────────────┬─────────┐",
       "│ server   │ last zxid │ acceptedEpoch │ currentEpoch │ counted │",
       "├──────────┼───────────┼───────────────┼──────────────┼─────────┤",
-      "│ S1       │ 1:8       │ 1 → 2         │ 1            │ √       │",
-      "│ S2 leads │ 1:8       │ 1 → 2         │ 1            │ √       │",
-      "│ S4       │ 1:7       │ 1 → 2         │ 1            │ √       │",
+      "│ S1       │ 1:8       │ 1 → 2         │ 1            │ ✔       │",
+      "│ S2 leads │ 1:8       │ 1 → 2         │ 1            │ ✔       │",
+      "│ S4       │ 1:7       │ 1 → 2         │ 1            │ ✔       │",
       "│ S5       │ 1:6       │ 1 → 2         │ 1            │ later   │",
       "└──────────┴───────────┴───────────────┴──────────────┴─────────┘",
     ]);
@@ -171,9 +171,9 @@ describe("synchronization", () => {
       "┌──────────┬─────┬────────────────────────────┬─────────┬─────┬─────┐",
       "│ server   │ had │ mode, why                  │ gets    │ has │ ACK │",
       "├──────────┼─────┼────────────────────────────┼─────────┼─────┼─────┤",
-      "│ S1       │ 1:8 │ DIFF, lacks nothing        │         │ 1:8 │ √   │",
-      "│ S2 leads │ 1:8 │                            │         │ 1:8 │ √   │",
-      "│ S4       │ 1:7 │ DIFF, lacks 1 transaction  │ 1:8     │ 1:8 │ √   │",
+      "│ S1       │ 1:8 │ DIFF, lacks nothing        │         │ 1:8 │ ✔   │",
+      "│ S2 leads │ 1:8 │                            │         │ 1:8 │ ✔   │",
+      "│ S4       │ 1:7 │ DIFF, lacks 1 transaction  │ 1:8     │ 1:8 │ ✔   │",
       "│ S5       │ 1:6 │ DIFF, lacks 2 transactions │ 1:7–1:8 │ 1:8 │     │",
       "└──────────┴─────┴────────────────────────────┴─────────┴─────┴─────┘",
       "",
@@ -199,7 +199,7 @@ describe("synchronization", () => {
       "┌────────┬──────┬───────────────────────────┬──────────┬─────┬─────┐",
       "│ server │ had  │ mode, why                 │ drops    │ has │ ACK │",
       "├────────┼──────┼───────────────────────────┼──────────┼─────┼─────┤",
-      "│ S3     │ 1:10 │ TRUNC, has 2 extra writes │ 1:9–1:10 │ 1:8 │ √   │",
+      "│ S3     │ 1:10 │ TRUNC, has 2 extra writes │ 1:9–1:10 │ 1:8 │ ✔   │",
       "└────────┴──────┴───────────────────────────┴──────────┴─────┴─────┘",
       "",
       "S3 saves epoch 2 in the currentEpoch file and acknowledges the leader's",
@@ -273,7 +273,7 @@ describe("broadcast", () => {
       "└──────────┴─────────────┴─────────────────────────┘",
     ]);
     expect(linesBetween(text, "2:1–2:3", "2:1–2:3")).toEqual([
-      "│ 2:1–2:3 │ S2          │ S1,S2,S4,S5 → 4 of 5 √ committed │",
+      "│ 2:1–2:3 │ S2          │ S1,S2,S4,S5 → 4 of 5 ✔ committed │",
     ]);
     expect(text).toContain("Leader S2 commits 3 transactions on S1, S2, S4 and S5. The last one has\nzxid 2:3.\n");
     expect(text).toContain("Of 5 transactions proposed, 3 are committed and 2 are lost (zxids 1:9–1:10).\n");
@@ -313,8 +313,8 @@ test("--server filters the rows but keeps the sentences", () => {
   const text = textOf(deposed(), { selection: { phases: true, servers: [4], rounds: { from: 9, to: 9 } } });
   expect(text.match(/^│ S?\d.*$/gm)).toEqual([
     "│ 1:9–1:10 │ S3          │ S3 → 1 of 5 only logged │",
-    "│ S4     │ 1:7       │ 1 → 2         │ 1            │ √       │",
-    "│ S4     │ 1:7 │ DIFF, lacks 1 transaction │ 1:8  │ 1:8 │ √   │",
+    "│ S4     │ 1:7       │ 1 → 2         │ 1            │ ✔       │",
+    "│ S4     │ 1:7 │ DIFF, lacks 1 transaction │ 1:8  │ 1:8 │ ✔   │",
   ]);
   expect(text).toContain("S1, S2 and S4 save epoch 2 in the currentEpoch file");
 });
@@ -389,8 +389,8 @@ test("servers with identical results share a row in a large ensemble", () => {
   );
   expect(linesBetween(textOf(story, { selection: phases }), "│ S1-S24", "└")).toEqual([
     "│ S1-S24    │ 1:8       │ 1 → 2         │ 1            │ later   │",
-    "│ S25-S49   │ 1:8       │ 1 → 2         │ 1            │ √       │",
-    "│ S50 leads │ 1:8       │ 1 → 2         │ 1            │ √       │",
+    "│ S25-S49   │ 1:8       │ 1 → 2         │ 1            │ ✔       │",
+    "│ S50 leads │ 1:8       │ 1 → 2         │ 1            │ ✔       │",
     "└───────────┴───────────┴───────────────┴──────────────┴─────────┘",
   ]);
 });
@@ -403,7 +403,7 @@ test("Markdown has the same tables", () => {
       "",
       "| server | had | mode, why | drops | has | ACK |",
       "| --- | --- | --- | --- | --- | --- |",
-      "| S3 | 1:10 | TRUNC, has 2 extra writes | 1:9–1:10 | 1:8 | **√** |",
+      "| S3 | 1:10 | TRUNC, has 2 extra writes | 1:9–1:10 | 1:8 | **✔** |",
     ].join("\n"),
   );
 });
