@@ -10,7 +10,7 @@ import { maxQuestions } from "../src/cli/commands/quiz.ts";
 import { maxResponseBytes } from "../src/cli/node/network.ts";
 import { maxConfigLength, maxHeadLines } from "../src/diagnose/input/peek.ts";
 import { maxMegabytes, maxPathDepth as maxPathParts } from "../src/formats/archives/archive.ts";
-import { alwaysAllowedBytes, maxRatio } from "../src/formats/archives/size-limit.ts";
+import { alwaysAllowedBytes, maxRatio } from "../src/formats/archives/unpack-limit.ts";
 import { maxTasks } from "../src/formats/containers/compose-project.ts";
 import { maxAliases } from "../src/formats/yaml.ts";
 import * as lab from "../src/lab/plan.ts";

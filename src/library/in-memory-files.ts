@@ -4,7 +4,7 @@ import {
   looksLikeGzip,
   rejectUnreadableFormats,
 } from "../formats/archives/detect-binary-format.ts";
-import { exceedsSizeLimit } from "../formats/archives/size-limit.ts";
+import { exceedsSizeLimit } from "../formats/archives/unpack-limit.ts";
 import type { LogSource } from "../logs/read/read-log.ts";
 import type { LogWarning } from "../logs/records.ts";
 import { withMinFirstChunk } from "../text/detect-encoding.ts";

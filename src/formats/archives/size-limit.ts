@@ -3,15 +3,7 @@ import { InputError } from "../../errors/input-error.ts";
 import { BrokenArchiveError } from "./byte-stream.ts";
 import { decompress } from "./decompress.ts";
 import { formatUnpackCommand, looksLikeGzip } from "./detect-binary-format.ts";
-
-/** Whatever the compression ratio. */
-export const alwaysAllowedBytes = 256 << 20;
-/** For larger files. Real logs have a ratio of 10 to 50. */
-export const maxRatio = 250;
-
-export function exceedsSizeLimit(unpackedBytes: number, packedBytes: number): boolean {
-  return unpackedBytes > alwaysAllowedBytes && unpackedBytes > packedBytes * maxRatio;
-}
+import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./unpack-limit.ts";
 
 /**
  * Protects against decompression bombs. Parsing a bomb would waste time, so the data of a file that expands

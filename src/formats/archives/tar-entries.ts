@@ -5,8 +5,9 @@ import { type ArchiveEntry, type ArchiveListing, headLengthFor, type MemoryBudge
 import { RestartableReader, SequentialReader } from "./byte-reader.ts";
 import type { ByteSource } from "./byte-stream.ts";
 import { looksLikeGzip } from "./detect-binary-format.ts";
-import { decompressWithLimit, exceedsSizeLimit } from "./size-limit.ts";
+import { decompressWithLimit } from "./size-limit.ts";
 import { readTarMembers } from "./tar-headers.ts";
+import { exceedsSizeLimit } from "./unpack-limit.ts";
 
 /** A .tar.gz or a pipe can only be read in order, but callers read logs side by side. So contents are cached. */
 export async function readTarEntries(

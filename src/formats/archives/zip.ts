@@ -5,7 +5,8 @@ import { type ArchiveEntry, type ArchiveListing, headBytes, headLengthFor, type 
 import { BufferedReader, readByteRange } from "./byte-reader.ts";
 import { BrokenArchiveError, type ByteSource } from "./byte-stream.ts";
 import { inflateRawStream } from "./decompress.ts";
-import { decompressWithLimit, exceedsSizeLimit } from "./size-limit.ts";
+import { decompressWithLimit } from "./size-limit.ts";
+import { exceedsSizeLimit } from "./unpack-limit.ts";
 
 /** Unsupported methods. Windows uses Deflate64 for files over 2 GB. */
 const methods: Readonly<Record<number, string>> = { 9: "Deflate64", 12: "bzip2", 14: "LZMA", 93: "zstd", 95: "xz" };
