@@ -1,4 +1,4 @@
-export type Refusal =
+type Refusal =
   | { readonly kind: "other-protocol"; readonly protocol: string }
   | { readonly kind: "too-many"; readonly of: "servers" | "steps" | "writes"; readonly max: number }
   | { readonly kind: "fixed-setting"; readonly value: string | number }

@@ -70,14 +70,12 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
     reach: running.filter((server) => counterFor(server) >= counter).map(({ sid }) => sid),
   }));
   const previousEpoch = epoch - 1;
-  const diskOf = (sid: number): Disk => {
-    return {
-      currentEpoch: previousEpoch,
-      acceptedEpoch: previousEpoch,
-      snapshot: makeZxid(previousEpoch, sid === leader.sid ? 1 : 0),
-      log: [],
-    };
-  };
+  const diskOf = (sid: number): Disk => ({
+    currentEpoch: previousEpoch,
+    acceptedEpoch: previousEpoch,
+    snapshot: makeZxid(previousEpoch, sid === leader.sid ? 1 : 0),
+    log: [],
+  });
   const disks = new Map(running.map(({ sid }) => [sid, diskOf(sid)]));
   return { prelude: { leader: leader.sid, disks, writes }, servers };
 }

@@ -3,7 +3,7 @@ import type { LeaderGap, StatusChange } from "./json-types.ts";
 import type { ServerReport } from "./query-servers.ts";
 
 /** One round of queries to all servers. Each server answered at some time between `startMs` and `endMs`. */
-export interface Poll {
+interface Poll {
   readonly reports: readonly ServerReport[];
   readonly startMs: number;
   readonly endMs: number;

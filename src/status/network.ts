@@ -1,7 +1,4 @@
-/**
- * The network interface that `zk-elect status` uses to query servers. It is implemented in
- * `cli/node/tcp-and-http-requests.ts`.
- */
+/** The network as `zk-elect status` sees it. It is implemented in `cli/node/network.ts`. */
 
 /** A request to a server: a command such as `srvr`, or an HTTP GET to its AdminServer. Each opens a new connection. */
 export type Request = {

@@ -5,7 +5,7 @@ import type { Member, Membership } from "./members.ts";
 import type { StatusMessages } from "./messages.en.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
-export interface SnapshotServer extends Member {
+interface SnapshotServer extends Member {
   /** Undefined if no report could be matched to this sid. */
   readonly report: ServerReport | undefined;
   readonly zxid: bigint;

@@ -303,7 +303,7 @@ export class Ensemble {
 
 type Truthy<T> = Exclude<T, false | null | undefined>;
 
-export interface Cleanup {
+interface Cleanup {
   dispose(): Promise<void>;
   /** Does not wait for the processes to end. */
   disposeNow(): void;

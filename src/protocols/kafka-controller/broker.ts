@@ -35,10 +35,7 @@ import { brokerOf, brokersPath, controllerEpochPath, controllerPath, partitionOf
 type BrokerStep = Step<Broker, KafkaMessage, KafkaEvent | StateEvent>;
 
 export function brokerStep(broker: Broker, input: Input<KafkaMessage>): BrokerStep {
-  if (input.kind === "initial-leader") {
-    const { broker: state, effects } = brokerWithLeader(broker, input.leader, input.up);
-    return { state, effects };
-  }
+  if (input.kind === "initial-leader") return brokerWithLeader(broker, input.leader, input.up);
   if (broker.role === "DOWN" && input.kind !== "start") return { state: broker, effects: [] };
   const routineEffects = handleRoutineInput(broker, input);
   if (routineEffects !== null) return { state: broker, effects: routineEffects };

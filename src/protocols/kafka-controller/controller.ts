@@ -25,6 +25,7 @@ import {
   decodePartitionState,
   encodePartitionState,
   partitionOf,
+  type StoredPartition,
   statePath,
 } from "./znodes.ts";
 
@@ -185,11 +186,7 @@ export function onPartitionWritten(draft: Draft, reply: Extract<Reply, { kind: "
   finishPartition(draft, reply.path);
 }
 
-function cachePartition(
-  draft: Draft,
-  name: string,
-  stored: Controller["partitions"] extends ShardedMap<infer P> ? P : never,
-) {
+function cachePartition(draft: Draft, name: string, stored: StoredPartition & { readonly version: number }) {
   const { controller } = draft;
   if (controller) draft.controller = { ...controller, partitions: controller.partitions.with(name, stored) };
 }
@@ -212,13 +209,13 @@ function finishTask(draft: Draft): void {
   if (!controller?.work) return;
   const { kept, task } = controller.work;
   if (kept.length > 0 && task.kind === "failover") {
-    const selector = "no-op";
+    const controllerEpoch = controller.epoch;
     emitEvent(draft, {
       type: "kept",
       sid,
-      controllerEpoch: controller.epoch,
+      controllerEpoch,
       partitions: kept,
-      selector,
+      selector: "no-op",
       reason: "leader-live",
     });
   }

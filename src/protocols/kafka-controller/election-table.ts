@@ -1,27 +1,24 @@
 import type { Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../../render/document.ts";
-import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "../../render/election-table/table.ts";
+import type { ElectionTableCell, ElectionTableRow } from "../../render/election-table/table.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { sidsOf } from "../../trace/lists.ts";
-import { type Range, type Segment, type TraceView, viewOf } from "../../trace/trace-view.ts";
+import { type Range, type Segment, viewOf } from "../../trace/trace-view.ts";
 import { renderProtocolElectionTable } from "../election-table.ts";
-import type { Presenter } from "../presenter.ts";
+import type { ElectionTableOptions } from "../presenter.ts";
 import type { ProtocolRow } from "../step-rows.ts";
 import type { ZnodeElectionTableMessages } from "../zookeeper-clients/messages.en.ts";
 import { buildZnodeRows, ownerAt, renderFooterSentences, runningCell } from "../zookeeper-clients/tables.ts";
 import { znodeMessagesOf } from "../zookeeper-clients/translations.ts";
 import { explain } from "./explain.ts";
 import type { ShortMessages } from "./explain-short.en.ts";
-import { type AnyEvent, groupByKey, type KafkaFact, type KafkaTrace, type TracedEvent } from "./facts.ts";
+import { type AnyEvent, groupByKey, type KafkaFact, type KafkaTrace, type KafkaView } from "./facts.ts";
 import { initialEpoch } from "./initial-state.ts";
 import { messagesOf, shortMessagesOf } from "./translations.ts";
 import { controllerPath } from "./znodes.ts";
 
-export const renderKafkaElectionTable: NonNullable<Presenter<TracedEvent, KafkaFact>["electionTable"]> = (
-  trace,
-  options,
-) => {
+export function electionTable(trace: KafkaTrace, options: ElectionTableOptions): Block[] {
   const { language } = options;
   const words = znodeMessagesOf(language);
   const own = shortMessagesOf(language);
@@ -46,15 +43,10 @@ export const renderKafkaElectionTable: NonNullable<Presenter<TracedEvent, KafkaF
     rows: (segment) => [...buildZnodeRows(view, segment, controllerPath, words), ...fencedRows(view, segment, words)],
     below: (segments) => [
       ...renderPartitionElectionTable(trace, segments, language),
-      ...renderFooterSentences(
-        explain(trace),
-        own.facts,
-        isShownInFooter,
-        segments.map(({ number }) => number),
-      ),
+      ...renderFooterSentences(explain(trace), own.facts, isShownInFooter, segments),
     ],
   });
-};
+}
 
 function isShownInFooter(fact: KafkaFact): boolean {
   if (fact.kind === "changed") return fact.was !== fact.leader;
@@ -62,7 +54,7 @@ function isShownInFooter(fact: KafkaFact): boolean {
 }
 
 /** Returns the highest controller epoch before the event at `index`. */
-function epochAt(view: TraceView<AnyEvent>, index: number): number {
+function epochAt(view: KafkaView, index: number): number {
   const elected = view.ofType("controller", { from: 0, to: index }).flatMap(({ event }) => {
     return event.change === "elected" && event.epoch !== null ? [event.epoch] : [];
   });
@@ -70,12 +62,11 @@ function epochAt(view: TraceView<AnyEvent>, index: number): number {
 }
 
 /** Each outdated controller gets one row. */
-function fencedRows(view: TraceView<AnyEvent>, range: Range, words: ZnodeElectionTableMessages): ProtocolRow[] {
-  return groupByKey(view.ofType("fenced", range), ({ event }) => event.from).flatMap((group) => {
+function fencedRows(view: KafkaView, range: Range, words: ZnodeElectionTableMessages): ProtocolRow[] {
+  return groupByKey(view.ofType("fenced", range), ({ event }) => event.from).map((group) => {
     const [first] = group;
-    if (!first) return [];
     const cells = new Map(group.map(({ event: { sid } }) => [sid, { text: words.refuses }]));
-    return [{ index: first.index, label: words.oldMessages(first.event.from), cells }];
+    return { index: first.index, label: words.oldMessages(first.event.from), cells };
   });
 }
 
@@ -115,11 +106,10 @@ function renderPartitionElectionTable(
     rows.push({ label, cells });
   }
   const columns = names.length > maxPartitionColumns ? sids.map(words.server) : names.map(sanitize);
-  const electionTable: ElectionTable = { columns, rows };
   const text = names.length > maxPartitionColumns ? own.partitionsLed(names.length) : own.partitionLeaders;
   return [
     { kind: "subheading", text },
-    { kind: "election-table", electionTable, join: (heads) => heads.join(" ") },
+    { kind: "election-table", electionTable: { columns, rows }, join: (heads) => heads.join(" ") },
   ];
 }
 

@@ -11,16 +11,12 @@ import { requestControlledShutdown, stopBroker } from "./shutdown.ts";
 import { brokerPath, controllerEpochPath, controllerPath } from "./znodes.ts";
 
 export function registerBroker(draft: Draft): void {
-  const { sid } = draft;
-  const path = brokerPath(sid);
-  sendToZooKeeper(draft, (session) => ({
-    kind: "create",
-    session,
-    path,
-    data: `${sid}`,
-    ephemeral: true,
-    sequential: false,
-  }));
+  createEphemeral(draft, brokerPath(draft.sid));
+}
+
+function createEphemeral(draft: Draft, path: string): void {
+  const data = String(draft.sid);
+  sendToZooKeeper(draft, (session) => ({ kind: "create", session, path, data, ephemeral: true, sequential: false }));
 }
 
 /**
@@ -65,15 +61,7 @@ export function onControllerRead(draft: Draft, znode: Znode | null): void {
   draft.knownController = null;
   changeRole(draft, "LOOKING", "controller-lost");
   emitEvent(draft, { type: "controller", sid, change: "attempt", epoch: null });
-  const path = controllerPath;
-  sendToZooKeeper(draft, (session) => ({
-    kind: "create",
-    session,
-    path,
-    data: `${sid}`,
-    ephemeral: true,
-    sequential: false,
-  }));
+  createEphemeral(draft, controllerPath);
 }
 
 function follow(draft: Draft, { owner }: Znode): void {

@@ -1,12 +1,12 @@
 import { sortUnique } from "../../trace/lists.ts";
-import { lineOf, viewOf } from "../../trace/trace-view.ts";
-import type { Statement } from "../presenter.ts";
-import type { KafkaStatement } from "./facts.ts";
+import { lineOf, type Range, viewOf } from "../../trace/trace-view.ts";
+import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import {
   type AnyEvent,
   groupByKey,
   type IndexedEvent,
   type KafkaFact,
+  type KafkaStatement,
   type KafkaTrace,
   sumOf,
   toPartitionGroup,
@@ -18,7 +18,7 @@ const maxSeparateChanges = 12;
 /** The maximum number of sentences about groups. */
 const maxGroups = 8;
 
-export function leaderSelectionFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
+export function leaderSelectionFacts(trace: KafkaTrace, { from, to }: Range): KafkaStatement[] {
   const view = viewOf(trace);
   return [
     ...changedFacts(view.ofType("partition", { from, to }), findFirstDecisions(trace), trace.events.slice(0, to)),
@@ -102,15 +102,11 @@ function notRunningAt(
       else down.delete(event.sid);
       if (event.to === "DOWN") paused.delete(event.sid);
     } else if (event.type === "step") {
-      for (const sid of sidsOf(event.action["pause"])) paused.add(sid);
-      for (const sid of sidsOf(event.action["resume"])) paused.delete(sid);
+      for (const sid of parseSidList(event.action["pause"])) paused.add(sid);
+      for (const sid of parseSidList(event.action["resume"])) paused.delete(sid);
     } else if (lines.has(lineOf(at))) found.set(lineOf(at), new Set([...down, ...paused]));
   });
   return found;
-}
-
-function sidsOf(value: unknown): readonly number[] {
-  return Array.isArray(value) ? value : [];
 }
 
 function changedFact(
@@ -166,7 +162,7 @@ function offlineAt(events: readonly AnyEvent[], lines: ReadonlySet<number>): Rea
   return found;
 }
 
-export function inSyncFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
+export function inSyncFacts(trace: KafkaTrace, { from, to }: Range): KafkaStatement[] {
   const found = viewOf(trace).ofType("isr", { from, to });
   const difference = (these: readonly number[], those: readonly number[]) =>
     these.filter((sid) => !those.includes(sid));
@@ -175,15 +171,12 @@ export function inSyncFacts(trace: KafkaTrace, from: number, to: number): KafkaS
     const [{ event: first }] = group;
     const { sid: by, isr, isrWas } = first;
     const partitions = toPartitionGroup(group.map(({ event }) => event.partition));
-    const fact: KafkaFact = {
-      ...{ kind: "inSync", partitions, by, isr },
-      ...{ joined: difference(isr, isrWas), fell: difference(isrWas, isr) },
-    };
-    return { fact, lines: group.map(({ line }) => line) };
+    const [joined, fell] = [difference(isr, isrWas), difference(isrWas, isr)];
+    return { fact: { kind: "inSync", partitions, by, isr, joined, fell }, lines: group.map(({ line }) => line) };
   });
 }
 
-export function rpcFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
+export function rpcFacts(trace: KafkaTrace, { from, to }: Range): KafkaStatement[] {
   return [
     ...sentRpcFacts(trace.events.slice(from, to), from),
     ...fencedFacts(viewOf(trace).ofType("fenced", { from, to })),
@@ -250,8 +243,8 @@ function sentRpcFacts(part: readonly AnyEvent[], from: number): KafkaStatement[]
   });
 }
 
-export function mergeConsecutiveRpcFacts<F extends Statement<KafkaFact>>(facts: readonly F[]): F[] {
-  const merged: F[] = [];
+export function mergeConsecutiveRpcFacts(facts: readonly KafkaStatement[]): KafkaStatement[] {
+  const merged: KafkaStatement[] = [];
   for (const next of facts) {
     const last = merged.at(-1);
     const both = last && mergeRpcFacts(last.fact, next.fact);

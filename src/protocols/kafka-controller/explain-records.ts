@@ -1,10 +1,10 @@
-import { lineOf, viewOf } from "../../trace/trace-view.ts";
-import type { KafkaStatement } from "./facts.ts";
+import { lineOf, type Range, viewOf } from "../../trace/trace-view.ts";
 import {
   type AnyEvent,
   groupByKey,
   type IndexedEvent,
   type KafkaFact,
+  type KafkaStatement,
   type KafkaTrace,
   sumOf,
   toPartitionGroup,
@@ -12,8 +12,7 @@ import {
 
 export function writeFacts(
   trace: KafkaTrace,
-  from: number,
-  to: number,
+  { from, to }: Range,
   changes: readonly PartitionLeaderChange[],
 ): KafkaStatement[] {
   const records = viewOf(trace).ofType("records", { from, to });
@@ -48,24 +47,20 @@ function appendFacts(
   for (const { event } of appended) {
     leaders.set(event.partition, (leaders.get(event.partition) ?? new Set()).add(event.sid));
   }
-  const countRecords = (placed: readonly IndexedEvent<"records">[]) =>
-    sumOf(placed, ({ event }) => event.to - event.from);
   const later = uncommitted.length > 0 ? countRecords(findCommittedLater(uncommitted, after())) : 0;
-  return [
-    {
-      fact: {
-        ...{
-          kind: "written",
-          records: countRecords(appended),
-          committed: countRecords(committed),
-          partitions: leaders.size,
-        },
-        twoLeaders: [...leaders.values()].filter((sids) => sids.size > 1).length,
-        ...(later > 0 && { later }),
-      },
-      lines: [...appended, ...commitEvents].map(({ line }) => line),
-    },
-  ];
+  const fact: KafkaFact = {
+    kind: "written",
+    records: countRecords(appended),
+    committed: countRecords(committed),
+    partitions: leaders.size,
+    twoLeaders: [...leaders.values()].filter((sids) => sids.size > 1).length,
+    ...(later > 0 && { later }),
+  };
+  return [{ fact, lines: [...appended, ...commitEvents].map(({ line }) => line) }];
+}
+
+export function countRecords(writes: readonly IndexedEvent<"records">[]): number {
+  return sumOf(writes, ({ event }) => event.to - event.from);
 }
 
 function recordOutcomeFacts(changes: readonly PartitionLeaderChange[]): KafkaStatement[] {
@@ -98,7 +93,7 @@ function truncationFacts(records: readonly IndexedEvent<"records">[]): KafkaStat
 /** Works out which records survive a change of partition leader, by replaying the leaders' appends and commits. */
 
 /** Also describes a write that a replaced leader accepted. Its records count as `lost`. */
-interface PartitionLeaderChange {
+export interface PartitionLeaderChange {
   readonly partition: string;
   /** The new leader, or the replaced leader that accepted a write. */
   readonly sid: number;
@@ -187,7 +182,7 @@ function changeOf(
   };
 }
 
-export interface WrittenRecords {
+interface WrittenRecords {
   readonly appended: readonly IndexedEvent<"records">[];
   readonly committed: readonly IndexedEvent<"records">[];
   readonly commitEvents: readonly IndexedEvent<"records">[];

@@ -2,14 +2,14 @@ import type { Summary } from "../../compare/results.ts";
 import type { StepAction } from "../../trace/format/events.ts";
 import type { Leadership } from "../../trace/leaderships.ts";
 import { lineOf, type Range, viewOf } from "../../trace/trace-view.ts";
-import type { Part, ProtocolExplanation, Statement } from "../presenter.ts";
+import type { Part, ProtocolExplanation } from "../presenter.ts";
 import { measureZnodeOutages } from "../zookeeper-clients/explain.ts";
 import { inSyncFacts, leaderSelectionFacts, mergeConsecutiveRpcFacts, rpcFacts } from "./explain-partitions.ts";
-import { hasUndecidedRecords, leaderChanges, writeFacts } from "./explain-records.ts";
-import type { KafkaStatement } from "./facts.ts";
+import { hasUndecidedRecords, leaderChanges, type PartitionLeaderChange, writeFacts } from "./explain-records.ts";
 import {
   type IndexedEvent,
   type KafkaFact,
+  type KafkaStatement,
   type KafkaTrace,
   type KafkaView,
   type ReplicaState,
@@ -19,36 +19,18 @@ import { initialEpoch } from "./initial-state.ts";
 import { controllerPath } from "./znodes.ts";
 
 export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
-  const { events } = trace;
   const { steps } = viewOf(trace);
-  const changes = leaderChanges(events);
+  const changes = leaderChanges(trace.events);
   const endsWithPreferredElection = isPreferredElection(steps.at(-1)?.step.action ?? {});
   const parts = steps.map((step, index): Part<KafkaFact> => {
-    const { from, to, number } = step;
+    const { number } = step;
     const { action, t } = step.step;
-    const heading: KafkaFact = { kind: "step", number, of: steps.length, action };
-    const happened = [
-      ...raceFacts(trace, from, to),
-      ...missingOrStaleControllerFacts(trace, step),
-      ...leaderSelectionFacts(trace, from, to),
-      ...rpcFacts(trace, from, to),
-      ...inSyncFacts(trace, from, to),
-      ...writeFacts(trace, from, to, changes),
-    ].sort((a, b) => (a.lines[0] ?? 0) - (b.lines[0] ?? 0));
-    const rebalanceNote: KafkaStatement[] =
-      endsWithPreferredElection && number === steps.length
-        ? [{ fact: { kind: "rebalance", asked: true }, lines: [] }]
-        : [];
-    const statements = [
-      ...(index === 0 ? initialStateFacts(trace) : []),
-      ...mergeConsecutiveRpcFacts(happened),
-      ...rebalanceNote,
-    ];
-    return {
-      heading,
-      at: t,
-      told: statements.length > 0 ? statements : [{ fact: { kind: "nothing" }, lines: [lineOf(from)] }],
-    };
+    const told = [...(index === 0 ? initialStateFacts(trace) : []), ...stepFacts(trace, step, changes)];
+    if (endsWithPreferredElection && number === steps.length) {
+      told.push({ fact: { kind: "rebalance", asked: true }, lines: [] });
+    }
+    if (told.length === 0) told.push({ fact: { kind: "nothing" }, lines: [lineOf(step.from)] });
+    return { heading: { kind: "step", number, of: steps.length, action }, at: t, told };
   });
   const rebalance: KafkaFact[] = endsWithPreferredElection ? [] : [{ kind: "rebalance", asked: false }];
   return {
@@ -56,6 +38,27 @@ export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
     parts,
     today: [{ kind: "kraft" }, { kind: "defaults" }, ...rebalance, { kind: "epochs" }, { kind: "model" }],
   };
+}
+
+function stepFacts(trace: KafkaTrace, step: Range, changes: readonly PartitionLeaderChange[]): KafkaStatement[] {
+  const view = viewOf(trace);
+  const start = trace.events[step.from]?.t ?? 0;
+  const facts = [
+    ...sessionEndFacts(view, step, start),
+    ...wakeUpFacts(view, step),
+    ...resignationFacts(view, step),
+    ...shutdownFacts(view, step),
+    ...registrationFacts(view, step),
+    ...failedStartFacts(view, step),
+    ...electionFacts(view, step, start),
+    ...vacantFacts(trace, step),
+    ...staleFacts(trace, step),
+    ...leaderSelectionFacts(trace, step),
+    ...rpcFacts(trace, step),
+    ...inSyncFacts(trace, step),
+    ...writeFacts(trace, step, changes),
+  ];
+  return mergeConsecutiveRpcFacts(facts.sort((a, b) => (a.lines[0] ?? 0) - (b.lines[0] ?? 0)));
 }
 
 function isPreferredElection({ command }: StepAction): boolean {
@@ -93,10 +96,8 @@ function partitionsAtEnd({ events }: KafkaTrace): Map<string, number | null> {
 function answerOf(trace: KafkaTrace): KafkaStatement {
   const { events, result, header } = trace;
   const end = finalTotals(trace);
-  const elections = viewOf(trace)
-    .ofType("controller")
-    .filter(({ event }) => event.change === "elected");
-  const last = elections.at(-1);
+  const view = viewOf(trace);
+  const last = view.ofType("controller").findLast(({ event }) => event.change === "elected");
   const resultLine = lineOf(events.length);
   if (result === undefined || result.leader === null) {
     const up = (result?.servers ?? []).filter(({ state }) => state !== "DOWN").map(({ sid }) => sid);
@@ -110,43 +111,20 @@ function answerOf(trace: KafkaTrace): KafkaStatement {
     return { fact: { kind: "stayed", sid, epoch, ...end }, lines: [resultLine] };
   }
   const epoch = last.event.epoch ?? 0;
-  const race = raceBefore(trace, last.line);
-  const lines = [...race.lines, last.line, resultLine];
-  const { tried } = race;
+  const { tried, line } = raceBefore(view, last.index);
+  const lines = [line, last.line, resultLine];
   if (tried.length < 2) return { fact: { kind: "alone", sid, epoch, ...end }, lines };
   return { fact: { kind: "wonRace", sid, epoch, tried, ...end }, lines };
 }
 
-/** Finds the brokers that tried to create /controller in the last election before trace line `line`. */
-function raceBefore(trace: KafkaTrace, line: number): { tried: number[]; lines: number[] } {
-  const { events } = trace;
-  const before = events.slice(0, line - 1);
-  const created = before.findLastIndex(
-    (event) => event.type === "znode" && event.path === controllerPath && event.change === "created",
-  );
-  const begun = events
-    .slice(0, created)
-    .findLastIndex((event) => event.type === "znode" && event.path === controllerPath && event.change === "deleted");
-  const from = Math.max(0, begun);
-  const attempts = viewOf(trace)
-    .ofType("controller", { from, to: created })
-    .filter(({ event }) => event.change === "attempt");
-  return { tried: attempts.map(({ event }) => event.sid), lines: [lineOf(created)] };
-}
-
-export function raceFacts(trace: KafkaTrace, from: number, to: number): KafkaStatement[] {
-  const view = viewOf(trace);
-  const step = { from, to };
-  const start = trace.events[from]?.t ?? 0;
-  return [
-    ...sessionEndFacts(view, step, start),
-    ...wakeUpFacts(view, step),
-    ...resignationFacts(view, step),
-    ...shutdownFacts(view, step),
-    ...registrationFacts(view, step),
-    ...failedStartFacts(view, step),
-    ...electionFacts(view, step, start),
-  ];
+/** Finds the brokers that tried to create /controller in the last election before event `to`. */
+function raceBefore(view: KafkaView, to: number): { tried: number[]; line: number } {
+  const changes = view.ofType("znode", { from: 0, to }).filter(({ event }) => event.path === controllerPath);
+  const created = changes.findLast(({ event }) => event.change === "created")?.index ?? -1;
+  const deleted = changes.findLast(({ event, index }) => event.change === "deleted" && index < created)?.index ?? 0;
+  const race = view.ofType("controller", { from: deleted, to: created });
+  const tried = race.filter(({ event }) => event.change === "attempt").map(({ event }) => event.sid);
+  return { tried, line: lineOf(created) };
 }
 
 function sessionEndFacts(view: KafkaView, step: Range, start: number): KafkaStatement[] {
@@ -204,11 +182,8 @@ function registrationFacts(view: KafkaView, step: Range): KafkaStatement[] {
 
 /** A broker that restarts before its old session has expired cannot register. */
 function failedStartFacts(view: KafkaView, step: Range): KafkaStatement[] {
-  return view.ofType("state", step).flatMap(({ event, line }): KafkaStatement[] => {
-    return event.reason === "already-registered"
-      ? [{ fact: { kind: "not-started", sid: event.sid }, lines: [line] }]
-      : [];
-  });
+  const failures = view.ofType("state", step).filter(({ event }) => event.reason === "already-registered");
+  return failures.map(({ event, line }) => ({ fact: { kind: "not-started", sid: event.sid }, lines: [line] }));
 }
 
 function electionFacts(view: KafkaView, step: Range, start: number): KafkaStatement[] {
@@ -228,14 +203,10 @@ function electionFacts(view: KafkaView, step: Range, start: number): KafkaStatem
   });
 }
 
-function missingOrStaleControllerFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
-  return [...vacantFacts(trace, step), ...staleFacts(trace, step)];
-}
-
 /** Only periods that begin and end within the scenario step. */
-function vacantFacts(trace: KafkaTrace, { from, to }: Range): Statement<KafkaFact>[] {
+function vacantFacts(trace: KafkaTrace, { from, to }: Range): KafkaStatement[] {
   const { leaderships, vacancies } = viewOf(trace);
-  return vacancies.flatMap(({ began, ended }): Statement<KafkaFact>[] => {
+  return vacancies.flatMap(({ began, ended }): KafkaStatement[] => {
     if (!began || !ended || began.index < from || ended.index >= to) return [];
     if (!leaderships.some((leadership) => leadership.ended === began)) return [];
     return [{ fact: { kind: "vacant", ms: ended.event.t - began.event.t }, lines: [ended.line, began.line] }];
@@ -243,7 +214,7 @@ function vacantFacts(trace: KafkaTrace, { from, to }: Range): Statement<KafkaFac
 }
 
 /** Of two brokers that act as the controller, the one with the lower epoch has been replaced. */
-function staleFacts(trace: KafkaTrace, step: Range): Statement<KafkaFact>[] {
+function staleFacts(trace: KafkaTrace, step: Range): KafkaStatement[] {
   const { leaderships } = viewOf(trace);
   return leaderships.flatMap((newer, at) => {
     const { began } = newer;
@@ -266,44 +237,31 @@ function staleFact(
   stale: Leadership,
   began: NonNullable<Leadership["began"]>,
   step: Range,
-): Statement<KafkaFact> {
+): KafkaStatement {
   const { sid, ended } = stale;
   const within = ended && ended.index < step.to;
   const last = viewOf(trace).steps.find(({ from, to }) => ended && ended.index >= from && ended.index < to);
+  const ms = within ? ended.event.t - began.event.t : null;
   return {
-    fact: {
-      ...{ kind: "stale", sid, epoch: epochOf(stale) },
-      ms: within ? ended.event.t - began.event.t : null,
-      step: within ? null : (last?.number ?? null),
-    },
+    fact: { kind: "stale", sid, epoch: epochOf(stale), ms, step: within ? null : (last?.number ?? null) },
     lines: [began.line, ...(ended ? [ended.line] : [])],
   };
 }
 
 export function summarize(trace: KafkaTrace): Summary {
-  const { events } = trace;
   const view = viewOf(trace);
-  const watches = view
-    .ofType("watch")
-    .filter(
-      ({ event }) => event.change === "fired" && event.path === controllerPath && event.event === "deleted",
-    ).length;
-  const attempts = view.ofType("controller").filter(({ event }) => event.change === "attempt").length;
+  const watches = controllerWatches(view, { from: 0, to: trace.events.length }, "deleted").length;
+  const count = view.ofType("controller").filter(({ event }) => event.change === "attempt").length;
+  return { watches, attempts: { count, unit: "attempt" }, write: fateOfWrites(trace), ...measureZnodeOutages(trace) };
+}
+
+function fateOfWrites({ events }: KafkaTrace): Summary["write"] {
   const changes = leaderChanges(events);
-  const kept = changes.some((change) => change.kept > 0);
-  const hasLostUncommitted = changes.some((change) => change.lost > 0);
-  const hasLostCommitted = changes.some((change) => change.committedLost > 0);
-  const fate = hasLostCommitted
-    ? "committed-lost"
-    : kept && hasLostUncommitted
-      ? "split"
-      : kept
-        ? "kept"
-        : hasLostUncommitted
-          ? "lost"
-          : undefined;
-  const write = fate ?? (hasUndecidedRecords(events) ? "open" : "none");
-  return { watches, attempts: { count: attempts, unit: "attempt" }, write, ...measureZnodeOutages(trace) };
+  if (changes.some(({ committedLost }) => committedLost > 0)) return "committed-lost";
+  const isAnyLost = changes.some(({ lost }) => lost > 0);
+  if (changes.some(({ kept }) => kept > 0)) return isAnyLost ? "split" : "kept";
+  if (isAnyLost) return "lost";
+  return hasUndecidedRecords(events) ? "open" : "none";
 }
 
 /** Returns the brokers that competed in the last controller election, or undefined if there was none. */
@@ -318,9 +276,9 @@ export function lastRace(trace: KafkaTrace): ReadonlySet<number> | undefined {
 
 export function whyNotController(trace: KafkaTrace, sid: number, contenders: ReadonlySet<number>) {
   if (contenders.has(sid)) return "late";
-  const { events } = trace;
-  const election = events.findLastIndex((event) => event.type === "controller" && event.change === "elected");
-  const before = events.findLast((event, at) => at < election && event.type === "state" && event.sid === sid);
-  if (before?.type === "state" && before.to === "DOWN") return "back";
-  return viewOf(trace).leaderships.some((leadership) => leadership.sid === sid) ? "before" : "taken";
+  const view = viewOf(trace);
+  const election = view.ofType("controller").findLast(({ event }) => event.change === "elected");
+  const states = view.ofType("state", { from: 0, to: election?.index ?? 0 });
+  if (states.findLast(({ event }) => event.sid === sid)?.event.to === "DOWN") return "back";
+  return view.leaderships.some((leadership) => leadership.sid === sid) ? "before" : "taken";
 }

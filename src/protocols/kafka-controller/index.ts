@@ -5,11 +5,11 @@ import { defineProtocolModule } from "../presenter.ts";
 import { explainNonLeaders } from "../zookeeper-clients/explain.ts";
 import { znodeColumns, znodeSchemas } from "../zookeeper-clients/schemas.ts";
 import { labelZnodeMessage } from "../zookeeper-clients/tables.ts";
-import { renderKafkaElectionTable } from "./election-table.ts";
+import { electionTable } from "./election-table.ts";
 import { explain, lastRace, summarize, whyNotController } from "./explain.ts";
 import type { KafkaTrace } from "./facts.ts";
 import { kafkaController as protocol } from "./protocol.ts";
-import { renderSection } from "./step-tables.ts";
+import { stepTables } from "./step-tables.ts";
 import { messagesOf, shortMessagesOf } from "./translations.ts";
 import { controllerPath } from "./znodes.ts";
 
@@ -18,7 +18,7 @@ const leader = v.nullable(sid);
 const rpc = v.picklist(["LeaderAndIsr", "UpdateMetadata", "StopReplica"]);
 const selector = v.picklist(["offline", "reassigned", "preferred-replica", "controlled-shutdown", "no-op"]);
 
-const kafkaSchemas = [
+const schemas = [
   ...znodeSchemas,
   v.looseObject({
     type: v.literal("partitions"),
@@ -70,17 +70,16 @@ const kafkaSchemas = [
   v.looseObject({ type: v.literal("left"), t, sid, remaining: v.array(partition) }),
 ] as const;
 
-export const csvColumns =
-  buildCsvColumns(`${znodeColumns} partitions ends epoch winner live gone back controllerEpoch partition
+const columns = buildCsvColumns(`${znodeColumns} partitions ends epoch winner live gone back controllerEpoch partition
   replicas leader was isr isrWas selector rpc current leads follows end highWatermark remaining content.because.selector
   content.because.reason content.controllerEpoch content.partitions content.live content.remove content.rpc content.epoch
   content.remaining content.refused action.command.preferred-election action.command.shut-down`);
 
 export const kafkaController = defineProtocolModule(protocol, {
-  schemas: kafkaSchemas,
-  columns: csvColumns,
-  section: renderSection,
-  electionTable: renderKafkaElectionTable,
+  schemas,
+  columns,
+  section: stepTables,
+  electionTable,
   labelMessage: (message) => labelZnodeMessage(message, controllerPath),
 
   explain,

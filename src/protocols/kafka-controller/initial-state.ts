@@ -5,7 +5,7 @@ import { initialSession } from "../zookeeper-clients/service.ts";
 import { ShardedMap } from "../zookeeper-clients/sharded-map.ts";
 import type { Broker, Controller, KafkaEffect, Options, Partition, Replica } from "./model.ts";
 import { logOf } from "./replica-log.ts";
-import { fetchIntervalMs } from "./replication.ts";
+import { fetchIntervalMs, lagTimer } from "./replication.ts";
 import { selectOffline, withoutReplicas } from "./selectors.ts";
 import { controllerEpochPath, type StoredPartition, statePath } from "./znodes.ts";
 
@@ -64,12 +64,7 @@ export function initialReplicas(
   );
 }
 
-interface InitialBroker {
-  readonly broker: Broker;
-  readonly effects: readonly KafkaEffect[];
-}
-
-export function brokerWithLeader(broker: Broker, leader: number, up: readonly number[]): InitialBroker {
+export function brokerWithLeader(broker: Broker, leader: number, up: readonly number[]) {
   const { sid, options } = broker;
   const { client, effects: session } = clientWithLeader(options.sessionTimeout, initialSession(up, sid));
   const replicas = new Map(broker.replicas);
@@ -85,26 +80,14 @@ export function brokerWithLeader(broker: Broker, leader: number, up: readonly nu
   const follows = [...replicas.values()].some((replica) => replica.leader !== null && replica.led === null);
   const effects: KafkaEffect[] = [
     ...session,
-    ...[...followerSids].map(
-      (other): KafkaEffect => ({ kind: "timer", name: `lag-${other}`, ms: options.replicaLagMs }),
-    ),
+    ...[...followerSids].map((other) => lagTimer(broker, other)),
     ...(follows ? [{ kind: "timer", name: "fetch", ms: [1, fetchIntervalMs] } as const] : []),
   ];
   const controller = sid === leader ? controllerWithLeader(options, up) : null;
   const role = sid === leader ? "LEADING" : "FOLLOWING";
-  return {
-    broker: {
-      ...broker,
-      client,
-      registered: true,
-      role,
-      knownController: leader,
-      epoch: initialEpoch,
-      replicas,
-      controller,
-    },
-    effects,
-  };
+  const election = { registered: true, role, knownController: leader, epoch: initialEpoch, controller } as const;
+  const state: Broker = { ...broker, ...election, client, replicas };
+  return { state, effects };
 }
 
 function replicaWithLeader(replica: Replica, partition: Partition, broker: Broker, up: readonly number[]): Replica {

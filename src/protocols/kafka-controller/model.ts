@@ -160,7 +160,7 @@ export type Decision =
   | { readonly next: StoredPartition; readonly selector: Selector | null; readonly reason: PartitionChangeReason }
   | { readonly kept: Selector; readonly reason: PartitionKeptReason };
 
-export interface PendingStateWrite {
+interface PendingStateWrite {
   readonly previous: StoredPartition;
   readonly decision: Extract<Decision, { next: StoredPartition }>;
 }
@@ -176,9 +176,9 @@ export interface Controller {
 }
 
 /** The writer of a partition's state: the controller, or the partition's leader (identified by its leader epoch). */
-export type Writer = "controller" | number;
+type Writer = "controller" | number;
 
-export interface ShutdownState {
+interface ShutdownState {
   /** The number of requests that have failed so far. */
   readonly failed: number;
   /** The partitions that the broker could not hand over in its last attempt. */

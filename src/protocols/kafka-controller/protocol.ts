@@ -21,8 +21,8 @@ import type { KafkaEvent, StateEvent } from "./events.ts";
 import { initialRecordCounts, initialReplicas } from "./initial-state.ts";
 import { type Broker, downBroker, type KafkaMessage, type Options, type Replica } from "./model.ts";
 import { fetchIntervalMs } from "./replication.ts";
-import { createInitialService, type Service, serviceStep } from "./service.ts";
-import { controllerPath, decodePartitionState, statePath } from "./znodes.ts";
+import { createInitialService, type Service, serviceStep, storedPartitions } from "./service.ts";
+import { controllerPath } from "./znodes.ts";
 
 type Actor = Broker | Service;
 
@@ -65,24 +65,17 @@ export const kafkaController: Protocol<Actor, KafkaMessage, KafkaEvent | StateEv
   atRest: isAtRest,
 };
 
-export function outcome(
-  { states, running, reachable }: ClusterView<Broker | Service>,
-  ensemble: Ensemble<Options>,
-): Outcome {
+function outcome({ states, running, reachable }: ClusterView<Actor>): Outcome {
   const service = states.get("zookeeper") as Service;
-  const { znodes } = service.store;
-  const brokers = [...states.values()].filter((state): state is Broker => state.kind === "broker");
+  const brokers = [...states.values()].filter((state) => state.kind === "broker");
   const eligibleBrokers = brokers.filter(
     ({ sid, role }) => role !== "DOWN" && running(sid) && reachable(sid, "zookeeper"),
   );
-  const owner = znodes.get(controllerPath)?.session ?? -1;
+  const owner = service.store.znodes.get(controllerPath)?.session ?? -1;
   const leader = eligibleBrokers.find(
     ({ controller, registered, client }) => controller !== null && registered && client.session === owner,
   );
-  const partitions = ensemble.options.partitions.map(({ name }) => {
-    const { replicas, isr, leader: led, leaderEpoch } = decodePartitionState(znodes.get(statePath(name))?.data ?? "");
-    return { partition: name, replicas, isr, leader: led, epoch: leaderEpoch };
-  });
+  const partitions = storedPartitions(service);
   return { leader: leader?.sid ?? null, eligible: eligibleBrokers.map(({ sid }) => sid), partitions };
 }
 
@@ -90,14 +83,10 @@ export function outcome(
  * Whether all running brokers are registered, the controller is idle, and all followers are caught up and fetch in
  * time.
  */
-export function isAtRest(
-  view: ClusterView<Broker | Service>,
-  { options }: Ensemble<Options>,
-  latencyMs: number,
-): boolean {
+function isAtRest(view: ClusterView<Actor>, { options }: Ensemble<Options>, latencyMs: number): boolean {
   const { states, running } = view;
   const service = states.get("zookeeper") as Service;
-  const brokers = [...states.values()].filter((state): state is Broker => state.kind === "broker");
+  const brokers = [...states.values()].filter((state) => state.kind === "broker");
   if (fetchIntervalMs + latencyMs >= options.replicaLagMs) return false;
   if (!areSessionsStable(service.store, brokers, view, latencyMs)) return false;
   const up = new Map(brokers.filter(({ sid }) => running(sid)).map((broker) => [broker.sid, broker]));

@@ -1,7 +1,7 @@
 /** Simulated records have no content, only an offset and a leader epoch (LeaderEpochFileCache, since Kafka 0.11). */
 
 /** `from` is the offset of the epoch's first record. */
-export interface EpochStart {
+interface EpochStart {
   readonly epoch: number;
   readonly from: number;
 }

@@ -20,14 +20,13 @@ import {
   endOfEpoch,
   findDivergence,
   lastEpoch,
+  logOf,
   recordsFrom,
   truncateLog,
 } from "./replica-log.ts";
 import { encodePartitionState, partitionOf, statePath } from "./znodes.ts";
 
-const emptyReplica: Replica = {
-  ...{ log: { end: 0, epochs: [] }, highWatermark: 0, leader: null, epoch: -1, waiting: false, led: null },
-};
+const emptyReplica: Replica = { log: logOf(0), highWatermark: 0, leader: null, epoch: -1, waiting: false, led: null };
 
 /** Rejects the RPC if the broker has seen a higher controller epoch (STALE_CONTROLLER_EPOCH). */
 export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc): void {
@@ -215,7 +214,7 @@ function serveFetch(
 }
 
 /** Removes slow followers and adds those that caught up (maybeShrinkIsr, maybeExpandIsr). */
-export function reviewIsr(draft: Draft, partition: string): void {
+function reviewIsr(draft: Draft, partition: string): void {
   const replica = draft.replicas.get(partition);
   const { led } = replica ?? {};
   if (!replica || !led || led.asked !== null) return;

@@ -1,7 +1,7 @@
 import type { Address, Ensemble, Input, Step } from "../../simulation/protocol-runner/protocol.ts";
 import { emptyStore, storeStep, storeWithLeader } from "../zookeeper-clients/service.ts";
 import type { Store } from "../zookeeper-clients/store.ts";
-import type { KafkaEvent, StateEvent } from "./events.ts";
+import type { KafkaEvent, PartitionEntry, StateEvent } from "./events.ts";
 import { initialEpoch, initialRecordCounts, initialStoredPartition, persistentPaths } from "./initial-state.ts";
 import type { KafkaMessage, Options } from "./model.ts";
 import {
@@ -101,10 +101,14 @@ function initialZnodesAndWatches(leader: number, up: readonly number[]) {
   };
 }
 
-function partitionsEvent({ options, store, counts }: Service): KafkaEvent {
-  const partitions = options.partitions.map(({ name }) => {
+function partitionsEvent(service: Service): KafkaEvent {
+  const ends = [...service.counts].map(([sid, end]) => ({ sid, end }));
+  return { type: "partitions", partitions: storedPartitions(service), ends };
+}
+
+export function storedPartitions({ options, store }: Service): PartitionEntry[] {
+  return options.partitions.map(({ name }) => {
     const { replicas, isr, leader, leaderEpoch } = decodePartitionState(store.znodes.get(statePath(name))?.data ?? "");
     return { partition: name, replicas, isr, leader, epoch: leaderEpoch };
   });
-  return { type: "partitions", partitions, ends: [...counts].map(([sid, end]) => ({ sid, end })) };
 }

@@ -5,7 +5,7 @@ import { sanitize } from "../../text/strip-control-characters.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import { lineOf, type Range, viewOf } from "../../trace/trace-view.ts";
 import type { Section } from "../presenter.ts";
-import { findWrittenRecords, leaderChanges } from "./explain-records.ts";
+import { countRecords, findWrittenRecords, leaderChanges } from "./explain-records.ts";
 import { type EventOf, groupByKey, type KafkaTrace, type KafkaView, sumOf, type TracedEvent } from "./facts.ts";
 import type { Messages } from "./messages.en.ts";
 import { messagesOf } from "./translations.ts";
@@ -17,12 +17,7 @@ type Words = Messages["table"];
 const maxRows = 12;
 const shortenedRowCount = 6;
 
-export function renderSection(
-  part: Section<TracedEvent>,
-  trace: KafkaTrace,
-  language: Language,
-  signs: Symbols,
-): Block[] {
+export function stepTables(part: Section<TracedEvent>, trace: KafkaTrace, language: Language, signs: Symbols): Block[] {
   const words = messagesOf(language).table;
   const view = viewOf(trace);
   return [
@@ -206,8 +201,6 @@ function countsTable(rows: readonly Row[], words: Words): Block {
 function recordLines(trace: KafkaTrace, part: Section<TracedEvent>, words: Words): Block[] {
   const records = viewOf(trace).ofType("records", part);
   const { appended, committed: done } = findWrittenRecords(records);
-  const countRecords = (placed: readonly (typeof records)[number][]) =>
-    sumOf(placed, ({ event }) => event.to - event.from);
   const blocks = appended.length > 0 ? [line(words.written(countRecords(appended), countRecords(done)))] : [];
   const stepChanges = leaderChanges(trace.events).filter(
     (own) => own.line >= lineOf(part.from) && own.line < lineOf(part.to),

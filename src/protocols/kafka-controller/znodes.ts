@@ -32,14 +32,8 @@ export interface StoredPartition extends PartitionState {
   readonly target?: readonly number[];
 }
 
-export function encodePartitionState({
-  leader,
-  isr,
-  leaderEpoch,
-  controllerEpoch,
-  replicas,
-  target,
-}: StoredPartition): string {
+export function encodePartitionState(partition: StoredPartition): string {
+  const { leader, isr, leaderEpoch, controllerEpoch, replicas, target } = partition;
   const written = { controller_epoch: controllerEpoch, leader: leader ?? -1, leader_epoch: leaderEpoch, isr, replicas };
   return JSON.stringify(target ? { ...written, target } : written);
 }

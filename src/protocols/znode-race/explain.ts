@@ -94,9 +94,9 @@ export interface StepStatistics {
   readonly firedLines: readonly number[];
 }
 
-export type Race = readonly { readonly sid: number; readonly won: boolean; readonly line: number }[];
+type Race = readonly { readonly sid: number; readonly won: boolean; readonly line: number }[];
 
-export interface LeaderDiscovery {
+interface LeaderDiscovery {
   readonly first: { readonly sid: number; readonly t: number; readonly line: number };
   readonly last: { readonly sid: number; readonly t: number; readonly line: number };
 }
@@ -113,8 +113,7 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
   const races: Race[number][][] = [[]];
   const views = new Map<number, LeaderDiscovery>();
   const firedLines: number[] = [];
-  events.forEach((any, at) => {
-    const event = any as TracedRaceEvent | { readonly type: "message" | "step" | "settled" };
+  events.forEach((event, at) => {
     const line = lineOf(at);
     switch (event.type) {
       case "holds":
@@ -159,6 +158,10 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
   return { before, after, fired, woken: [...woken], tried, refused, won, races: run, messages, views, firedLines };
 }
 
+export function longestDisagreement({ views }: StepStatistics): number {
+  return [...views.values()].reduce((most, { first, last }) => Math.max(most, last.t - first.t), 0);
+}
+
 function recordView(
   views: Map<number, LeaderDiscovery>,
   { sid, partition, leader, t }: Traced<"view">,
@@ -189,24 +192,21 @@ function optionsIn({ header }: RaceTrace): { readonly partitions?: unknown; read
 type RaceStep = Step<RaceTrace["events"][number]>;
 
 export function explain(trace: RaceTrace): ProtocolExplanation<RaceFact> {
-  const { steps } = viewOf(trace);
-  const stepStatistics = steps.map(collectStepStatistics);
   return {
-    answer: answerOf(trace, stepStatistics),
-    parts: steps.map((step, at) => explainStep(trace, step, stepStatistics[at] ?? collectStepStatistics(step))),
+    answer: answerOf(trace),
+    parts: viewOf(trace).steps.map((step) => explainStep(trace, step)),
     today: [{ kind: "choice" }, { kind: "kafka" }, { kind: "simulated" }],
   };
 }
 
-function answerOf(trace: RaceTrace, stepStatistics: readonly StepStatistics[]): Statement<RaceFact> {
-  const { events, result } = trace;
-  const settled = events.findLast(({ type }) => type === "settled") as { readonly leader?: number | null } | undefined;
-  const leader = result ? result.leader : (settled?.leader ?? null);
+function answerOf(trace: RaceTrace): Statement<RaceFact> {
+  const { result } = trace;
+  const leader = (result ?? viewOf(trace).ofType("settled").at(-1)?.event)?.leader ?? null;
   if (leader === null) {
     const servers = result?.servers ?? [];
     return { fact: { kind: "nobody", down: servers.every(({ state }) => state === "DOWN") }, lines: [] };
   }
-  const race = stepStatistics.flatMap(({ races }) => races).findLast((order) => order.some(({ won }) => won)) ?? [];
+  const race = lastRace(trace);
   const server = result?.servers.find(({ sid }) => sid === leader);
   const led = typeof server?.["leads"] === "number" ? server["leads"] : 1;
   const tried = new Set(race.map(({ sid }) => sid)).size;
@@ -214,7 +214,8 @@ function answerOf(trace: RaceTrace, stepStatistics: readonly StepStatistics[]): 
   return { fact: { kind: "leads", leader, tried, partitions: partitionsOf(trace), led }, lines };
 }
 
-function explainStep(trace: RaceTrace, step: RaceStep, statistics: StepStatistics): Part<RaceFact> {
+function explainStep(trace: RaceTrace, step: RaceStep): Part<RaceFact> {
+  const statistics = collectStepStatistics(step);
   const { number, start } = step;
   const { action } = step.step;
   const of = viewOf(trace).steps.length;
@@ -230,8 +231,8 @@ function explainStep(trace: RaceTrace, step: RaceStep, statistics: StepStatistic
     ...distributionFacts(trace, statistics),
     ...loadFacts(trace, statistics),
   ]);
-  const nothing: Statement<RaceFact>[] = statements.length > 0 ? [] : [{ fact: { kind: "nothing" }, lines: [] }];
-  return { heading: { kind: "step", number, of, action }, at: start, told: [...statements, ...nothing] };
+  if (statements.length === 0) statements.push({ fact: { kind: "nothing" }, lines: [] });
+  return { heading: { kind: "step", number, of, action }, at: start, told: statements };
 }
 
 function herdFacts(
@@ -253,7 +254,7 @@ function raceFacts(statistics: StepStatistics): Statement<RaceFact>[] {
 
 /** Such a server created the leader znode in an earlier session, and now reads its own id there. */
 function ownZnodeFacts({ events, lineOf }: RaceStep): Statement<RaceFact>[] {
-  return (events as readonly TracedRaceEvent[]).flatMap((event, at): Statement<RaceFact>[] => {
+  return events.flatMap((event, at): Statement<RaceFact>[] => {
     if (event.type !== "view" || event.partition !== 1) return [];
     const own = event.leader === event.sid && event.why === "read";
     return own ? [{ fact: { kind: "own-znode", sid: event.sid }, lines: [lineOf(at)] }] : [];
@@ -272,8 +273,7 @@ function distributionFacts(
 function viewFacts(trace: RaceTrace, statistics: StepStatistics): Statement<RaceFact>[] {
   const first = statistics.views.get(1);
   if (!first || first.first.sid === first.last.sid) return [];
-  const spans = [...statistics.views.values()].map((view) => view.last.t - view.first.t);
-  const worst = spans.reduce((most, span) => Math.max(most, span), 0);
+  const worst = longestDisagreement(statistics);
   const ms = first.last.t - first.first.t;
   const lines = [first.first.line, first.last.line];
   const fact = { kind: "views", first: first.first.sid, last: first.last.sid, ms, worst } as const;
@@ -290,7 +290,7 @@ function loadFacts(trace: RaceTrace, { messages, after, tried }: StepStatistics)
 export function summarize(trace: RaceTrace): Summary {
   let watches = 0;
   let count = 0;
-  for (const event of trace.events as readonly TracedRaceEvent[]) {
+  for (const event of trace.events) {
     if (event.type === "watch" && event.change === "fired") watches++;
     if (event.type === "znode" && event.change === "created") count++;
     if (event.type === "refused" && event.request === "create") count++;

@@ -8,10 +8,10 @@ import { labelZnodeMessage } from "../zookeeper-clients/tables.ts";
 import { explain, lastRace, summarize, whyNotLeader } from "./explain.ts";
 import { leaderPath } from "./model.ts";
 import { znodeRace as protocol } from "./protocol.ts";
-import { renderRaceElectionTable, renderSection } from "./tables.ts";
+import { electionTable, stepTables } from "./tables.ts";
 import { messagesOf } from "./translations.ts";
 
-const raceSchemas = [
+const schemas = [
   ...znodeSchemas,
   v.looseObject({
     type: v.literal("view"),
@@ -24,13 +24,11 @@ const raceSchemas = [
   v.looseObject({ type: v.literal("holds"), t, watches: count }),
 ] as const;
 
-export const csvColumns = buildCsvColumns(`${znodeColumns} partition leader watches`);
-
 export const znodeRace = defineProtocolModule(protocol, {
-  schemas: raceSchemas,
-  columns: csvColumns,
-  section: renderSection,
-  electionTable: renderRaceElectionTable,
+  schemas,
+  columns: buildCsvColumns(`${znodeColumns} partition leader watches`),
+  section: stepTables,
+  electionTable,
   labelMessage: (message) => labelZnodeMessage(message, leaderPath(1)),
   explain,
   words: (language) => messagesOf(language).full,

@@ -1,11 +1,4 @@
-import type {
-  Address,
-  ClusterView,
-  Ensemble,
-  Input,
-  Outcome,
-  Protocol,
-} from "../../simulation/protocol-runner/protocol.ts";
+import type { Address, ClusterView, Input, Outcome, Protocol } from "../../simulation/protocol-runner/protocol.ts";
 import { newClient, pingIntervalMs } from "../zookeeper-clients/client.ts";
 import { areSessionsStable, emptyStore, storeStep, storeWithLeader } from "../zookeeper-clients/service.ts";
 import {
@@ -35,11 +28,7 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
     const store = emptyStore(parents);
     return states.set("zookeeper", { kind: "service", store, timeoutMs: options.sessionTimeout });
   },
-  step(state, input) {
-    if (state.kind === "service") return serviceStep(state, input);
-    const { replica, effects } = replicaStep(state, input);
-    return { state: replica, effects };
-  },
+  step: (state, input) => (state.kind === "service" ? serviceStep(state, input) : replicaStep(state, input)),
   crash(state) {
     if (state.kind === "service") return state;
     const { client, leaders } = state;
@@ -50,7 +39,7 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
     const leads = state.leaders.filter((leader) => leader === state.sid).length;
     return { state: roleOf(state), leader: state.leaders[0] ?? null, leads };
   },
-  quietMs({ options: { sessionTimeout } }: Ensemble<RaceOptions>) {
+  quietMs({ options: { sessionTimeout } }) {
     // A session can expire after a long silence. Two pings let the client notice an expiry.
     return sessionTimeout + 2 * pingIntervalMs(sessionTimeout);
   },

@@ -12,14 +12,10 @@ import {
   type RaceEffect,
   type RaceMessage,
   type RaceRoleEvent,
+  type RaceStep,
   type Replica,
   type ViewEvent,
 } from "./model.ts";
-
-interface ReplicaStep {
-  readonly replica: Replica;
-  readonly effects: readonly RaceEffect[];
-}
 
 type Role = RaceRoleEvent["to"];
 
@@ -31,7 +27,7 @@ export function roleOf({ up, sid, leaders }: Replica): Role | "DOWN" {
   return first === sid ? "LEADING" : "FOLLOWING";
 }
 
-export function replicaStep(replica: Replica, input: Input<RaceMessage>): ReplicaStep {
+export function replicaStep(replica: Replica, input: Input<RaceMessage>): RaceStep {
   if (input.kind === "initial-leader") return withLeader(replica, input.leader, input.up);
   const step = clientStep(replica.client, input);
   const known = step.client === replica.client ? replica : { ...replica, client: step.client };
@@ -39,7 +35,7 @@ export function replicaStep(replica: Replica, input: Input<RaceMessage>): Replic
   if (input.kind === "start") begin(draft, input.reason);
   if (step.sessionChange !== null) onSessionChange(draft, step.sessionChange);
   for (const reply of step.replies) onReply(draft, reply);
-  return draft;
+  return { state: draft.replica, effects: draft.effects };
 }
 
 interface Draft {
@@ -47,9 +43,9 @@ interface Draft {
   readonly effects: RaceEffect[];
 }
 
-function withLeader(replica: Replica, leader: number, up: readonly number[]): ReplicaStep {
+function withLeader(replica: Replica, leader: number, up: readonly number[]): RaceStep {
   const { client, effects } = clientWithLeader(replica.client.timeoutMs, initialSession(up, replica.sid));
-  return { replica: { ...replica, up: true, client, leaders: replica.leaders.map(() => leader) }, effects };
+  return { state: { ...replica, up: true, client, leaders: replica.leaders.map(() => leader) }, effects };
 }
 
 function begin(draft: Draft, reason: string): void {
@@ -61,9 +57,7 @@ function begin(draft: Draft, reason: string): void {
 function onSessionChange(draft: Draft, change: SessionChange): void {
   const { leaders } = draft.replica;
   if (change === "connected") {
-    leaders.forEach((_, index) => {
-      sendRequest(draft, createRequest(draft, index + 1));
-    });
+    for (const index of leaders.keys()) createZnode(draft, index + 1);
   }
   if (change !== "expired") return;
   leaders.forEach((leader, index) => {
@@ -77,24 +71,21 @@ function onReply(draft: Draft, reply: Reply): void {
   switch (reply.kind) {
     case "created":
       setLeader(draft, partition, draft.replica.sid, "created");
-      sendRequest(draft, readRequest(draft, partition));
+      readZnode(draft, partition);
       break;
     case "failed":
       // After a failed create, read the znode to learn who leads. After a failed read, it is gone, so create it.
-      sendRequest(draft, reply.request === "create" ? readRequest(draft, partition) : createRequest(draft, partition));
+      if (reply.request === "create") readZnode(draft, partition);
+      else createZnode(draft, partition);
       break;
     case "znode":
       setLeader(draft, partition, reply.znode?.owner ?? null, "read");
       break;
     case "watch":
       setLeader(draft, partition, null, "watch");
-      sendRequest(draft, createRequest(draft, partition));
+      createZnode(draft, partition);
       break;
-    case "done":
-    case "names":
-    case "connected":
-    case "expired":
-    case "pong":
+    default:
       break;
   }
 }
@@ -114,18 +105,17 @@ function roleEvent(sid: number, from: Role | "DOWN", to: Role, reason: string): 
   return { kind: "event", event: { type: "state", sid, from, to, reason } };
 }
 
-function sendRequest(draft: Draft, message: Request | null): void {
-  if (message) draft.effects.push({ kind: "send", to: "zookeeper", message });
+function createZnode({ replica: { client, sid }, effects }: Draft, partition: number): void {
+  const { session } = client;
+  if (session === null) return;
+  const path = leaderPath(partition);
+  const message: Request = { kind: "create", session, path, data: String(sid), ephemeral: true, sequential: false };
+  effects.push({ kind: "send", to: "zookeeper", message });
 }
 
-function createRequest({ replica }: Draft, partition: number): Request | null {
+function readZnode({ replica, effects }: Draft, partition: number): void {
   const { session } = replica.client;
-  if (session === null) return null;
-  const data = String(replica.sid);
-  return { kind: "create", session, path: leaderPath(partition), data, ephemeral: true, sequential: false };
-}
-
-function readRequest({ replica }: Draft, partition: number): Request | null {
-  const { session } = replica.client;
-  return session === null ? null : { kind: "get", session, path: leaderPath(partition), watch: true };
+  if (session === null) return;
+  const message: Request = { kind: "get", session, path: leaderPath(partition), watch: true };
+  effects.push({ kind: "send", to: "zookeeper", message });
 }

@@ -4,12 +4,13 @@ import type { Block, Cell } from "../../render/document.ts";
 import type { Symbols } from "../../render/style.ts";
 import { viewOf } from "../../trace/trace-view.ts";
 import { renderProtocolElectionTable } from "../election-table.ts";
-import { defaultLeaderTitle, type Presenter, type Section } from "../presenter.ts";
+import { defaultLeaderTitle, type ElectionTableOptions, type Section } from "../presenter.ts";
 import { buildZnodeRows, ownerAt, renderFooterSentences, runningCell } from "../zookeeper-clients/tables.ts";
 import { znodeMessagesOf } from "../zookeeper-clients/translations.ts";
 import {
   collectStepStatistics,
   explain,
+  longestDisagreement,
   partitionsOf,
   type RaceFact,
   type RaceTrace,
@@ -24,10 +25,7 @@ function isShownInFooter(fact: RaceFact): boolean {
   return fact.kind === "expired" ? fact.znodes > 0 : ["herd", "spread", "fence"].includes(fact.kind);
 }
 
-export const renderRaceElectionTable: NonNullable<Presenter<TracedRaceEvent, RaceFact>["electionTable"]> = (
-  trace,
-  options,
-) => {
+export function electionTable(trace: RaceTrace, options: ElectionTableOptions): Block[] {
   const { language } = options;
   const words = znodeMessagesOf(language);
   const view = viewOf(trace);
@@ -44,15 +42,11 @@ export const renderRaceElectionTable: NonNullable<Presenter<TracedRaceEvent, Rac
       runningCell(view, { sid, state, index }, { leads: words.leads, follows: { text: words.watches } }, words),
     elected: words.leadsNow,
     rows: (segment) => buildZnodeRows(view, segment, path, words),
-    below: (segments) =>
-      renderFooterSentences(
-        explain(trace),
-        messagesOf(language).short,
-        isShownInFooter,
-        segments.map(({ number }) => number),
-      ),
+    below: (segments) => renderFooterSentences(explain(trace), messagesOf(language).short, isShownInFooter, segments),
   });
-};
+}
+
+type Events = RaceTrace["events"];
 
 interface Line {
   readonly t: number;
@@ -62,7 +56,7 @@ interface Line {
 }
 
 /** Renders a timeline of partition 1, and a table of totals. */
-export function renderSection(
+export function stepTables(
   part: Section<TracedRaceEvent>,
   trace: RaceTrace,
   language: Language,
@@ -70,10 +64,9 @@ export function renderSection(
 ): Block[] {
   const { events } = part;
   const words = messagesOf(language).table;
-  const lines = linesOf(events as readonly TracedRaceEvent[]);
+  const lines = linesOf(events);
   if (lines.length === 0) return [{ kind: "line", text: words.nothing, tone: "quiet" }];
   const partitions = partitionsOf(trace);
-  const head = words.head;
   const start = events[0]?.t ?? 0;
   const rows = lines.map(({ t, sids, row }) => [
     cell(`${t - start} ms`),
@@ -83,7 +76,7 @@ export function renderSection(
   const statistics = collectStepStatistics(part);
   const blocks: Block[] = [];
   if (partitions > 1) blocks.push({ kind: "subheading", text: words.firstPartition(leaderPath(1)) });
-  blocks.push({ kind: "table", table: { head, rows, flexible: 1 } });
+  blocks.push({ kind: "table", table: { head: words.head, rows, flexible: 1 } });
   const numbers = numberRows(statistics, partitions, language, signs);
   if (statistics.tried + statistics.fired === 0) return blocks;
   if (partitions > 1) blocks.push({ kind: "subheading", text: words.allPartitions(partitions) });
@@ -97,7 +90,7 @@ function cell(text: string): Cell {
 
 function numberRows(statistics: StepStatistics, partitions: number, language: Language, { arrow }: Symbols): Cell[][] {
   const { numbers } = messagesOf(language).table;
-  const { before, after, fired, tried, refused, messages, won, views } = statistics;
+  const { before, after, fired, tried, refused, messages, won } = statistics;
   const rows: [string, ...string[]][] = [
     [numbers.fired, String(fired)],
     [numbers.held, before === after ? String(after) : `${before} ${arrow} ${after}`],
@@ -109,13 +102,12 @@ function numberRows(statistics: StepStatistics, partitions: number, language: La
     const shares = [...won].sort(([a], [b]) => a - b);
     rows.push([numbers.won, ...shares.map(([sid, count]) => `S${sid}: ${count}`)]);
   }
-  const spans = [...views.values()].map(({ first, last }) => last.t - first.t);
-  const worst = spans.reduce((most, span) => Math.max(most, span), 0);
+  const worst = longestDisagreement(statistics);
   if (worst > 0) rows.push([numbers.views, `${worst} ms`]);
   return rows.map(([name, ...values]) => [cell(name), values.map((text) => ({ text }))]);
 }
 
-function linesOf(events: readonly TracedRaceEvent[]): Line[] {
+function linesOf(events: Events): Line[] {
   const lines: Line[] = [];
   for (const event of events) {
     const converted = lineOf(event, events);
@@ -130,10 +122,10 @@ function linesOf(events: readonly TracedRaceEvent[]): Line[] {
 }
 
 /** Returns null if the event is not shown. `sid` is null in a row about ZooKeeper itself. */
-function lineOf(event: TracedRaceEvent, events: readonly TracedRaceEvent[]): { sid: number | null; row: Row } | null {
+function lineOf(event: Events[number], events: Events): { sid: number | null; row: Row } | null {
   switch (event.type) {
     case "state":
-      if ((event.to as string) === "DOWN") return { sid: event.sid, row: { kind: "crash" } };
+      if (event.to === "DOWN") return { sid: event.sid, row: { kind: "crash" } };
       return event.to === "LEADING" ? { sid: event.sid, row: { kind: "leads" } } : null;
     case "session":
       if (event.change === "opened") return { sid: event.sid, row: { kind: "connects" } };
@@ -154,14 +146,12 @@ function lineOf(event: TracedRaceEvent, events: readonly TracedRaceEvent[]): { s
       if (event.partition !== 1) return null;
       if (event.why === "session-expired") return { sid: event.sid, row: { kind: "learns" } };
       return event.why === "read" ? { sid: event.sid, row: { kind: "reads", leader: event.leader } } : null;
-    case "holds":
-      return null;
     default:
       return null;
   }
 }
 
-function countDeletedZnodes(session: number, events: readonly TracedRaceEvent[]): number {
+function countDeletedZnodes(session: number, events: Events): number {
   return events.filter((event) => {
     return event.type === "znode" && event.change === "deleted" && event.session === session && event.why !== "request";
   }).length;

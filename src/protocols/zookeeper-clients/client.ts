@@ -19,7 +19,7 @@ export type SessionChange = "connected" | "suspended" | "reconnected" | "expired
 
 type ClientEffect = Effect<Request, never>;
 
-export interface ClientStep {
+interface ClientStep {
   readonly client: Client;
   readonly effects: readonly ClientEffect[];
   readonly sessionChange: SessionChange | null;
@@ -43,21 +43,9 @@ export function clientWithLeader(timeoutMs: number, session: number): Omit<Clien
 
 /** Inputs that do not concern the session leave the client unchanged. */
 export function clientStep<M extends Message>(client: Client, input: Input<M>): ClientStep {
-  switch (input.kind) {
-    case "start":
-      return { client, effects: [connect(client)], sessionChange: null, replies: [] };
-    case "timer":
-      return onTimer(client, input.name);
-    case "message":
-      if (input.from === "zookeeper") return onReply(client, input.message as Message as Reply);
-      break;
-    case "initial-leader":
-    case "disconnected":
-    case "write":
-    case "command":
-    case "release":
-      break;
-  }
+  if (input.kind === "start") return { client, effects: [connect(client)], sessionChange: null, replies: [] };
+  if (input.kind === "timer") return onTimer(client, input.name);
+  if (input.kind === "message" && input.from === "zookeeper") return onReply(client, input.message as Message as Reply);
   return { client, effects: [], sessionChange: null, replies: [] };
 }
 

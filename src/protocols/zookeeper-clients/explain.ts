@@ -1,6 +1,6 @@
 import { measureTimeWithoutService } from "../../compare/time-without-service.ts";
 import type { StepAction } from "../../trace/format/events.ts";
-import type { AnyEvent, OwnEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
+import type { AnyEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
 import type { Leadership } from "../../trace/leaderships.ts";
 import { groupBy } from "../../trace/lists.ts";
 import { type Range, type Step, type TraceView, viewOf, type WholeTrace } from "../../trace/trace-view.ts";
@@ -8,7 +8,10 @@ import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { ServerGroupFact, Statement } from "../presenter.ts";
 import type { ZnodeEvent } from "./model.ts";
 
-export type Timed<E> = E & { readonly t: number };
+/** The events that all protocols on ZooKeeper have in common. */
+type ClientsView = TraceView<ProtocolEvent<ZnodeEvent & { readonly t: number }>>;
+
+const clientsViewOf = (trace: ProtocolTrace) => viewOf(trace) as ClientsView;
 
 export type SessionFact =
   | { readonly kind: "step"; readonly number: number; readonly of: number; readonly action: StepAction }
@@ -49,69 +52,37 @@ export type SessionFact =
   | { readonly kind: "nothing" }
   | { readonly kind: "simulated" };
 
-export function sessionExpiryFacts<E extends OwnEvent>(
-  trace: ProtocolTrace<E>,
-  step: Step<ProtocolEvent<E>>,
-  timeout: number,
-): Statement<SessionFact>[] {
-  const { events } = trace;
-  return step.events.flatMap((event, offset) => {
-    if (event.type !== "session") return [];
-    const { sid, session, change, t } = event as unknown as Timed<Extract<ZnodeEvent, { type: "session" }>>;
-    if (change !== "expired") return [];
-    const at = step.from + offset;
-    const crash = findCrashIndex(events.slice(0, at), sid, session);
-    const znodes = step.events.filter(
-      (other) => other.type === "znode" && "session" in other && other.session === session && other.t === t,
-    ).length;
-    const lines = [...(crash < 0 ? [] : [crash]), at].map((index) => viewOf(trace).lineOf(index));
-    const since = t - (events[crash]?.t ?? step.start);
-    return [{ fact: { kind: "expired", sid, crashed: crash >= 0, since, timeout, znodes } as const, lines }];
+export function sessionExpiryFacts(trace: ProtocolTrace, step: Step, timeout: number): Statement<SessionFact>[] {
+  const view = clientsViewOf(trace);
+  const expiries = view.ofType("session", step).filter(({ event }) => event.change === "expired");
+  return expiries.map(({ event: { sid, session, t }, index, line }) => {
+    const crash = findCrash(view, sid, session, index);
+    const znodes = view.ofType("znode", step).filter(({ event }) => event.session === session && event.t === t).length;
+    const since = t - (crash?.event.t ?? step.start);
+    return {
+      fact: { kind: "expired", sid, crashed: crash !== undefined, since, timeout, znodes },
+      lines: crash ? [crash.line, line] : [line],
+    };
   });
 }
 
-/** Returns the index of the event in which server `sid` crashed after opening `session`, or -1. */
-function findCrashIndex<E extends OwnEvent>(events: readonly ProtocolEvent<E>[], sid: number, session: number): number {
-  const opened = events.findLastIndex(
-    (event) =>
-      event.type === "session" &&
-      "session" in event &&
-      event.session === session &&
-      "change" in event &&
-      event.change === "opened",
-  );
-  return events.findIndex((event, at) => {
-    return (
-      at > opened &&
-      event.type === "state" &&
-      "sid" in event &&
-      event.sid === sid &&
-      "to" in event &&
-      event.to === "DOWN"
-    );
-  });
+/** Finds the crash of server `sid` between the opening of `session` and event `to`. */
+function findCrash(view: ClientsView, sid: number, session: number, to: number) {
+  const sessions = view.ofType("session", { from: 0, to });
+  const opened = sessions.findLast(({ event }) => event.session === session && event.change === "opened");
+  const states = view.ofType("state", { from: opened?.index ?? 0, to });
+  return states.find(({ event }) => event.sid === sid && event.to === "DOWN");
 }
 
-export function expiryNoticeFacts<E extends OwnEvent>(
-  trace: ProtocolTrace<E>,
-  { events, from, start }: Step<ProtocolEvent<E>>,
-): Statement<SessionFact>[] {
-  const states = events.flatMap((event) =>
-    event.type === "state" ? [event as unknown as { sid: number; from: string; reason: string; t: number }] : [],
-  );
-  return events.flatMap((event, at): Statement<SessionFact>[] => {
-    if (event.type !== "session") return [];
-    const { sid, change, t } = event as unknown as Timed<Extract<ZnodeEvent, { type: "session" }>>;
+export function expiryNoticeFacts(trace: ProtocolTrace, step: Step): Statement<SessionFact>[] {
+  const view = clientsViewOf(trace);
+  const states = view.ofType("state", step).map(({ event }) => event);
+  return view.ofType("session", step).flatMap(({ event: { sid, change, t }, line }): Statement<SessionFact>[] => {
     const own = states.filter((state) => state.sid === sid && state.t <= t);
     if (change !== "opened" || own.some((state) => state.from === "DOWN")) return [];
     const stopped = own.findLast(({ reason }) => reason === "session-expired");
-    const led = stopped?.from === "LEADING";
-    return [
-      {
-        fact: { kind: "learned", sid, since: (stopped?.t ?? t) - start, led },
-        lines: [viewOf(trace).lineOf(from + at)],
-      },
-    ];
+    const since = (stopped?.t ?? t) - step.start;
+    return [{ fact: { kind: "learned", sid, since, led: stopped?.from === "LEADING" }, lines: [line] }];
   });
 }
 
@@ -126,10 +97,7 @@ export function sortFacts<F extends { readonly kind: string }>(statements: reado
 }
 
 /** Finds the split brains that begin in this scenario step. */
-export function leaderOverlapFacts<E extends OwnEvent>(
-  trace: ProtocolTrace<E>,
-  step: Step<ProtocolEvent<E>>,
-): Statement<SessionFact>[] {
+function leaderOverlapFacts(trace: ProtocolTrace, step: Step): Statement<SessionFact>[] {
   const { leaderships, steps } = viewOf(trace);
   return leaderships.flatMap((newer, at) => {
     const { began } = newer;
@@ -148,10 +116,7 @@ export function leaderOverlapFacts<E extends OwnEvent>(
   });
 }
 
-export function overlapAndFencingFacts<E extends OwnEvent>(
-  trace: ProtocolTrace<E>,
-  step: Step<ProtocolEvent<E>>,
-): Statement<SessionFact>[] {
+export function overlapAndFencingFacts(trace: ProtocolTrace, step: Step): Statement<SessionFact>[] {
   const overlaps = leaderOverlapFacts(trace, step);
   return overlaps.length === 0 ? [] : [...overlaps, { fact: { kind: "fence" }, lines: [] }];
 }
@@ -169,10 +134,7 @@ function linesOf({ began, ended }: Leadership): number[] {
 }
 
 /** The wait for the very first leader is not reported. */
-export function leaderlessGapFacts<E extends OwnEvent>(
-  trace: ProtocolTrace<E>,
-  step: Step<ProtocolEvent<E>>,
-): Statement<SessionFact>[] {
+export function leaderlessGapFacts(trace: ProtocolTrace, step: Step): Statement<SessionFact>[] {
   const { leaderships, vacancies } = viewOf(trace);
   return vacancies.flatMap(({ began, ended }) => {
     if (!ended || !isIn(step, ended.index)) return [];

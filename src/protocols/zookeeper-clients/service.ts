@@ -49,7 +49,7 @@ export function initialSession(up: readonly number[], sid: number): number {
   return up.indexOf(sid) + 1;
 }
 
-export interface InitialLeadership {
+interface InitialLeadership {
   readonly up: readonly number[];
   readonly timeoutMs: number;
   /** The ephemeral znodes, in order of creation. */
@@ -81,24 +81,12 @@ export function storeStep<M extends Message>(store: Store, input: Input<M>): Sto
     if (session) return { state: store, effects: [touchSession(number, session), pong] };
   }
   const draft = draftOf(store);
-  switch (input.kind) {
-    case "message":
-      if (typeof input.from === "number" && isRequest(input.message)) handleRequest(draft, input.from, input.message);
-      break;
-    case "timer": {
-      const session = Number(input.name.slice(timerPrefix.length));
-      if (input.name.startsWith(timerPrefix)) endSession(draft, session, "expired");
-      break;
-    }
-    case "disconnected":
-      disconnect(draft, input.from);
-      break;
-    case "initial-leader":
-    case "start":
-    case "write":
-    case "command":
-    case "release":
-      break;
+  if (input.kind === "message" && typeof input.from === "number" && isRequest(input.message)) {
+    handleRequest(draft, input.from, input.message);
+  } else if (input.kind === "timer" && input.name.startsWith(timerPrefix)) {
+    endSession(draft, Number(input.name.slice(timerPrefix.length)), "expired");
+  } else if (input.kind === "disconnected") {
+    disconnect(draft, input.from);
   }
   return finishDraft(draft);
 }

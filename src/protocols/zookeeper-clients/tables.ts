@@ -117,9 +117,10 @@ export function renderFooterSentences<F extends Fact>(
   { parts }: ProtocolExplanation<F>,
   words: ShortFactMessages<F>,
   isShown: (fact: F) => boolean,
-  steps: readonly number[],
+  segments: readonly { readonly number: number }[],
 ): Block[] {
   const isNew = firstTimeTest();
+  const steps = segments.map(({ number }) => number);
   const formatters = words as Readonly<
     Record<string, ((fact: F, isNew: (rule: string) => boolean) => string | undefined) | undefined>
   >;
