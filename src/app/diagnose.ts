@@ -106,7 +106,8 @@ async function diagnoseFiles(
     if (warning.kind === "excerpt") excerpts.add(warning.file);
     if (warning.kind === "broken-archive") truncatedFiles.add(warning.file);
     if (warning.kind === "nothing") silent.add(warning.file);
-    else if (!duplicatesFinding(warning)) notes.warn(warning);
+    // The diagnosis reports "same-server" as a finding.
+    else if (warning.kind !== "same-server") notes.warn(warning);
   };
   const opened = (file: string) => open(file, warn);
   const { sources, inputFiles, pods, logsWithEmbeddedInputs, faults, dataFileErrors, unusable } = await classifyFiles(
@@ -315,8 +316,4 @@ class PeriodCheck {
 function correctSkew(record: LogRecord, skew: ReadonlyMap<number, number>): LogRecord {
   const aheadMs = skew.get(record.sid) ?? 0;
   return aheadMs === 0 ? record : { ...record, ms: record.ms - aheadMs };
-}
-
-function duplicatesFinding({ kind }: LogWarning): boolean {
-  return kind === "same-server";
 }

@@ -15,7 +15,7 @@ export function markRestarted(findings: readonly Finding[], facts: Facts, rules:
     const ms = finding.last?.ms;
     if (!rules.recoversBy(finding, "restarted") || typeof ms !== "number" || finding.sids.length === 0) return finding;
     const isOver = finding.sids.every((sid) => serves(sid) && startedAfter(sid, ms));
-    return isOver ? { ...finding, severity: "note", past: true } : finding;
+    return isOver ? asResolved(finding) : finding;
   });
 }
 
@@ -29,7 +29,7 @@ export function markByLaterStatus(findings: readonly Finding[], { answers }: Fac
     const isOver = serving.some(({ evidence: { file, line: to }, since = to }) =>
       lines.every((line) => line.file === file && line.line >= since && line.line < to),
     );
-    return isOver && lines.length > 0 ? { ...finding, severity: "note", past: true } : finding;
+    return isOver && lines.length > 0 ? asResolved(finding) : finding;
   });
 }
 
@@ -42,7 +42,7 @@ export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rul
     const { servers, isNormalOnceOver } = rules.of(finding);
     const sids = servers?.recovered?.(finding, facts) ?? finding.sids;
     if (sids.length === 0 || !sids.every(serves)) return finding;
-    return isNormalOnceOver?.(finding, facts) ? [] : { ...finding, severity: "note", past: true };
+    return isNormalOnceOver?.(finding, facts) ? [] : asResolved(finding);
   });
 }
 
@@ -58,6 +58,10 @@ export function markByClosingStatus(findings: readonly Finding[], facts: Facts, 
     const affected = new Set([...rules.involved(finding), ...rules.absent(finding)]);
     const unanswered = [...affected].filter((sid) => !responses.some((response) => response.sid === sid)).length;
     if (unanswered > unidentified || (affected.size === 0 && responses.length < smallestEnsemble)) return finding;
-    return { ...finding, severity: "note", past: true };
+    return asResolved(finding);
   });
+}
+
+function asResolved(finding: Finding): Finding {
+  return { ...finding, severity: "note", past: true };
 }

@@ -4,7 +4,7 @@ import type { ClientLog, ExpiredSession } from "../evidence/client-log.ts";
 import type { Container } from "../evidence/containers.ts";
 import type { DataFile, EpochFile, MyidFile } from "../evidence/data-dir.ts";
 import type { ManifestFile } from "../evidence/manifests.ts";
-import type { HostObservations, Observations } from "../evidence/parsers.ts";
+import type { Observations } from "../evidence/parsers.ts";
 import type { FailureCounts } from "../evidence/server-log/failure-counts.ts";
 import type { TailBuffer } from "../evidence/server-log/log-end.ts";
 import type { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
@@ -65,7 +65,6 @@ export interface Facts extends Observations {
   /** The client sessions that timed out. */
   readonly expired: readonly ExpiredSession[];
   readonly isFromWindows: boolean;
-  readonly machines: HostObservations;
   /** The ids of the servers whose logs have no election messages. */
   readonly quiet: readonly number[];
   readonly logsWithoutElections: readonly LogTail[];

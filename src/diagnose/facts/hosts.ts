@@ -23,12 +23,12 @@ export function serversOnHost(host: string, facts: Facts): number[] {
 export function serversListedOnHost(host: string, { configs, logs }: Facts): number[] {
   if (host === "") return [];
   const listed = configs.flatMap(({ servers }) => [...servers.values()].filter((one) => isAt(one, host)));
-  if (listed.length > 0) return sortUnique(new Set(listed.map(({ id }) => id)));
+  if (listed.length > 0) return sortUnique(listed.map(({ id }) => id));
   const called = logs.flatMap((log) => [
     ...[...log.hosts].filter(([, place]) => stripPort(place) === host),
     ...[...log.unreachable].filter(([, { address }]) => stripPort(address).split("/").includes(host)),
   ]);
-  return sortUnique(new Set(called.map(([sid]) => sid)));
+  return sortUnique(called.map(([sid]) => sid));
 }
 
 function isAt({ endpoints }: ConfigServer, host: string): boolean {
@@ -41,7 +41,7 @@ function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): n
     [...unreachable].flatMap(([sid, { address }]) => (sids.length === 0 || sids.includes(sid) ? [address] : [])),
   );
   const ports = called.map((address) => Number(portOf(address) ?? 3888));
-  return ports.includes(3888) ? [] : sortUnique(new Set(ports));
+  return ports.includes(3888) ? [] : sortUnique(ports);
 }
 
 /** The quorum and election ports, from the configuration, the logs or the defaults. */
@@ -52,7 +52,7 @@ export function peerPorts(sids: readonly number[], facts: Facts): number[] {
     endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]),
   );
   const called = ports.length > 0 ? ports : portsFromFailedConnections(sids, facts);
-  return called.length > 0 ? sortUnique(new Set(called)) : [2888, 3888];
+  return called.length > 0 ? sortUnique(called) : [2888, 3888];
 }
 
 export function electionPorts(sids: readonly number[], facts: Facts): number[] {
@@ -60,7 +60,7 @@ export function electionPorts(sids: readonly number[], facts: Facts): number[] {
   const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));
   const ports = servers.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort));
   const called = ports.length > 0 ? ports : portsFromFailedConnections(sids, facts);
-  return called.length > 0 ? sortUnique(new Set(called)) : [3888];
+  return called.length > 0 ? sortUnique(called) : [3888];
 }
 
 export function clientPorts(sids: readonly number[], { configs }: Facts): number[] {
@@ -69,7 +69,7 @@ export function clientPorts(sids: readonly number[], { configs }: Facts): number
     .flatMap(({ id, clientPort }) => (sids.includes(id) && clientPort !== null ? [clientPort] : []));
   const set = configs.flatMap(({ settings }) => Number(settings.get("clientPort")?.value ?? Number.NaN));
   const ports = [...inLines, ...set].filter((port) => Number.isInteger(port));
-  return ports.length > 0 ? sortUnique(new Set(ports)) : [2181];
+  return ports.length > 0 ? sortUnique(ports) : [2181];
 }
 
 export function isOneHost({ configs }: Facts): boolean {

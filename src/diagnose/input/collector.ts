@@ -18,7 +18,7 @@ import { assignResponsesToServers, readStatusResponses } from "../evidence/statu
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import { selectActiveConfigs } from "../evidence/zoo-cfg.ts";
 import { isServerGone } from "../facts/down-servers.ts";
-import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
+import { type Facts, graceMs, hasNoServerEvidence, type LogTail } from "../facts/facts.ts";
 import { groupLogsByEnsemble } from "../facts/group-logs.ts";
 import { findLeaderChanges } from "../facts/leader-changes.ts";
 import { determineLeadership } from "../facts/leadership.ts";
@@ -73,12 +73,8 @@ export class Collector {
   readonly #foreignLines = new Set<string>();
   #isFromWindows = false;
   readonly #assumed: Assumed[] = [];
-  readonly #logsWithoutElections: {
-    readonly file: string;
-    readonly tail: TailBuffer;
-    readonly sid: number | undefined;
-  }[] = [];
-  readonly #tails: { readonly file: string; readonly tail: TailBuffer; readonly sid: undefined }[] = [];
+  readonly #logsWithoutElections: LogTail[] = [];
+  readonly #tails: LogTail[] = [];
   readonly #sidsInPrefixes = new Set<number>();
   #endMs = Number.NEGATIVE_INFINITY;
   #isExcerpt = false;
@@ -225,7 +221,6 @@ export class Collector {
       expired: this.#expired,
       ...observations,
       isFromWindows: this.#isFromWindows,
-      machines,
       answers: identifyNonServingLeader(
         mergeHostAliases(answers, this.given.configs, machines.addresses),
         this.given.configs,

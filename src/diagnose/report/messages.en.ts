@@ -2,7 +2,7 @@ import { list, plural, pluralForm, servers } from "../../messages/grammar.en.ts"
 import type { Messages } from "../messages/catalog.ts";
 import { timeOf } from "../messages/format.ts";
 import { duration, inPast, servedAfterRestart } from "../messages/phrases.en.ts";
-import type { Diagnosis, Doubt, LeaderChange, Leadership } from "../model/diagnosis.ts";
+import type { Diagnosis, LeaderChange, Leadership } from "../model/diagnosis.ts";
 import type { Severity } from "../model/finding.ts";
 import { messages as clientsMessages } from "../rules/clients/messages.en.ts";
 import { messages as containersMessages } from "../rules/containers/messages.en.ts";
@@ -97,7 +97,7 @@ export const texts = {
     const { unlogged } = service;
     return `${describeLeader(service)}${unlogged.length === 0 ? "" : ` There is no log of ${servers(unlogged)}.`}`;
   },
-  doubt: (doubt: Doubt, service: Leadership) => doubtText(doubt, service),
+  doubt: doubtText,
   changes: (count: number, from: string, to: string, longestMs: number) =>
     `The leader changed ${count} times, from ${from} to ${to}.${longestMs === 0 ? "" : ` The longest outage lasted ${duration(longestMs)}.`} Use --json to list every change.`,
   change: (at: string, { leader, before, recoveryMs }: LeaderChange) =>

@@ -25,27 +25,25 @@ export function decideVerdict(
   // A client's problem is in the past, and a status response shows only the present.
   const hasClientProblem = facts.clients.some(({ trouble }) => trouble !== "none");
   if (logs.length === 0 && (hasClientProblem || (facts.clients.length > 0 && answers.length === 0)))
-    return { kind: "undecided", doubt: { why: "client" } };
+    return undecided({ why: "client" });
   const hasNoServerOutput = logs.length + answers.length + logsWithoutElections.length + facts.lives.length === 0;
   const [supervised] = facts.supervised;
   if (hasNoServerOutput && supervised) {
     const serves = facts.supervised.some(({ event }) => event === "serves");
-    return { kind: "undecided", doubt: { why: "supervisor", by: supervised.by, serves } };
+    return undecided({ why: "supervisor", by: supervised.by, serves });
   }
   const hasOnlyUnitsAndConfigs = facts.configs.length > 0 && hasOnlyServiceUnits(facts.machines);
   const hostOutputCount = hasOnlyUnitsAndConfigs ? 0 : sourceFilesOf(facts.machines).size;
   if (hasNoServerOutput && (hostOutputCount + facts.kills.length > 0 || hasNoServerEvidence(facts)))
-    return { kind: "undecided", doubt: { why: "machines", leader: findLeaderByOpenPort(facts) } };
+    return undecided({ why: "machines", leader: findLeaderByOpenPort(facts) });
   const hasData =
     facts.epochs.length + facts.dataFiles.length > 0 || (facts.configs.length === 0 && facts.myids.length > 0);
-  if (hasNoServerOutput && hasData) return { kind: "undecided", doubt: { why: "data" } };
-  const hasOnlyConfigs = hasNoServerOutput;
+  if (hasNoServerOutput && hasData) return undecided({ why: "data" });
   const isStandalone = tallies.of("stand-alone").length > 0 || answers.some(({ mode }) => mode === "standalone");
-  if (findings.some(({ kind }) => kind === "other-times")) return { kind: "undecided", doubt: { why: "times" } };
+  if (findings.some(({ kind }) => kind === "other-times")) return undecided({ why: "times" });
   const hasCurrentResponses = logs.length > 0 && currentResponses(facts).length > 0;
-  if (!hasCurrentResponses && facts.isExcerpt) return { kind: "undecided", doubt: { why: "excerpt" } };
-  if (logs.length > 0 && logs.every(({ isStarting }) => isStarting))
-    return { kind: "undecided", doubt: { why: "starting" } };
+  if (!hasCurrentResponses && facts.isExcerpt) return undecided({ why: "excerpt" });
+  if (logs.length > 0 && logs.every(({ isStarting }) => isStarting)) return undecided({ why: "starting" });
   // A log that ends in LOOKING can mean that the server is still joining, or that it died.
   const isKnownDown = ({ sid, exit, until }: ServerLog) =>
     isServerGone(sid, facts) && (exit !== undefined || facts.endMs - until >= graceMs);
@@ -53,16 +51,19 @@ export function decideVerdict(
     (log) => log.looking && service.missing.includes(log.sid) && !isKnownDown(log),
   );
   if (service.isSeen && !hasCurrentResponses && stillLooking.length > 0)
-    return { kind: "undecided", doubt: { why: "joining", sids: sidsOf(stillLooking) } };
+    return undecided({ why: "joining", sids: sidsOf(stillLooking) });
   const awaited = findServersNotYetStarted(lastLogs(logs), service);
-  if (service.isSeen && !hasCurrentResponses && awaited.length > 0)
-    return { kind: "undecided", doubt: { why: "awaited", sids: awaited } };
+  if (service.isSeen && !hasCurrentResponses && awaited.length > 0) return undecided({ why: "awaited", sids: awaited });
   // A server reports "Mode: leader" only while it has a quorum.
   const hasLeaderResponse = (logs.length === 0 || hasCurrentResponses) && answers.some(({ mode }) => mode === "leader");
-  if (service.isSeen || hasLeaderResponse || hasOnlyConfigs || isStandalone) return { kind: "healthy" };
+  if (service.isSeen || hasLeaderResponse || hasNoServerOutput || isStandalone) return { kind: "healthy" };
   if (logsWithoutElections.length + facts.lives.length > 0 && logs.length === 0)
-    return { kind: "undecided", doubt: doubtWithoutElections(logsWithoutElections) };
-  return { kind: "undecided", doubt: doubtOf(facts, service) };
+    return undecided(doubtWithoutElections(logsWithoutElections));
+  return undecided(doubtOf(facts, service));
+}
+
+function undecided(doubt: Doubt): Verdict {
+  return { kind: "undecided", doubt };
 }
 
 /** Equally short logs from the start, as after `head`, end too early to show a peer that starts later. */

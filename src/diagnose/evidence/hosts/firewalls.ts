@@ -275,8 +275,8 @@ function ruleOf(target: string, protocol: string, options: string, isPartial: bo
 const maxChainDepth = 10;
 
 /** For a new connection from another host. Undefined if the listed rules do not decide. */
-function allowsPort(port: number, chains: ReadonlyMap<string, Chain>, name = "INPUT", depth = 0): boolean | undefined {
-  const verdict = evaluateChain(port, chains, name, depth);
+function allowsPort(port: number, chains: ReadonlyMap<string, Chain>): boolean | undefined {
+  const verdict = evaluateChain(port, chains, "INPUT", 0);
   return verdict === "unsure" ? undefined : verdict !== "shut";
 }
 
