@@ -75,7 +75,7 @@ export interface CauseContext {
 }
 
 export interface CauseCondition<Effect, By> {
-  /** A sentence for docs/findings.md. */
+  /** Why one finding follows from the other. It is for the reader of the rule, and is never printed. */
   readonly because: string;
   readonly errorsOnly?: true;
   /** If omitted, every finding of the declared kind counts as a cause. */

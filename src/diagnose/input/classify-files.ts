@@ -3,10 +3,10 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import type { LogWarning } from "../../logs/records.ts";
 import { detectKeeperConfig } from "../../scenario/importers/config/kraft.ts";
-import { hasServerLines, isServerLog } from "../evidence/client-log.ts";
+import { hasServerLines } from "../evidence/client-log.ts";
 import { detectDataDump, parseDataFileName } from "../evidence/data-dir.ts";
 import { readPodNames } from "../evidence/pasted-text/container-names.ts";
-import { looksPasted } from "../evidence/pasted-text/embedded-files.ts";
+import { hasMarkupOrPrompt } from "../evidence/pasted-text/embedded-files.ts";
 import { TailBuffer } from "../evidence/server-log/log-end.ts";
 import { decodeAllText, type FileHead, readFileHead } from "./peek.ts";
 import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } from "./read-input.ts";
@@ -72,8 +72,7 @@ export async function classifyFiles(
       continue;
     }
     const tail = new TailBuffer();
-    const isOnlyLog =
-      embedded.length === 0 ? hasServerLines(head.head) : isServerLog(head.head) && !looksPasted(head.head);
+    const isOnlyLog = hasServerLines(head.head) && !(embedded.length > 0 && hasMarkupOrPrompt(head.head));
     const chunks = isOnlyLog ? head.allBytes : noteUnsearchedRest(file, head, warn);
     result.sources.push({ source: { file, chunks: tail.watch(chunks) }, tail });
   }

@@ -26,7 +26,11 @@ export function hasSurroundingText(text: string): boolean {
 
 /** A plain shell script has no code blocks, log lines or prompts. */
 export function looksPasted(text: string): boolean {
-  return codeMarkup.test(text) || logLine.test(text) || containsFullPrompt(text);
+  return logLine.test(text) || hasMarkupOrPrompt(text);
+}
+
+export function hasMarkupOrPrompt(text: string): boolean {
+  return codeMarkup.test(text) || containsFullPrompt(text);
 }
 
 export function hasMultipleConfigs(text: string): boolean {

@@ -103,7 +103,7 @@ function tallyCell(tally: TallyEvent | undefined, context: SectionContext): Cell
   return amountCell(tally, tally ? serverCell(tally.supporters) : "", context);
 }
 
-/** Such as `3 of 5 √ quorum: S1,S2,S4`. */
+/** Such as `3 of 5 ✔ quorum: S1,S2,S4`. */
 function amountCell(tally: TallyEvent | undefined, who: string, { cluster, messages, signs }: SectionContext): Cell {
   if (!tally) return textCell("");
   const amount = messages.amount(supportOf(cluster, tally.supporters));
