@@ -43,6 +43,15 @@ test.each([
   ["at most 99 servers, found 120", `The zxids are ${numbers(120).join(", ")}. Who is elected?`],
   ["more than 1000 characters", `There are 3 servers. S3 crashes ${"very ".repeat(300)}soon.`],
   ["more than 1000 characters", `S1 (1, 8), S2 (2, 9).\nS2 crashes ${"very ".repeat(300)}soon.`],
+  ["at most 99 servers, found 150", "Servers 1 to 150 start. Who is elected?"],
+  ["at most 99 servers, found 100", "Servers 1 to 100 start. Who is elected?"],
+  ["at most 99 servers, found 150", "Servers 1 to 150 have zxid 8. Who is elected?"],
+  ["at most 99 servers, found 150", "There are 5 servers. S1-S150 crash. Who is elected?"],
+  ["at most 99 servers, found 150", "伺服器1到150啟動。誰是Leader？"],
+  ["at most 2000 items, found 5000", "servers: 5\nsteps:\n- fail 1-5000"],
+  ["at most 2000 items, found 5000", "servers: 5\nsteps:\n- restart: S1-S5000"],
+  ["at most 2000 items, found 4999", "servers: 5\npartition: 1/2-5000"],
+  ["at most 2000 items, found 5000", "sid,zxid\n5001,9\n1-5000,8"],
   ["more than 10000 characters", `(${numbers(1500).join(", 8) (")}, 8)`],
 ])("a refusal at a limit names it: %s", async (limit, text) => {
   expect(await problemsOf(text, "f")).toEqual([expect.stringContaining(limit)]);
@@ -85,4 +94,17 @@ test("secrets in a scenario's title and source are masked, also in a stored trac
   expect(trace).not.toContain("hunter2");
   const { out } = await run(["table"], { stdin: trace.replaceAll("***", "hunter2") });
   expect(out).toContain("password=***");
+});
+
+test.each(["--fail", "--down", "--observers", "--partition"])("%s names the limit of a range", async (flag) => {
+  const errors = await runAndGetErrors(["simulate", "--servers", "5", flag, "1-5000"]);
+  expect(errors).toEqual([`${flag}: expected at most 2000 items, found 5000`]);
+});
+
+test.each([
+  "servers: 5\nsteps:\n- wait 1-5000",
+  "servers: 5\nsteps:\n- write: 1-5000",
+  "There are 3 servers. S3 blocks 2888-3888. Who is elected?",
+])("a range of something other than servers is not blamed for a limit: %j", async (text) => {
+  expect(await problemsOf(text, "f")).toEqual([expect.not.stringContaining("at most")]);
 });

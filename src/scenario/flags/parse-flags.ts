@@ -118,7 +118,7 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
     const text = normalizeFlagValue(name, written);
     const { pattern, expected } = flagSyntax[name];
     if (pattern.test(text)) return text;
-    const fault: ErrorCode = ["expected", expected, ["written", quote(written)]];
+    const fault: ErrorCode = findRangeFault(name, written) ?? ["expected", expected, ["written", quote(written)]];
     faults.push({ path: `--${name}`, fault });
     return undefined;
   }
@@ -172,12 +172,22 @@ export function normalizeSidList(written: string): string {
   return expandRanges(replaceNamesWithSids(toAsciiPunctuation(written)));
 }
 
+const sidRange = /(?<![\d-])(\d{1,16})-(\d{1,16})(?![\d-])/g;
+
 function expandRanges(sids: string): string {
-  return sids.replace(/(?<![\d-])(\d{1,16})-(\d{1,16})(?![\d-])/g, (range, first: string, last: string) => {
+  return sids.replace(sidRange, (range, first: string, last: string) => {
     const count = Number(last) - Number(first) + 1;
     if (!(count > 1 && count <= maxServers)) return range;
     return Array.from({ length: count }, (_, at) => Number(first) + at).join(",");
   });
+}
+
+/** Returns an error if the flag takes ranges of sids, and one in `written` is too long to be expanded. */
+export function findRangeFault(name: string, written: string): ErrorCode | undefined {
+  if (!sidFlags.includes(name) || ["leader", "start", "heal", "write"].includes(name)) return undefined;
+  const ranges = [...normalizeFlagValue(name, written).matchAll(sidRange)];
+  const count = ranges.map(([, first, last]) => Number(last) - Number(first) + 1).find((one) => one > maxServers);
+  return count === undefined ? undefined : ["tooManyItems", maxServers, count];
 }
 
 function parseStepArguments(flag: StepFlag["flag"], text: string): unknown[] {

@@ -1,8 +1,10 @@
 import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import { formatPath } from "../../errors/field-path.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { formatPath, type Path } from "../../errors/field-path.ts";
 import { describeValue, quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
+import { findRangeFault } from "../flags/parse-flags.ts";
 import type { ValidationIssue } from "../model/description.ts";
 import { hasTooManySteps, maxSteps } from "../model/limits.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
@@ -77,11 +79,19 @@ const nestedFields: Readonly<Record<string, readonly string[]>> = {
 
 function toValidationIssue(issue: v.BaseIssue<unknown>): ValidationIssue {
   const path = pathOfIssue(issue);
-  if (issue.type !== "never") return { path, fault: errorCodeOfIssue(issue) };
+  if (issue.type !== "never") return { path, fault: findLongRange(path, issue.input) ?? errorCodeOfIssue(issue) };
   const key = String(path.at(-1));
   const owner = path.length === 1 && Object.keys(nestedFields).find((name) => nestedFields[name]?.includes(key));
   if (owner) return { path: [], key, fault: ["fieldOf", quote(key), owner] };
   return { path: path.slice(0, -1), key, fault: unknownNameErrorCode("field", key, issue.message.split(" ")) };
+}
+
+/** A step such as `fail 1-5000` or `fail: 1-5000` is still a string here, because its range was not expanded. */
+function findLongRange([field, , action]: Path, input: unknown): ErrorCode | undefined {
+  if (field !== "steps" || typeof input !== "string") return undefined;
+  if (action !== undefined) return findRangeFault(String(action), input);
+  const [, name = "", argument = ""] = /^(\w+)\s(.*)/.exec(input.trim()) ?? [];
+  return findRangeFault(name, argument);
 }
 
 function pathOfIssue(issue: v.BaseIssue<unknown>): (string | number)[] {

@@ -4,7 +4,7 @@ import { pathToLocation } from "../../../errors/field-path.ts";
 import type { LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import type { Cell, Row } from "../../../formats/tables.ts";
-import { parseStepFlag } from "../../flags/parse-flags.ts";
+import { findRangeFault, parseStepFlag } from "../../flags/parse-flags.ts";
 import { type Description, renamedServerNotices, unreadFieldNotices } from "../../model/description.ts";
 import { findLetteredServers, type NamedServer, sidFromName } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
@@ -58,7 +58,7 @@ export function tableToDescription(written: Table, file: string): Description {
       report(cell, ["maybeZxids", quote(cell.text)]);
     } else unread.push(cell.text);
   }
-  const rows = serverRows(table, columns, report).flatMap((row) => expandSidRange(row, columns.indexOf("sid")));
+  const rows = serverRows(table, columns, report).flatMap((row) => expandSidRange(row, columns.indexOf("sid"), report));
   const isUsed = columns.map((_, at) => rows.some(({ cells }) => (cells[at]?.text ?? "") !== ""));
   const parsed = rows.map(({ cells }) => {
     // The first column needs no name, because it may hold row numbers.
@@ -122,8 +122,14 @@ function findMismatchedNames(header: Row, rows: readonly Row[], sidAt: number): 
 }
 
 /** `S1-S3` or `1、2` gives one row per server. */
-function expandSidRange(row: Row, at: number): readonly Row[] {
-  const { text = "" } = row.cells[at] ?? {};
+function expandSidRange(row: Row, at: number, report: (cell: Cell, fault: ErrorCode) => void): readonly Row[] {
+  const sidCell = row.cells[at];
+  const text = sidCell?.text ?? "";
+  const fault = findRangeFault("fail", text);
+  if (sidCell && fault) {
+    report(sidCell, fault);
+    return [];
+  }
   const [sids] = typeof parseCellValue("sid", text) === "number" ? [] : (parseStepFlag("fail", text) ?? []);
   if (!Array.isArray(sids)) return [row];
   const cellsForSid = (sid: unknown) =>

@@ -5,7 +5,7 @@ import { applyFlags } from "../../flags/apply-flags.ts";
 import { flagsToArgv } from "../../flags/to-flags.ts";
 import { type Description, mergeNotices } from "../../model/description.ts";
 import { isSentence } from "./is-sentence.ts";
-import { findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
+import { countLongRange, findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
 import {
   boundaryPatterns,
   dropOutcomes,
@@ -30,6 +30,8 @@ export function readProseOnly(text: string, file: string): Description {
   if (tooLong && (conversion || isSentence(tooLong.text.slice(0, maxSentenceLength))))
     throw notUnderstoodError(tooLong, plain, file);
   if (!conversion) {
+    const withLongRange = sentences.find((sentence) => countLongRange(sentence.text) !== undefined);
+    if (withLongRange) throw notUnderstoodError(withLongRange, plain, file);
     const [line = ""] = text.trim().split("\n", 1);
     throw new InputError([
       { file, ...positionAt(text, text.search(/\S/)), fault: ["noDescription", quote(line.trim())] },

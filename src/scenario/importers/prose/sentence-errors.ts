@@ -2,8 +2,10 @@ import type { ErrorCode } from "../../../errors/error-codes.ts";
 import { InputError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
+import { countServerRanges } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";
-import { maxSentenceLength, type Sentence, type TextFragment } from "./sentences.ts";
+import { tokenize } from "./sentence/tokenize.ts";
+import { maxSentenceLength, type Sentence, type TextFragment, toSimplifiedChinese } from "./sentences.ts";
 import { maxProseServers } from "./to-flags.ts";
 
 const maxQuotedLength = 60;
@@ -40,10 +42,15 @@ export function notUnderstoodError(part: TextFragment, text: string, file: strin
   return new InputError([{ file, ...position, fault: sentenceFault(part.text) }]);
 }
 
+/** Returns the number of servers in a range such as "servers 1 to 150", if it is above the limit. */
+export function countLongRange(text: string): number | undefined {
+  return countServerRanges(tokenize(toSimplifiedChinese(text))).find((count) => count > maxProseServers);
+}
+
 export function sentenceFault(text: string): ErrorCode {
-  return text.length > maxSentenceLength
-    ? ["longSentence", maxSentenceLength]
-    : ["unclearSentence", quote(text.trim())];
+  if (text.length > maxSentenceLength) return ["longSentence", maxSentenceLength];
+  const count = countLongRange(text);
+  return count === undefined ? ["unclearSentence", quote(text.trim())] : ["tooManyInSentences", maxProseServers, count];
 }
 
 export function rejectTooManyServers(sentences: readonly Sentence[], unused: readonly Fact[], file: string): void {

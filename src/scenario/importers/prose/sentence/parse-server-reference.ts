@@ -97,3 +97,11 @@ export function parseServerReference(words: readonly Token[], from: number): Fou
 
 export const isServerNameToken = ({ kind, value }: Token) =>
   value !== undefined && (kind === "name" || kind === "letter");
+
+/** Returns the number of servers in each range that begins with a server's name, such as `servers 1 to 5`. */
+export function countServerRanges(words: readonly Token[]): number[] {
+  return words.flatMap(({ kind, value = 0 }, at) => {
+    const last = words[at + 2]?.value;
+    return kind === "name" && isRange(words[at + 1]) && last !== undefined ? [last - value + 1] : [];
+  });
+}
