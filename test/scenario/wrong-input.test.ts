@@ -29,6 +29,15 @@ test.each([
   ["servers: { 1: 8, 2: 8, 3: [7] }", /servers\.3: expected a zxid/],
   ["servers:\n- zk1: { zxid: 8 }\n- zk2: { zxid: 8 }\n- foo: { zxid: 8 }", /^f:4:.*found "foo"/],
   ["servers: 3\nleader: 3\nsteps: [{ write: S3 }]", /write: expected a number of transactions/],
+  ["S1 zxid=8\nS2 zxid=x\nS3 zxid=7", /^f:2:9: expected a zxid.*found "x"/],
+  ["S1 zxid=8x\nS2 zxid=8\nS3 zxid=7", /^f:1:9: expected a zxid.*found "8x"/],
+  ["S1 zxid=8\nS2 zxid=8 epoch: x\nS3 zxid=7", /^f:2:18: expected an integer.*found "x"/],
+  ["S1 zxid=8\nS2 zxid=8 sleepy\nS3 zxid=7", /^f:2:11: expected participant.*found "sleepy"/],
+  ["servers:\n- zk1: { zxid: 8 }\n- zk2: { zxid: 8 }\n- 3", /^f:4:3: servers\[2\]: expected a server .*found 3/],
+  [
+    "servers:\n- { sid: 1 }\n- { sid: 2, zxid: 8 }\n- zk3: { zxid: x }",
+    /^f:4:16: servers\[2\]\.zk3\.zxid: expected a zxid/,
+  ],
   ["sid,epoch,counter\n1,1,1\n2,x,3", /^f:3:3: epoch: /],
   ["sid,epoch,counter\n1,1,1\n2,1,x", /^f:3:5: counter: /],
 ])("only the wrong value is blamed in %j", async (text, problem) => {

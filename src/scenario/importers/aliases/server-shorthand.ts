@@ -82,11 +82,29 @@ function listOf(written: readonly unknown[]): Listed {
         )
       : undefined;
   if (named) return named;
+  const partlyNamed = entries.length < written.length ? convertNamedItems(written) : undefined;
+  if (partlyNamed) return partlyNamed;
   if (!written.some(isMapping)) return { servers: written, pathOf: (index, rest) => [index, ...rest] };
   // A mixed list, such as `[1, { sid: 2, zxid: 9 }, 3]`.
   return {
     servers: written.map((server, index) => (sids[index] === undefined ? server : { sid: sids[index] })),
     pathOf: (index, rest) => (sids[index] === undefined ? [index, ...rest] : [index]),
+  };
+}
+
+/** Leaves the other items as they are. Next to `- zk1: 8`, a bare `- 3` could be a sid or a zxid, so it is reported. */
+function convertNamedItems(written: readonly unknown[]): Listed | undefined {
+  const items = written.flatMap((item, index) => {
+    const [entry, ...more] = isMapping(item) ? Object.entries(item) : [];
+    return entry && more.length === 0 && sidOf(entry[0]) !== undefined ? [{ entry, index }] : [];
+  });
+  const entries = items.map(({ entry }) => entry);
+  const indexes = items.map(({ index }) => index);
+  const named = serverMapToList(entries, indexes);
+  if (!named) return undefined;
+  return {
+    servers: written.map((item, index) => named.servers[indexes.indexOf(index)] ?? item),
+    pathOf: (index, rest) => (indexes.includes(index) ? named.pathOf(indexes.indexOf(index), rest) : [index, ...rest]),
   };
 }
 

@@ -58,8 +58,8 @@ export function readServerList(text: string, file: string): Description | undefi
   const refusal = (at: number, fault: ErrorCode) => new InputError([{ file, ...positionAt(plain, at), fault }]);
   const unclearEntry = entries.find(({ phrase }) => phrase.unknown);
   if (unclearEntry?.phrase.unknown) {
-    const { text: found, at } = unclearEntry.phrase.unknown;
-    throw refusal(unclearEntry.at + at, ["expected", ["oneOf", statusWords], ["written", quote(found)]]);
+    const { at, fault } = unclearEntry.phrase.unknown;
+    throw refusal(unclearEntry.at + at, fault);
   }
   const entriesWithVotes = entries.map(({ phrase }) => phrase).filter(({ numbers }) => numbers.length > 0);
   const sids = entriesWithVotes.map(({ values }) => sidFromName(values.get("sid") ?? "") ?? "");
@@ -145,7 +145,7 @@ interface ServerEntry {
   /** The numbers in brackets, such as 1 and 8 in `S1 (1, 8)`. */
   readonly numbers: readonly string[];
   /** The first text that was not understood. */
-  readonly unknown?: { readonly text: string; readonly at: number };
+  readonly unknown?: { readonly at: number; readonly fault: ErrorCode };
 }
 
 const value = String.raw`0x[\da-f]+|\d+(?:\s?[:-]\s?\d+)?|\(\s*\d[^()\p{L}]*\)`;
@@ -227,12 +227,23 @@ function parseServerEntry(text: string): ServerEntry | undefined {
     const state = words.trim();
     if (state === "") continue;
     states.push(state);
-    unknown ??= parseStatusWords(state) ? undefined : { text: state, at: index + words.search(/\S/) };
+    if (!parseStatusWords(state)) unknown ??= blameWords(state, index + words.search(/\S/), text, values);
   }
   const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
   if (all !== "") values.set("state", all);
   // A part may not parse by itself: "former leader" is accepted only together with "down".
   return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
+}
+
+/** In `zxid=x`, blames the value. Other words at offset `at` of the entry should have been a status. */
+function blameWords(words: string, at: number, entry: string, values: ServerEntry["values"]): ServerEntry["unknown"] {
+  const field = columnFields.find((one) => one === matchColumnName(words)?.column);
+  const [, sign, given = ""] = /^(\s*[=:]\s*)([^\s,;]+)/.exec(entry.slice(at + words.length)) ?? [];
+  if (field === undefined || field === "role" || values.has(field) || sign === undefined) {
+    return { at, fault: ["expected", ["oneOf", statusWords], ["written", quote(words)]] };
+  }
+  const expected = field === "zxid" || field === "snapshot" ? "zxid" : "anyInteger";
+  return { at: at + words.length + sign.length, fault: ["expected", [expected], ["written", quote(given)]] };
 }
 
 /** Matches the zxid in `S1:8`, with the same groups as `bareZxid`. */
