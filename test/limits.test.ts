@@ -12,6 +12,7 @@ import { maxConfigLength, maxHeadLines } from "../src/diagnose/input/peek.ts";
 import { maxMegabytes, maxPathDepth as maxPathParts } from "../src/formats/archives/archive.ts";
 import { alwaysAllowedBytes, maxRatio } from "../src/formats/archives/unpack-limit.ts";
 import { maxTasks } from "../src/formats/containers/compose-project.ts";
+import { maxLoopItems } from "../src/formats/shell-commands.ts";
 import { maxAliases } from "../src/formats/yaml.ts";
 import * as lab from "../src/lab/plan.ts";
 import { maxWrites as maxLabWrites } from "../src/lab/prelude.ts";
@@ -90,6 +91,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "servers told apart in one file": [maxServersPerLog],
   "election lines read ahead to find members and clock skew": [readAheadPerLog, totalReadAhead],
   "size of a configuration file": [maxConfigLength],
+  "items of a shell `for` loop": [maxLoopItems],
   addresses: [maxTargets],
   "size of one answer": [maxResponseBytes],
   "bytes before the first text": [maxBytesWithoutText],

@@ -1,6 +1,7 @@
 /** Interprets a little shell syntax without running anything: words, variables, and `for` loops over a list. */
 
-const maxItems = 100;
+/** Further items of a `for` list are ignored. */
+export const maxLoopItems = 100;
 
 const assignment = /^\s*(?:export +|local +|readonly +)?(\w+)=(?:"([^"$`]*)"|'([^']*)'|([^\s"'$`;]+))\s*(?:#.*)?$/;
 const loop = /\bfor (\w+) in ([^;]+?) *(?:; *do\b.*)?$/;
@@ -38,10 +39,22 @@ function expandLine(line: string, values: readonly (readonly [string, string])[]
 
 /** Expands `1 2 3`, `zk{1..3}`, `zk{1,2}` or `$(seq 0 4)`. Empty for any other syntax. */
 export function expandLoopItems(written: string): string[] {
+  return listLoopItems(written).slice(0, maxLoopItems);
+}
+
+/** Returns the numbers (from 1) of the lines with a loop that `expandLoopItems` cuts short. */
+export function findLongLoops(lines: readonly string[]): number[] {
+  return lines.flatMap((line, at) => {
+    const [, , list] = (line.includes("for ") && loop.exec(line)) || [];
+    return list !== undefined && listLoopItems(list.trim()).length > maxLoopItems ? [at + 1] : [];
+  });
+}
+
+function listLoopItems(written: string): string[] {
   const [, from = "1", to] = /^[`$(\s]*seq (?:(\d+) )?(\d+)[`)\s]*$/.exec(written) ?? [];
   const items =
     to === undefined ? written.split(/\s+/).flatMap(expandBraces) : range(Number(from), Number(to)).map(String);
-  return items.every((item) => /^[\w.-]+$/.test(item)) ? items.slice(0, maxItems) : [];
+  return items.every((item) => /^[\w.-]+$/.test(item)) ? items : [];
 }
 
 function expandBraces(word: string): string[] {
@@ -52,8 +65,9 @@ function expandBraces(word: string): string[] {
   return range(Number(first), Number(last)).map((number) => `${before}${number}${after}`);
 }
 
+/** Stops one item past the limit, which shows that the limit was passed. */
 function range(from: number, to: number): number[] {
-  return Array.from({ length: Math.min(Math.max(to - from + 1, 0), maxItems) }, (_, at) => from + at);
+  return Array.from({ length: Math.min(Math.max(to - from + 1, 0), maxLoopItems + 1) }, (_, at) => from + at);
 }
 
 /** Removes quotes. Backslash escapes are not supported. */

@@ -117,3 +117,37 @@ test.each([
 ])("a range of something other than servers is not blamed for a limit: %j", async (text) => {
   expect(await problemsOf(text, "f")).toEqual([expect.not.stringContaining("at most")]);
 });
+
+const swarm = (replicas: number) => `services:
+  zk:
+    image: zookeeper:3.8
+    hostname: "zk{{.Task.Slot}}"
+    environment:
+      ZOO_MY_ID: "{{.Task.Slot}}"
+      ZOO_SERVERS: ${numbers(replicas)
+        .map((sid) => `server.${sid}=zk${sid}:2888:3888;2181`)
+        .join(" ")}
+    deploy:
+      replicas: ${replicas}
+`;
+
+test("a scenario with more replicas than are read is refused", async () => {
+  await expect(read(swarm(100), "f")).resolves.toBeDefined();
+  expect(await problemsOf(swarm(101), "f")).toEqual([expect.stringMatching(/replicas: .* to 100, found 101/)]);
+});
+
+const dockerLoop = (count: number) =>
+  `for i in $(seq 1 ${count}); do\n  docker run -d --name zk$i -e ZOO_MY_ID=$i -e ZOO_SERVERS="server.1=zk1:2888:3888;2181" zookeeper:3.8\ndone\n`;
+const statusLoop = (count: number) =>
+  `$ for h in zk{1..${count}}; do echo srvr | nc $h 2181 | grep Mode; done\nMode: leader\nMode: follower\n`;
+
+test.each([
+  ["only the first 100 were read", swarm],
+  ["f.txt:1: note: only the first 100 items of this loop", dockerLoop],
+  ["f.txt:1: note: only the first 100 items of this loop", statusLoop],
+])("diagnose notes a cut: %s", async (note, textOf) => {
+  const notesFor = async (count: number) =>
+    (await run(["diagnose", "f.txt"], { files: { "f.txt": textOf(count) } })).err;
+  expect(await notesFor(101)).toContain(note);
+  expect(await notesFor(100)).not.toContain("only the first");
+});

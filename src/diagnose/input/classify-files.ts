@@ -1,8 +1,11 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { maxTasks } from "../../formats/containers/compose-project.ts";
+import { findLongLoops, maxLoopItems } from "../../formats/shell-commands.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import type { LogWarning } from "../../logs/records.ts";
 import { detectKeeperConfig } from "../../scenario/importers/config/kraft.ts";
+import { splitLines } from "../../text/line-and-column.ts";
 import { hasServerLines } from "../evidence/client-log.ts";
 import { detectDataDump, parseDataFileName } from "../evidence/data-dir.ts";
 import { readPodNames } from "../evidence/pasted-text/container-names.ts";
@@ -59,6 +62,7 @@ export async function classifyFiles(
       const template = inputs.find((input) => input.kind === "template")?.placeholder;
       if (template) result.unusable.push({ file, line: template.line, fault: ["isTemplate", template.text] });
       else result.inputFiles.push({ file, inputs });
+      noteCutLists(file, head.head, inputs, warn);
       await head.close();
       continue;
     }
@@ -67,6 +71,7 @@ export async function classifyFiles(
     if (embedded.length > 0) {
       result.inputFiles.push({ file, inputs: embedded });
       result.logsWithEmbeddedInputs.add(file);
+      noteCutLists(file, head.head, embedded, warn);
     } else if (guessed.has(file) && !areAllGuessed && !hasServerLines(head.head)) {
       await head.close();
       continue;
@@ -77,6 +82,12 @@ export async function classifyFiles(
     result.sources.push({ source: { file, chunks: tail.watch(chunks) }, tail });
   }
   return result;
+}
+
+function noteCutLists(file: string, text: string, inputs: readonly Input[], warn: Warn): void {
+  for (const line of findLongLoops(splitLines(text))) warn({ file, line, kind: "long-loop", args: [maxLoopItems] });
+  const servers = inputs.flatMap((input) => (input.kind === "containers" ? input.servers : []));
+  if (servers.some(({ tooManyReplicas }) => tooManyReplicas)) warn({ file, kind: "many-replicas", args: [maxTasks] });
 }
 
 const countLines = (text: string) => text.replace(/\n$/, "").split("\n").length;

@@ -10,6 +10,7 @@ import {
   type ComposeService,
   countReplicas,
   loadComposeProject,
+  maxTasks,
   profilesOf,
 } from "./compose-project.ts";
 import {
@@ -28,6 +29,8 @@ import { mayHoldConfig, parsePortMappings, parsePublishedPorts, suppliesConfig }
 export type Neighbours = readonly string[] | "untold";
 
 export interface ComposeServer extends ContainerServer {
+  /** Set on the last replica that was read, if the service on `line` has more than `maxTasks`. */
+  readonly tooManyReplicas?: { readonly count: number; readonly line: number };
   /** Undefined if it may use the host network, or is from neither Compose nor `docker run`. */
   readonly neighbours: Neighbours | undefined;
   readonly onOtherNetworks?: readonly string[];
@@ -76,6 +79,7 @@ export async function readCompose(
     const neighbours = findNeighbours(project, service);
     const hasKnownPorts = neighbours && !hasFixedAddresses && !hasPlaceholder(listContainerPorts(fields["ports"]));
     const isScaled = countReplicas(fields) > 1;
+    const isCut = task === maxTasks && countReplicas(fields) > maxTasks;
     const isUnlisted =
       (isEnsemble || isScaled) && withoutList.includes(name) && !server.ignored.some((one) => one.server);
     return {
@@ -89,6 +93,7 @@ export async function readCompose(
       ...(hasKnownPorts && { forwarded: parsePortMappings(fields["ports"]) }),
       ...(hasOutsideConfig(service) && { isOpen: true }),
       ...(isUnlisted && { unlisted: variables.definitionLine }),
+      ...(isCut && { tooManyReplicas: { count: countReplicas(fields), line: variables.definitionLine } }),
       ...(isScaled && { scaled: { as: "service", name } }),
       ...(neighbours && { miscalled: findHostPortConnections(name, fields["ports"], settings) }),
     };

@@ -1,6 +1,7 @@
 import { pathToLocation } from "../../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../../errors/input-error.ts";
 import { quote } from "../../../errors/quote-value.ts";
+import { maxTasks } from "../../../formats/containers/compose-project.ts";
 import { type ComposeServer, looksLikeCompose, readCompose } from "../../../formats/containers/compose-servers.ts";
 import { buildContainerServer } from "../../../formats/containers/entrypoint.ts";
 import {
@@ -24,6 +25,7 @@ export async function readContainers(text: string, file: string): Promise<Descri
   if (looksLikeCompose(text)) {
     const servers = await readCompose(text);
     if (servers.length === 0 && !looksLikeZooCfg(text, file)) await refuseBrokenYaml(text, file);
+    refuseTooManyReplicas(servers, file);
     const settings = servers.map((server) => server.settings);
     // Containers without `server.N` lines run standalone.
     const described = settings.find(hasServerLines) ?? settings[0] ?? [];
@@ -39,6 +41,13 @@ async function refuseBrokenYaml(text: string, file: string): Promise<void> {
   const { errors } = await readYaml(text);
   if (errors.length === 0) return;
   throw new InputError(errors.map(({ offset, fault }) => ({ file, ...positionAt(text, offset), fault })));
+}
+
+function refuseTooManyReplicas(servers: readonly ComposeServer[], file: string): void {
+  const [first] = servers.flatMap(({ tooManyReplicas }) => tooManyReplicas ?? []);
+  if (!first) return;
+  const fault = ["expected", ["integer", 0, maxTasks], ["written", String(first.count)]] as const;
+  throw new InputError([{ file, line: first.line, path: "replicas", fault }]);
 }
 
 function looksLikeManifest(text: string): boolean {
