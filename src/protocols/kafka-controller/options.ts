@@ -92,9 +92,16 @@ const names = listSchema(name, ["partitionNames", "[orders-0]"], maxPartitions);
 const every = v.literal(true, expectedMessage(["written", "true"]));
 const preferred = dualSchema(v.union([every, names]), (input) => (Array.isArray(input) ? names : every));
 const moves = v.record(name, sids, expectedMessage(["objectSuchAs", "{ orders-0: [3, 4, 5] }"]));
+/** `v.record` skips keys such as `constructor`, which are legal names of partitions. */
+const allMoves = v.pipe(
+  v.any(),
+  v.transform((input) => new Map(Object.entries(input))),
+  v.map(name, sids),
+  v.transform((entries) => Object.fromEntries(entries)),
+);
 const moved = dualSchema(moves, (input) =>
   isMapping(input)
-    ? moves
+    ? allMoves
     : reject(() => ["expected", ["objectSuchAs", "{ orders-0: [3, 4, 5] }"], describeValue(input)]),
 );
 
