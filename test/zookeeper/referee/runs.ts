@@ -8,20 +8,10 @@ import type { ZooKeeperView } from "../../../src/trace/trace-view.ts";
 import { TraceView } from "../../../src/trace/trace-view.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { configOf, type Logs, logsOf, recorded } from "../replay/support/trace-logs.ts";
+import { createRandom } from "./scenarios.ts";
 
 /** The seeds to try. `REFEREE_RUNS=5000` tries more. */
 export const seeds = Array.from({ length: Number(process.env["REFEREE_RUNS"] ?? 300) }, (_, at) => at + 1);
-
-/** Returns a function that draws integers from 0 to `limit - 1` (mulberry32). */
-function createRandom(seed: number): (limit: number) => number {
-  let state = seed;
-  return (limit) => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), state | 1);
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
-    return ((mixed ^ (mixed >>> 14)) >>> 0) % limit;
-  };
-}
 
 /** Returns a scenario with latency ranges, loss, observers, crashes, restarts, pauses and partitions. */
 export function randomScenario(seed: number): object {

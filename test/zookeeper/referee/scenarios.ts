@@ -1,0 +1,126 @@
+/** Seeded random scenarios, such as a learner might write. */
+
+/** Returns a function that draws integers from 0 to `limit - 1` (mulberry32). */
+export function createRandom(seed: number): (limit: number) => number {
+  let state = seed;
+  return (limit) => {
+    state = (state + 0x6d2b79f5) | 0;
+    let mixed = Math.imul(state ^ (state >>> 15), state | 1);
+    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
+    return ((mixed ^ (mixed >>> 14)) >>> 0) % limit;
+  };
+}
+
+class Dice {
+  readonly below: (limit: number) => number;
+
+  constructor(seed: number) {
+    this.below = createRandom(seed);
+  }
+
+  oneIn(chances: number): boolean {
+    return this.below(chances) === 0;
+  }
+
+  pick<T>(items: readonly T[]): T {
+    return items[this.below(items.length)] as T;
+  }
+
+  /** At least one. */
+  some(sids: readonly number[]): number[] {
+    const first = this.pick(sids);
+    return sids.filter((sid) => sid === first || this.oneIn(4));
+  }
+}
+
+/**
+ * Returns a scenario of several steps: starts, crashes, restarts, wiped disks, writes, pauses, cut links and
+ * partitions. It may have observers, weights, groups, an initial leader, random latency and loss.
+ */
+export function randomScenario(seed: number): object {
+  const dice = new Dice(seed);
+  const voters = dice.pick([3, 3, 4, 5, 5, 7]);
+  const sids = Array.from({ length: voters + dice.pick([0, 0, 0, 1, 2]) }, (_, at) => at + 1);
+  const leader = dice.oneIn(3) ? 1 + dice.below(voters) : undefined;
+  const groups = dice.pick([0, 0, 0, 1, 3]);
+  const hasData = dice.oneIn(2);
+  const hasEpochs = hasData && leader === undefined && dice.oneIn(4);
+  const servers = sids.map((sid) => ({
+    sid,
+    ...(hasData && { zxid: sid === leader ? 9 : 7 + dice.below(3), epoch: hasEpochs ? 1 + dice.below(2) : 1 }),
+    ...(sid > voters && { role: "observer" }),
+    ...(sid <= voters && groups > 0 && { group: 1 + (sid % groups), weight: drawWeight(dice, sid === (leader ?? 1)) }),
+  }));
+  const latency = [1, dice.pick([1, 1, 2, 20, 50, 150, 600])];
+  const network = { latency, loss: dice.pick([0, 0, 0, 0.05, 0.2]), seed };
+  const steps = drawSteps(dice, sids, voters, leader);
+  return { servers, leader, network, steps: latency[1] === 1 && network.loss === 0 ? steps : limitCutSteps(steps) };
+}
+
+/** With cut links and a random network, elections may go on forever without an exact repetition. */
+function limitCutSteps(steps: readonly object[]): object[] {
+  let isCut = false;
+  return steps.map((step) => {
+    isCut = "cut" in step || (isCut && !("heal" in step));
+    return isCut ? { for: 45_000, ...step } : step;
+  });
+}
+
+function drawWeight(dice: Dice, mustCount: boolean): number {
+  return dice.pick(mustCount ? [1, 1, 3] : [0, 1, 1, 1, 2, 5]);
+}
+
+function drawSteps(dice: Dice, sids: readonly number[], voters: number, leader: number | undefined): object[] {
+  const now = new Map(sids.map((sid) => [sid, leader === undefined ? "off" : "up"]));
+  const those = (condition: string) => sids.filter((sid) => now.get(sid) === condition);
+  const steps: object[] = [];
+  const change = (action: string, from: string, to: string, choose = (able: number[]) => dice.some(able)) => {
+    if (those(from).length === 0) return;
+    const chosen = choose(those(from));
+    for (const sid of chosen) now.set(sid, to);
+    steps.push({ [action]: chosen, ...(dice.oneIn(10) && { for: dice.pick([5, 100, 300]) }) });
+  };
+  // The initial leader, or else the highest voter that is up, is likely to lead.
+  const likelyLeader = (able: number[]) => [
+    able.find((sid) => sid === leader) ?? able.findLast((sid) => sid <= voters) ?? dice.pick(able),
+  ];
+  let isBroken = false;
+  const breakNetwork = (step: object) => {
+    steps.push(step);
+    isBroken = true;
+  };
+  const actions = [
+    () => change("start", "off", "up"),
+    () => change("fail", "up", "down"),
+    () => change("fail", "up", "down", likelyLeader),
+    () => change("restart", "down", "up"),
+    () => change("restart", "down", "up"),
+    () => dice.oneIn(2) && change("wipe", "down", "down"),
+    () => change("pause", "up", "paused"),
+    () => change("resume", "paused", "up"),
+    () => steps.push({ write: 1 + dice.below(2) }),
+    () => {
+      steps.push({
+        write: { n: 1 + dice.below(2), reach: those("up").filter((sid) => sid <= voters && dice.oneIn(3)) },
+      });
+      if (dice.oneIn(2)) change("fail", "up", "down", likelyLeader);
+    },
+    () => {
+      const side = dice.some(sids);
+      if (side.length < sids.length) breakNetwork({ partition: [side, sids.filter((sid) => !side.includes(sid))] });
+    },
+    () => {
+      const from = dice.oneIn(2) ? (leader ?? voters) : dice.pick(sids);
+      const others = dice.some(sids.filter((sid) => sid !== from));
+      breakNetwork({ cut: others.map((to) => (dice.oneIn(4) ? { from, to } : { between: [from, to] })) });
+    },
+    () => {
+      if (isBroken) steps.push({ heal: true });
+      isBroken = false;
+    },
+  ];
+  change("start", "off", "up", (all) => (dice.oneIn(3) ? dice.some(all) : all));
+  const length = 1 + dice.below(7);
+  while (steps.length < length) dice.pick(actions)();
+  return steps;
+}
