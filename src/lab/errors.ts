@@ -1,3 +1,5 @@
+export type DataField = "epoch" | "zxid" | "acceptedEpoch" | "log" | "snapshot";
+
 type Refusal =
   | { readonly kind: "other-protocol"; readonly protocol: string }
   | { readonly kind: "too-many"; readonly of: "servers" | "steps" | "writes"; readonly max: number }
@@ -9,18 +11,21 @@ type Refusal =
   /** The step must last exactly `ms`, but on real servers it lasts until they are stable. */
   | { readonly kind: "exact-time"; readonly ms: number }
   | { readonly kind: "never-settles" }
-  /** Server `sid` should start as a follower of `leader`, but its zxid, epoch or log makes that impossible. */
-  | { readonly kind: "not-a-follower"; readonly sid: number; readonly leader: number }
+  /** The `field` of server `sid` has a value that it cannot have while `leader` leads. */
+  | { readonly kind: "not-a-follower"; readonly sid: number; readonly leader: number; readonly field: DataField }
   | { readonly kind: "leader-without-quorum" }
   /** Real servers cannot start with the scenario's exact zxids, and would elect differently. */
-  | { readonly kind: "zxids-change-result" };
+  | { readonly kind: "zxids-change-result"; readonly followerCatchesUp: boolean };
 
 export type LabProblem = (
   | Refusal
   | { readonly kind: "no-java" | "no-zookeeper" | "windows" | "no-ports" }
   | { readonly kind: "no-jars" | "folder-not-empty"; readonly folder: string }
-  /** A server exited by itself. `logLine` is the line of its log that best explains why. */
-  | { readonly kind: "server-exited"; readonly sid: number; readonly logLine: string }
+  /** A server exited by itself. `logLine` is the line of its log that best explains why. `logFile` is set if it is kept. */
+  | { readonly kind: "server-exited"; readonly sid: number; readonly logLine: string; readonly logFile?: string }
+  /** In every attempt, `winner` won the election that should have made `leader` the initial leader. */
+  | { readonly kind: "other-initial-leader"; readonly leader: number; readonly winner: number }
+  | { readonly kind: "old-release"; readonly folder: string; readonly release: string }
 ) & {
   readonly path?: string;
   /** Counted from 1, as in `simulate --step`. */

@@ -1,7 +1,13 @@
 import { plural } from "../messages/grammar.en.ts";
-import type { LabProblem } from "./errors.ts";
+import type { DataField, LabProblem } from "./errors.ts";
 
 const install = "sudo apt-get install default-jre-headless libzookeeper-java";
+const zxidsDiffer =
+  "on real servers this step would have a different result, because their zxids would differ from the scenario's";
+const dataFixes: Partial<Record<DataField, string>> = {
+  epoch: "use the leader's epoch",
+  zxid: "use a zxid that the server could have received from the leader",
+};
 
 function describeProblem(problem: LabProblem): string {
   switch (problem.kind) {
@@ -28,15 +34,21 @@ function describeProblem(problem: LabProblem): string {
     case "never-settles":
       return "the lab cannot run this step. In the simulation, a server exits or fails to join a leader, so the lab would not know when the step has ended; use zk-elect simulate";
     case "not-a-follower":
-      return `the lab cannot start S${problem.sid} as a follower of S${problem.leader} with the data in the scenario. Give S${problem.sid} the leader's epoch, and a zxid that it could have received from the leader. Do not set log, snapshot or acceptedEpoch`;
+      return `the lab cannot give S${problem.sid} this ${problem.field} while S${problem.leader} is the initial leader; ${dataFixes[problem.field] ?? `remove that field from S${problem.sid}`}`;
     case "leader-without-quorum":
       return "too few servers are running before the first step, so there is no quorum to elect the initial leader";
     case "zxids-change-result":
-      return "on real servers this step would have a different result, because their zxids would differ from the scenario's. Real followers copy the leader's writes, and new writes get the leader's epoch. Remove the initial leader, or make it fail in the first step";
+      return problem.followerCatchesUp
+        ? `${zxidsDiffer}. Real followers copy the leader's writes. Remove the initial leader, or make it fail in the first step`
+        : `${zxidsDiffer}. The lab sets up the initial leader with real writes, which get that leader's epoch. Remove the initial leader`;
+    case "other-initial-leader":
+      return `the lab could not make S${problem.leader} the initial leader. S${problem.winner} is a quorum by itself, and in every attempt it won before the vote of S${problem.leader} arrived. Run again when the machine is less busy, or make S${problem.winner} the initial leader`;
+    case "old-release":
+      return `${problem.folder} has ZooKeeper ${problem.release}, but the lab needs 3.5 or later; unpack a newer binary release, and pass its folder with --zookeeper DIR`;
     case "no-java":
       return `Java was not found in JAVA_HOME or PATH; on Debian or Ubuntu, run: ${install}`;
     case "no-zookeeper":
-      return `ZooKeeper was not found; pass the folder of an unpacked release with --zookeeper DIR. To install ZooKeeper on Debian or Ubuntu, run: ${install}`;
+      return `ZooKeeper was not found; pass the folder of an unpacked release (3.5 or later) with --zookeeper DIR. To install ZooKeeper on Debian or Ubuntu, run: ${install}`;
     case "no-jars":
       return `${problem.folder} has no ZooKeeper jar; expected an unpacked binary release, with lib/zookeeper-VERSION.jar`;
     case "windows":
@@ -46,7 +58,7 @@ function describeProblem(problem: LabProblem): string {
     case "folder-not-empty":
       return `${problem.folder} is not empty; choose a new or empty folder`;
     case "server-exited":
-      return `S${problem.sid} exited unexpectedly${problem.logLine && ` (${problem.logLine})`}; to keep its log, run again with --keep DIR`;
+      return `S${problem.sid} exited unexpectedly${problem.logLine && ` (${problem.logLine})`}; ${problem.logFile ? `its log is ${problem.logFile}` : "to keep its log, run again with --keep DIR"}`;
   }
 }
 

@@ -1,8 +1,13 @@
-import type { LabProblem } from "./errors.ts";
+import type { DataField, LabProblem } from "./errors.ts";
 import type { LabMessages } from "./messages.en.ts";
 
 const install = "sudo apt-get install default-jre-headless libzookeeper-java";
 const units = { servers: "台服务器", steps: "个步骤", writes: "次连续写入" };
+const zxidsDiffer = "真实的服务器无法保持场景中的 zxid，所以这一步的结果会不同";
+const dataFixes: Partial<Record<DataField, string>> = {
+  epoch: "请使用 Leader 的 epoch",
+  zxid: "请使用这台服务器可能从 Leader 收到的 zxid",
+};
 
 function describeProblem(problem: LabProblem): string {
   switch (problem.kind) {
@@ -29,15 +34,21 @@ function describeProblem(problem: LabProblem): string {
     case "never-settles":
       return "lab 无法运行这一步：在模拟中有服务器退出或始终无法加入 Leader，lab 无法判断这一步何时结束；请改用 zk-elect simulate";
     case "not-a-follower":
-      return `S${problem.leader} 担任 Leader 时，lab 无法让 S${problem.sid} 持有这样的数据；请使用 Leader 的 epoch 和 S${problem.sid} 在该 epoch 中可能收到的 zxid，并且不要写 log、snapshot 和 acceptedEpoch`;
+      return `S${problem.leader} 担任初始 Leader 时，lab 无法让 S${problem.sid} 持有这样的 ${problem.field}；${dataFixes[problem.field] ?? `请删除 S${problem.sid} 的这个字段`}`;
     case "leader-without-quorum":
       return "第一步之前运行的服务器没有过半，选不出这个 Leader";
     case "zxids-change-result":
-      return "真实的服务器无法保持场景中的 zxid，所以这一步的结果会不同。原因是 Follower 会同步 Leader 的写入，新的写入也使用 Leader 的 epoch；请去掉初始 Leader，或让它在第一步宕机";
+      return problem.followerCatchesUp
+        ? `${zxidsDiffer}。原因是 Follower 会同步 Leader 的写入；请去掉初始 Leader，或让它在第一步宕机`
+        : `${zxidsDiffer}。原因是 lab 通过真实的写入准备初始 Leader，这些写入使用该 Leader 的 epoch；请去掉初始 Leader`;
+    case "other-initial-leader":
+      return `lab 未能让 S${problem.leader} 成为初始 Leader。S${problem.winner} 自己就能过半，每次尝试都在 S${problem.leader} 的选票到达之前当选；请在机器空闲时重试，或把 S${problem.winner} 设为初始 Leader`;
+    case "old-release":
+      return `${problem.folder} 中是 ZooKeeper ${problem.release}，而 lab 需要 3.5 或更高版本；请解压较新的二进制发行包，并用 --zookeeper DIR 指定它的目录`;
     case "no-java":
       return `在 JAVA_HOME 和 PATH 中都没有找到 Java；在 Debian 或 Ubuntu 上请运行：${install}`;
     case "no-zookeeper":
-      return `没有找到 ZooKeeper；请用 --zookeeper DIR 指定解压后的发行包，或在 Debian、Ubuntu 上运行：${install}`;
+      return `没有找到 ZooKeeper；请用 --zookeeper DIR 指定解压后的发行包（3.5 或更高版本），或在 Debian、Ubuntu 上运行：${install}`;
     case "no-jars":
       return `${problem.folder} 中没有 ZooKeeper 的 jar；应为解压后的二进制发行包，其中有 lib/zookeeper-VERSION.jar`;
     case "windows":
@@ -47,7 +58,7 @@ function describeProblem(problem: LabProblem): string {
     case "folder-not-empty":
       return `${problem.folder} 不是空目录；请指定一个新目录或空目录`;
     case "server-exited":
-      return `S${problem.sid} 意外退出${problem.logLine && `（${problem.logLine}）`}；用 --keep DIR 可以保留它的日志`;
+      return `S${problem.sid} 意外退出${problem.logLine && `（${problem.logLine}）`}；${problem.logFile ? `它的日志是 ${problem.logFile}` : "用 --keep DIR 可以保留它的日志"}`;
   }
 }
 

@@ -7,7 +7,7 @@ import type { History } from "../zookeeper/zab/transaction-history.ts";
 import { epochOf } from "../zxid.ts";
 import type { Disk } from "./data-files.ts";
 import { LabError, type LabProblem } from "./errors.ts";
-import { checkInitialLeader, maxWrites, type Prelude, planPrelude } from "./prelude.ts";
+import { checkInitialLeader, hasFollowerThatCatchesUp, maxWrites, type Prelude, planPrelude } from "./prelude.ts";
 import { labTicks, type Member, type Ticks } from "./server-config.ts";
 import { findSettledLeader, type Partition } from "./settled.ts";
 
@@ -119,8 +119,6 @@ function checkStep(action: Action, step: number): LabProblem[] {
   return isTooMany ? [{ step, kind: "too-many", of: "writes", max: maxWrites }] : [];
 }
 
-/** Simulates a scenario before any server starts, to reject it early if real servers cannot reproduce it. */
-
 function simulateEachStep(cluster: Cluster): ResultEvent[] {
   const simulation = new Simulation(cluster);
   return cluster.steps.map((step, index) => {
@@ -154,7 +152,9 @@ function checkLabRun(cluster: Cluster, servers: Server[], expected: readonly Res
       if (forMs < (settled[index]?.t ?? 0) - (settled[index - 1]?.t ?? 0)) return lastTimed;
     }
     if (rolesOf(settled[index]) !== rolesOf(expected[index])) return lastTimed;
-    if (rolesOf(withLabZxids[index]) !== rolesOf(expected[index])) return { step, kind: "zxids-change-result" };
+    if (rolesOf(withLabZxids[index]) !== rolesOf(expected[index])) {
+      return { step, kind: "zxids-change-result", followerCatchesUp: hasFollowerThatCatchesUp(cluster) };
+    }
     const started = cluster.servers.filter(({ sid }) => shouldBeRunning(cluster, sid, index) && !paused.has(sid));
     if (!isSettled(cluster, started, withLabZxids[index], partition)) return { step, kind: "never-settles" };
   }

@@ -6,7 +6,7 @@ import type { Cluster, Server } from "../scenario/model/cluster.ts";
 import { sidsOf } from "../trace/lists.ts";
 import { counterOf, epochOf, makeZxid } from "../zxid.ts";
 import type { Disk } from "./data-files.ts";
-import type { LabProblem } from "./errors.ts";
+import type { DataField, LabProblem } from "./errors.ts";
 import { canReach, formsQuorum } from "./settled.ts";
 
 /** A larger batch of writes could take longer than the syncLimit timeout. */
@@ -17,6 +17,8 @@ export interface Prelude {
   readonly leader: number;
   /** The data before the election, by sid. Only these servers are started. */
   readonly disks: ReadonlyMap<number, Disk>;
+  /** The other servers that are a quorum by themselves, because of their weight. */
+  readonly rivals: readonly number[];
   /** Only the servers in `reach` get a batch, so the rest lag behind. */
   readonly writes: readonly { readonly count: number; readonly reach: readonly number[] }[];
 }
@@ -32,17 +34,28 @@ export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem
   const isQuorum = (servers: readonly Server[]) => formsQuorum(cluster.servers, sidsOf(servers));
   if (!isQuorum(running)) return [{ path: "leader", kind: "leader-without-quorum" }];
   if (counterOf(leader.zxid) > maxWrites) return [{ path: "leader", kind: "large-counter", max: maxWrites }];
-  const canFollow = ({ role, zxid, epoch, acceptedEpoch, log, snapshot }: Server) =>
-    epoch === leader.epoch &&
-    acceptedEpoch === epoch &&
-    zxid <= leader.zxid &&
-    (zxid === 0n || epochOf(zxid) === epochOf(leader.zxid)) &&
-    log === undefined &&
-    snapshot === undefined &&
+  const findImpossibleField = ({ role, zxid, epoch, acceptedEpoch, log, snapshot }: Server): DataField | undefined => {
+    if (log !== undefined) return "log";
+    if (snapshot !== undefined) return "snapshot";
+    if (epoch !== leader.epoch) return "epoch";
+    if (acceptedEpoch !== epoch) return "acceptedEpoch";
+    const isFromLeader = zxid <= leader.zxid && (zxid === 0n || epochOf(zxid) === epochOf(leader.zxid));
     // An observer receives a write only after a quorum has it, so it cannot be ahead of the quorum.
-    (role === "participant" || isQuorum(running.filter((other) => other.zxid >= zxid)));
-  const impossible = running.filter((server) => !canFollow(server));
-  return impossible.map(({ sid }) => ({ path: "servers", kind: "not-a-follower", sid, leader: leader.sid }));
+    const isDelivered = role === "participant" || isQuorum(running.filter((other) => other.zxid >= zxid));
+    return isFromLeader && isDelivered ? undefined : "zxid";
+  };
+  return running.flatMap((server): LabProblem[] => {
+    const field = findImpossibleField(server);
+    return field ? [{ path: "servers", kind: "not-a-follower", sid: server.sid, leader: leader.sid, field }] : [];
+  });
+}
+
+/** Whether a follower lags in the scenario, but not on real servers. A failure of the leader in the first step avoids that. */
+export function hasFollowerThatCatchesUp(cluster: Cluster): boolean {
+  const leader = cluster.servers.find(({ sid }) => sid === cluster.leader);
+  if (!leader) return false;
+  const lagging = findRunningServers(cluster).filter(({ zxid }) => zxid < leader.zxid);
+  return lagging.some(({ sid }) => !isCutOffByFirstStep(cluster, sid, leader.sid));
 }
 
 /** The returned `servers` have the zxids and epochs that result from the prelude. */
@@ -77,7 +90,8 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
     log: [],
   });
   const disks = new Map(running.map(({ sid }) => [sid, diskOf(sid)]));
-  return { prelude: { leader: leader.sid, disks, writes }, servers };
+  const rivals = sidsOf(running).filter((sid) => sid !== leader.sid && formsQuorum(cluster.servers, [sid]));
+  return { prelude: { leader: leader.sid, disks, rivals, writes }, servers };
 }
 
 function isCutOffByFirstStep({ steps }: Cluster, sid: number, leader: number): boolean {

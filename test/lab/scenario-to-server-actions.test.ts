@@ -94,7 +94,11 @@ test.each<[string, object, Partial<LabProblem>]>([
   ["a one-way cut", { servers: 3, leader: 1, steps: [{ cut: [{ from: 1, to: 2 }] }] }, { kind: "other-step" }],
   ["an epoch that is negative in Java", { servers: withZxids("2147483648:1") }, { kind: "large-epoch", sid: 1 }],
   ["a leader after 2,001 writes", { servers: withZxids(2001), leader: 1 }, { kind: "large-counter" }],
-  ["a follower ahead of its leader", { servers: withZxids(8, 9, 8), leader: 1 }, { kind: "not-a-follower", sid: 2 }],
+  [
+    "a follower ahead of its leader",
+    { servers: withZxids(8, 9, 8), leader: 1 },
+    { kind: "not-a-follower", sid: 2, field: "zxid" },
+  ],
   [
     "an observer with an uncommitted write",
     { servers: [...withZxids(8, 7, 7), { sid: 4, zxid: 8, role: "observer" }], leader: 1 },

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { environmentWithOnlyJava, LabProcess } from "./lab-process.ts";
 
 const nothing = { processes: [], files: [] };
-const hasStartedServers = (lab: LabProcess) => lab.processes().length > 2;
+const hasStartedServers = (lab: LabProcess) => lab.servers().length > 1;
 const isStaying = (lab: LabProcess) => lab.err.includes("press Ctrl-C");
 
 /** Sends SIGINT to the lab and its servers, as a terminal does. */
@@ -46,17 +46,17 @@ test("a closed pipe ends the lab quietly and leaves nothing behind, even with --
   expect(lab.leftovers()).toEqual(nothing);
 });
 
-test("the servers die with a lab that is killed with SIGKILL", async () => {
-  const lab = new LabProcess("--servers 1 --stay");
-  await lab.waitFor(() => isStaying(lab));
+test("the servers die with a lab that is killed with SIGKILL, even a paused one", async () => {
+  const lab = new LabProcess("--servers 2 --observers 2 --leader 1 --pause 2 --stay", environmentWithOnlyJava());
+  await lab.waitFor(() => lab.hasPausedServer());
   lab.child.kill("SIGKILL");
   await expect.poll(() => lab.processes(), { timeout: 60_000 }).toEqual([]);
 });
 
 test("a server that exits by itself ends the lab with code 2, and leaves nothing behind", async () => {
   const lab = new LabProcess("--servers 3 --leader 3 --pause 3 --stay", environmentWithOnlyJava());
-  await lab.waitFor(() => lab.processes().length === 4);
-  const [server = Number.NaN] = lab.processes().filter((pid) => pid !== lab.child.pid);
+  await lab.waitFor(() => lab.servers().length === 3);
+  const [server = Number.NaN] = lab.servers();
   process.kill(server, "SIGKILL");
   expect(await lab.ended).toBe(2);
   expect(lab.err).toMatch(/S\d exited unexpectedly/);

@@ -16,8 +16,7 @@ export function createTestFolder(): string {
 }
 
 /**
- * Returns an environment whose PATH has nothing but `java`. Without `setpriv`, the kernel does not kill the servers
- * when the lab ends, so the lab has to.
+ * Returns an environment whose PATH has nothing but `java`, to show that the lab needs no other program from it.
  *
  * @param filter a sed script that edits the servers' logs
  */
@@ -60,10 +59,14 @@ export class LabProcess {
     });
   }
 
-  /** Returns the pids of the lab and its servers. */
+  /** Returns the pids of the lab, its servers and their watchdogs. */
   processes(): number[] {
     const isOurs = (pid: string) => readOrEmpty(`/proc/${pid}/environ`).includes(`TMPDIR=${this.#temporary}\0`);
     return fs.readdirSync("/proc").flatMap((name) => (/^\d+$/.test(name) && isOurs(name) ? [Number(name)] : []));
+  }
+
+  servers(): number[] {
+    return this.processes().filter((pid) => readOrEmpty(`/proc/${pid}/comm`) === "java\n");
   }
 
   hasPausedServer(): boolean {

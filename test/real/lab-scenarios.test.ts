@@ -77,3 +77,12 @@ test("steps that cause no election print no election table, because the only ele
   expect(await lab.ended, lab.err).toBe(0);
   expect(lab.out).toMatch(/^The steps caused no election\..*\nOn the real servers S1 leads, as in the simulation\.\n/);
 });
+
+test("a light server becomes the initial leader, although a heavy one is a quorum by itself", async () => {
+  const file = join(createTestFolder(), "scenario.json");
+  const servers = [3, 1].map((weight, index) => ({ sid: index + 1, group: 1, weight }));
+  writeFileSync(file, JSON.stringify({ servers, leader: 2, steps: [{ write: 1 }] }));
+  const lab = new LabProcess(file);
+  expect(await lab.ended, lab.err).toBe(0);
+  expect(lab.out).toContain("On the real servers S2 leads, as in the simulation.");
+});

@@ -141,7 +141,7 @@ export class Ensemble {
     const release = this.#proxies?.hold((_, from, to) => sids.includes(from) || sids.includes(to));
     try {
       await this.launch(sids);
-      await this.#waitWhileAllRun("the start", () => sids.every((sid) => this.server(sid).readStatus().state));
+      await this.waitWhileAllRun("the start", () => sids.every((sid) => this.server(sid).readStatus().state));
     } finally {
       release?.();
     }
@@ -193,7 +193,7 @@ export class Ensemble {
     if (!status || count === 0) return;
     const leader = this.server(status.sid);
     // Right after an election, the last logged zxid is from the previous epoch, so ask `srvr` too.
-    const zxidMatch = await this.waitFor("the leader's zxid", async () =>
+    const zxidMatch = await this.waitWhileAllRun("the leader's zxid", async () =>
       /^Zxid: (\w+)/m.exec(await leader.sendCommand("srvr")),
     );
     const [committed, logged] = [BigInt(zxidMatch[1] ?? 0), leader.readLastLoggedZxid()];
@@ -202,7 +202,7 @@ export class Ensemble {
     const isLogged = () => receivers.every((sid) => this.server(sid).readLastLoggedZxid() >= last);
     const writer = new Writer(leader.ports.client, count);
     try {
-      await this.#waitWhileAllRun("the writes", () => (reach !== undefined || writer.isAnswered) && isLogged());
+      await this.waitWhileAllRun("the writes", () => (reach !== undefined || writer.isAnswered) && isLogged());
     } finally {
       writer.close();
     }
@@ -215,7 +215,7 @@ export class Ensemble {
    */
   async settle(): Promise<number | null> {
     const findLeader = () => findSettledLeader(this.#members, this.#readStatuses(), this.#partition);
-    const { leader } = await this.#waitWhileAllRun("the election", async () => {
+    const { leader } = await this.waitWhileAllRun("the election", async () => {
       const leader = findLeader();
       if (leader === undefined) return undefined;
       if (leader === null) await this.sleep(voteExchangeMs);
@@ -290,13 +290,14 @@ export class Ensemble {
   }
 
   /** Like `waitFor`, but throws a LabError as soon as a server exits by itself. */
-  #waitWhileAllRun<T>(what: string, check: () => T | Promise<T>): Promise<Truthy<T>> {
+  waitWhileAllRun<T>(what: string, check: () => T | Promise<T>): Promise<Truthy<T>> {
     return this.waitFor(what, () => {
       const exited = this.servers.find(({ condition }) => condition === "exited");
       if (!exited) return check();
       const lines = exited.readLog("latest").trim().split("\n");
       const line = lines.findLast((each) => /^(?:Caused by: |Error|[\w.]+(?:Exception|Error)\b)/.test(each));
-      throw new LabError({ kind: "server-exited", sid: exited.sid, logLine: line ?? lines.at(-1) ?? "" });
+      const keptLog = this.#options.keep !== undefined && { logFile: exited.logFile };
+      throw new LabError({ kind: "server-exited", sid: exited.sid, logLine: line ?? lines.at(-1) ?? "", ...keptLog });
     });
   }
 }

@@ -1,43 +1,58 @@
-import { spawnSync } from "node:child_process";
 import { accessSync, constants, existsSync, readdirSync } from "node:fs";
 import { delimiter, join, resolve } from "node:path";
 import { LabError, type LabProblem } from "../errors.ts";
 
 export interface Installation {
-  /** The command that starts a JVM, and its first arguments. */
-  readonly java: readonly [string, ...string[]];
+  readonly java: string;
   readonly classPath: readonly string[];
 }
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
+const debianFolder = "/usr/share/java";
 /** Debian's libzookeeper-java. zookeeper.jar loads most libraries itself, so only those for logging are added. */
-const debianJars = ["zookeeper", "slf4j-log4j12", "log4j-1.2"].map((name) => `/usr/share/java/${name}.jar`);
+const debianJars = ["zookeeper", "slf4j-log4j12", "log4j-1.2"].map((name) => `${debianFolder}/${name}.jar`);
+const homebrewPrefixes = ["/opt/homebrew", "/usr/local", "/home/linuxbrew/.linuxbrew"];
 
-/** @throws LabError if Java or ZooKeeper is missing */
+/** @throws LabError if Java or ZooKeeper is missing, or ZooKeeper is too old */
 export function findInstallation(folder: string | undefined, env: Environment): Installation {
   if (process.platform === "win32") throw new LabError({ kind: "windows" });
   const path = (env["PATH"] ?? "").split(delimiter);
   const java = findProgram("java", [...(env["JAVA_HOME"] ? [join(env["JAVA_HOME"], "bin")] : []), ...path]);
-  const home = folder ?? (env["ZOOKEEPER_HOME"] || undefined);
-  const classPath = home === undefined ? debianJars : listJars(home);
+  const given = folder ?? (env["ZOOKEEPER_HOME"] || undefined);
+  const candidates = given === undefined ? findPackages(env) : [inspectRelease(given)];
+  const zookeeper = candidates.find(({ problem }) => !problem);
+  if (java && zookeeper) return { java, classPath: zookeeper.classPath };
+
   const problems: LabProblem[] = java ? [] : [{ kind: "no-java" }];
-  if (home === undefined) {
-    if (!classPath.every((jar) => existsSync(jar))) problems.push({ kind: "no-zookeeper" });
-  } else if (!classPath.some((jar) => /\/zookeeper(?:-\d[^/]*)?\.jar$/.test(jar))) {
-    problems.push({ path: folder === undefined ? "ZOOKEEPER_HOME" : "--zookeeper", kind: "no-jars", folder: home });
+  if (!zookeeper) {
+    const origin = given !== undefined && { path: folder === undefined ? "ZOOKEEPER_HOME" : "--zookeeper" };
+    problems.push({ ...origin, ...(candidates[0]?.problem ?? { kind: "no-zookeeper" }) });
   }
-  if (!java || problems.length > 0) throw new LabError(...problems);
-  return { java: dieWithParent(java, path), classPath };
+  throw new LabError(...problems);
 }
 
-/** With `setpriv`, Linux kills the JVM when this program dies, even by SIGKILL. */
-function dieWithParent(java: string, path: readonly string[]): Installation["java"] {
-  const setpriv = findProgram("setpriv", path);
-  const options = ["--pdeathsig", "KILL"];
-  // BusyBox and old versions do not support `--pdeathsig`.
-  const isSupported = setpriv && spawnSync(setpriv, [...options, "true"], { stdio: "ignore" }).status === 0;
-  return isSupported ? [setpriv, ...options, java] : [java];
+interface Candidate {
+  readonly classPath: readonly string[];
+  readonly problem: LabProblem | undefined;
+}
+
+/** Returns the ZooKeepers that Debian and Homebrew have installed. */
+function findPackages(env: Environment): Candidate[] {
+  const prefixes = env["HOMEBREW_PREFIX"] ? [env["HOMEBREW_PREFIX"]] : homebrewPrefixes;
+  const kegs = prefixes.map((prefix) => join(prefix, "opt/zookeeper")).filter((keg) => existsSync(keg));
+  const hasDebian = debianJars.every((jar) => existsSync(jar));
+  const debian = hasDebian ? [{ classPath: debianJars, problem: inspectRelease(debianFolder).problem }] : [];
+  return [...debian, ...kegs.map(inspectRelease)];
+}
+
+function inspectRelease(folder: string): Candidate {
+  const classPath = listJars(folder);
+  const names = classPath.flatMap((jar) => /\/zookeeper(?:-\d[^/]*)?\.jar$/.exec(jar)?.[0] ?? []);
+  if (names.length === 0) return { classPath, problem: { kind: "no-jars", folder } };
+  // Before 3.5, a server line has no client address, and the proxies cannot read the first election message.
+  const release = /-(3\.[0-4]\.\d+)/.exec(names.join())?.[1];
+  return { classPath, problem: release === undefined ? undefined : { kind: "old-release", folder, release } };
 }
 
 function findProgram(name: string, folders: readonly string[]): string | undefined {
@@ -52,8 +67,10 @@ function findProgram(name: string, folders: readonly string[]): string | undefin
   });
 }
 
+/** Homebrew puts the release in `libexec`. */
 function listJars(home: string): string[] {
-  return [resolve(home), resolve(home, "lib")].flatMap((folder) => {
+  return [".", "lib", "libexec", "libexec/lib"].flatMap((part) => {
+    const folder = resolve(home, part);
     try {
       return readdirSync(folder).flatMap((name) => (name.endsWith(".jar") ? [join(folder, name)] : []));
     } catch {

@@ -1,6 +1,6 @@
 import { relative } from "node:path";
 import type { Action } from "../../scenario/model/cluster.ts";
-import { LabTimeout } from "../errors.ts";
+import { LabError, LabTimeout } from "../errors.ts";
 import type { Plan } from "../plan.ts";
 import type { Prelude } from "../prelude.ts";
 import type { LabRun } from "../verdict.ts";
@@ -53,12 +53,39 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
   return { leaders, logs: logs.filter(({ text }) => text !== "") };
 }
 
+const maxElectionAttempts = 5;
+
+/**
+ * A rival elects itself unless the leader's vote reaches it within finalizeWait, which is fixed at 200 ms. So rivals
+ * start last, with the leader already waiting. If a busy machine still delays the vote, everything starts afresh.
+ */
+async function electInitialLeader(ensemble: Ensemble, { leader, disks, rivals }: Prelude): Promise<void> {
+  const sids = [...disks.keys()];
+  const findWinner = () => [...rivals, leader].find((sid) => ensemble.server(sid).readStatus().state === "LEADING");
+  for (let attempt = 1; ; attempt++) {
+    await ensemble.start(sids.filter((sid) => !rivals.includes(sid)));
+    await ensemble.launch(rivals);
+    const { winner } = await ensemble.waitWhileAllRun("the first election", () => {
+      const winner = findWinner();
+      return winner !== undefined && { winner };
+    });
+    if (winner === leader) return;
+    if (attempt === maxElectionAttempts)
+      throw new LabError({ path: "leader", kind: "other-initial-leader", leader, winner });
+    await ensemble.kill(sids);
+    for (const [sid, disk] of disks) {
+      ensemble.server(sid).writeDisk(disk);
+      ensemble.server(sid).clearLog();
+    }
+  }
+}
+
 /** Returns a function that delivers the writes that are held back from lagging followers. */
-async function runPrelude(ensemble: Ensemble, { leader, disks, writes }: Prelude): Promise<() => void> {
+async function runPrelude(ensemble: Ensemble, prelude: Prelude): Promise<() => void> {
+  const { leader, disks, writes } = prelude;
   // Keep the other servers apart, or they might elect one of themselves while `leader` is still starting.
   const openAllLinks = ensemble.hold((_, from, to) => from !== leader && to !== leader);
-  await ensemble.start([...disks.keys()]);
-  await ensemble.waitFor("the first election", () => ensemble.server(leader).readStatus().state === "LEADING");
+  await electInitialLeader(ensemble, prelude);
   openAllLinks();
   if ((await ensemble.settle()) !== leader) throw new LabTimeout("the initial leader lost its quorum");
   const releases: (() => void)[] = [];

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import * as fs from "node:fs";
 import { delimiter, join } from "node:path";
+import type { Writable } from "node:stream";
 import { buildDataFiles, type Disk, parseLastLoggedZxid } from "../data-files.ts";
 import { jvmOptions, loopback, type Ports } from "../server-config.ts";
 import { type PeerStatus, parsePeerStatus } from "../settled.ts";
@@ -8,6 +9,12 @@ import { sendFourLetterWord } from "./client.ts";
 import type { Installation } from "./installation.ts";
 
 const mainClass = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+
+/**
+ * Runs its arguments in place of the shell, next to a watchdog that reads a pipe from the lab. If the lab dies, even by
+ * SIGKILL, the pipe closes and the watchdog kills the JVM. A line in the pipe dismisses the watchdog.
+ */
+const withWatchdog = '(read -r line <&3 || kill -9 $$) & exec "$@" 3<&-';
 
 export class LabServer {
   readonly sid: number;
@@ -56,6 +63,10 @@ export class LabServer {
     return fs.readFileSync(this.logFile).toString("utf8", part === "all" ? 0 : this.#logOffset);
   }
 
+  clearLog(): void {
+    fs.rmSync(this.logFile, { force: true });
+  }
+
   readStatus(): PeerStatus {
     return parsePeerStatus(this.sid, this.readLog("latest"));
   }
@@ -73,18 +84,25 @@ export class LabServer {
   }
 
   /** Starts the process without waiting for it. `extraOptions` override the default JVM options. */
-  launch({ java: [command, ...first], classPath }: Installation, extraOptions: readonly string[]): void {
+  launch({ java, classPath }: Installation, extraOptions: readonly string[]): void {
     if (this.#condition === "running" || this.#condition === "paused") throw new Error(`S${this.sid} is running`);
     const log = fs.openSync(this.logFile, "a");
     this.#logOffset = fs.fstatSync(log).size;
-    const args = [...first, ...jvmOptions, ...extraOptions, "-cp", classPath.join(delimiter), mainClass, "./zoo.cfg"];
+    const args = [java, ...jvmOptions, ...extraOptions, "-cp", classPath.join(delimiter), mainClass, "./zoo.cfg"];
     // With this locale, Java accepts any folder name and reports system errors in English.
     const env = { ...process.env, LC_ALL: "C.UTF-8" };
-    const child = spawn(command, args, { cwd: this.folder, env, stdio: ["ignore", log, log] });
+    const child = spawn("/bin/sh", ["-c", withWatchdog, "sh", ...args], {
+      cwd: this.folder,
+      env,
+      stdio: ["ignore", log, log, "pipe"],
+    });
+    const watchdog = child.stdio[3] as Writable;
+    watchdog.on("error", () => {});
+    child.once("exit", () => watchdog.end("\n"));
     fs.closeSync(log);
     this.#process = child;
     this.#condition = "running";
-    this.#ended = new Promise((resolve) => child.once("exit", resolve).on("error", resolve)).then(() => {
+    this.#ended = new Promise((resolve) => child.once("close", resolve).on("error", resolve)).then(() => {
       if (this.#process === child) this.#condition = "exited";
     });
   }

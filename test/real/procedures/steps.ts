@@ -144,7 +144,7 @@ const actions: Record<string, Action> = {
     const { java, classPath } = findInstallation(undefined, process.env);
     const main = ["-cp", classPath.join(delimiter), "org.apache.zookeeper.server.PurgeTxnLog"];
     const args = [deployment.logDir(sid), deployment.dataDir(sid), ...value.split(" ")];
-    await promisify(execFile)(java[0], [...java.slice(1), ...main, ...args]);
+    await promisify(execFile)(java, [...main, ...args]);
     expect(deployment.dataFiles(sid).length).toBeLessThan(before);
   },
 
