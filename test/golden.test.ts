@@ -9,10 +9,12 @@ import { run } from "./cli/fake-io.ts";
 
 const root = join(import.meta.dirname, "..");
 const golden = join(root, "fixtures/golden");
-const scenarios = readdirSync(join(root, "fixtures/scenarios")).map((file) => {
-  const text = readFileSync(join(root, "fixtures/scenarios", file), "utf8");
-  return { name: file.replace(/\.yaml$/, ""), isZooKeepers: !/^protocol: (?!zookeeper)/m.test(text) };
-});
+const scenarios = readdirSync(join(root, "fixtures/scenarios"))
+  .map((file) => {
+    const text = readFileSync(join(root, "fixtures/scenarios", file), "utf8");
+    return { name: file.replace(/\.yaml$/, ""), isZooKeepers: !/^protocol: (?!zookeeper)/m.test(text), text };
+  })
+  .filter(({ text }) => !/^members:/m.test(text));
 const names = scenarios.filter(({ isZooKeepers }) => isZooKeepers).map(({ name }) => name);
 /** The names of the scenarios for protocols other than ZooKeeper. */
 const otherProtocolScenarios = scenarios.filter(({ isZooKeepers }) => !isZooKeepers).map(({ name }) => name);

@@ -16,6 +16,7 @@ import type { Description } from "../scenario/model/description.ts";
 import { maxSeed } from "../scenario/model/limits.ts";
 import { switchProtocol } from "../scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
+import { refuseOwnLists } from "../trace/cluster/member-lists.ts";
 import { loadProtocol } from "./protocols/load-protocol.ts";
 import { checkProtocolSupport } from "./protocols/parse-scenario.ts";
 
@@ -35,6 +36,7 @@ export async function loadComparedProtocols(
   required: ReadonlySet<string>,
   onSkipped: (name: string, faults: readonly LocatedError[]) => void,
 ): Promise<ComparedProtocol[]> {
+  refuseOwnLists(cluster, "compare");
   const protocols: ComparedProtocol[] = [];
   for (const name of names) {
     try {

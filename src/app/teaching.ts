@@ -1,4 +1,5 @@
 // The parts of `learn` and `quiz` that need the list of protocols. The rest is in teaching/.
+
 import { InputError } from "../errors/input-error.ts";
 import type { Source } from "../protocols/service.ts";
 import type { Style } from "../render/style.ts";
@@ -7,6 +8,7 @@ import { parseChanges } from "../scenario/what-if.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
 import type { Lesson } from "../teaching/learn/build-lesson.ts";
 import type { WhatIfQuestion } from "../teaching/quiz/format.ts";
+import { refuseOwnLists } from "../trace/cluster/member-lists.ts";
 import type { TraceEvent } from "../trace/format/events.ts";
 import type { WholeTrace } from "../trace/trace-view.ts";
 import { explain } from "./explain.ts";
@@ -18,7 +20,9 @@ import { collectTrace, toWholeTrace } from "./simulate.ts";
 export async function loadQuizTrace(source: Source): Promise<WholeTrace<TraceEvent>> {
   const { protocol = "zookeeper" } = source.kind === "trace" ? source : source.cluster;
   if (protocol !== "zookeeper") throw new InputError([{ path: "quiz", fault: ["notIn", protocol] }]);
-  return toWholeTrace(await collectTrace(source)) as WholeTrace<TraceEvent>;
+  const trace = toWholeTrace(await collectTrace(source)) as WholeTrace<TraceEvent>;
+  refuseOwnLists(trace.header.cluster, "quiz");
+  return trace;
 }
 
 /** The election table of the scenario that a lesson shows, as `simulate` prints it. */

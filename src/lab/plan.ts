@@ -1,5 +1,6 @@
 import type { Action, Cluster, Server } from "../scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../scenario/model/defaults.ts";
+import { refuseOwnLists } from "../trace/cluster/member-lists.ts";
 import type { ResultEvent } from "../trace/format/events.ts";
 import { buildInitialHistories } from "../zookeeper/simulation/initial-history.ts";
 import { Simulation } from "../zookeeper/simulation/simulate.ts";
@@ -29,6 +30,7 @@ export interface Plan {
 
 /** @throws LabError with the reasons why real servers cannot run the scenario */
 export function planLab(cluster: Cluster): Plan {
+  refuseOwnLists(cluster, "lab");
   const leader = cluster.servers.find(({ sid }) => sid === cluster.leader);
   const unsupported = findUnsupported(cluster);
   if (unsupported.length === 0 && leader) unsupported.push(...checkInitialLeader(cluster, leader));

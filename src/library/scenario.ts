@@ -25,6 +25,8 @@ export interface ServerDescription {
   readonly role?: "participant" | "observer";
   readonly weight?: number;
   readonly group?: number;
+  /** The sids in this server's zoo.cfg at first. Default: the scenario's `members`. */
+  readonly members?: readonly number[];
 }
 
 /** A network link: one-way with `from` and `to`, or two-way with `between`. Omit `from` or `to` to mean all servers. */
@@ -41,6 +43,8 @@ export type StepDescription = Readonly<Record<string, unknown>>;
 export interface ClusterDescription {
   /** The number of servers (their sids start at 1), or a list of sids or server objects. */
   readonly servers: number | readonly (number | ServerDescription)[];
+  /** The sids in each server's zoo.cfg, until a `start` or `restart` step changes its list. Default: all servers. */
+  readonly members?: readonly number[];
   readonly title?: LocalizedText;
   readonly source?: string;
   readonly protocol?: string;

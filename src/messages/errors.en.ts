@@ -284,6 +284,14 @@ export const texts: ErrorMessages = {
     `${havingServers(sids)} not been paused; pause ${pluralForm(sids, "it", "them")} first: ${flags}`,
   notFailedAtStart: (sid) =>
     `"failed" belongs in the first step, and lists only servers that are not running; to crash server ${sid}, use a fail step`,
+  notInOwnList: (sid) =>
+    `server ${sid} runs with this member list, which lacks ${sid}, and ZooKeeper refuses to start that way; start the server with a list that includes it`,
+  leaderUnlisted: (sid, leader) =>
+    `server ${sid} cannot follow the initial leader, because its member list lacks ${leader}; add ${leader} to the list, or start server ${sid} in a step`,
+  membersWithGroups: "member lists cannot be simulated together with groups; remove members or the groups",
+  membersUnused: "no --start or --restart uses this list; put --members before the option that starts the servers",
+  needsOneList: (feature) =>
+    `${feature} assumes one quorum, but in this run each server counts a majority of its own member list; use simulate --json`,
   momentOfMany: (sids) =>
     `this step crashes ${sids.length} servers, but the field "at" works only in a step that crashes one server`,
   reachObserver: (sid, participants) =>

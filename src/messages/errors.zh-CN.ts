@@ -279,6 +279,14 @@ export const texts: ErrorMessages = {
   restartDown: (sid, word = "restart") => `服务器 ${sid} 已宕机，不是暂停；要重新启动它，请用 ${word}`,
   notFailedAtStart: (sid) =>
     `"failed" 只能写在第一个步骤中，且只能列出没有运行的服务器；要让服务器 ${sid} 宕机，请使用 fail 步骤`,
+  notInOwnList: (sid) =>
+    `服务器 ${sid} 使用这份成员列表运行，但列表中没有 ${sid}，ZooKeeper 会拒绝启动；请用包含它的列表启动这台服务器`,
+  leaderUnlisted: (sid, leader) =>
+    `服务器 ${sid} 的成员列表中没有 ${leader}，无法跟随起初的 Leader；请把 ${leader} 加入列表，或在某个步骤中启动服务器 ${sid}`,
+  membersWithGroups: "成员列表不能与分组一起模拟；请去掉 members 或分组",
+  membersUnused: "没有 --start 或 --restart 使用这份列表；请把 --members 写在启动服务器的选项之前",
+  needsOneList: (feature) =>
+    `${feature} 假定所有服务器的过半标准相同，但这次运行中每台服务器按自己的成员列表计算过半；请使用 simulate --json`,
   momentOfMany: (sids) => `带 "at" 字段的 fail 步骤只能让一台服务器宕机，这里写了 ${sids.length} 台`,
   reachObserver: (sid, participants) =>
     `服务器 ${sid} 是观察者，收不到提案；提案只发给参与者 ${sidsText(participants)}`,

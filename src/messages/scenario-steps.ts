@@ -16,7 +16,7 @@ export function extractNumbers(value: unknown): number[] {
 export function parseWriteStep(write: unknown): { count: number; reach?: number[] } {
   if (typeof write !== "object" || write === null) return { count: Number(write) };
   const { n, reach } = write as { n?: unknown; reach?: unknown };
-  return { count: Number(n), reach: extractNumbers(reach) };
+  return { count: Number(n), ...(reach !== undefined && { reach: extractNumbers(reach) }) };
 }
 
 export function formatStepCommand(command: unknown): string {

@@ -30,6 +30,10 @@ export class Timeline<T> {
     return bucket;
   }
 
+  items(): T[] {
+    return [...this.#buckets.values()].flat();
+  }
+
   /** An item is removed if its replacement is undefined. */
   replace(replacement: (item: T) => T | undefined): void {
     for (const time of this.#times) {

@@ -1,6 +1,8 @@
 import { compareMessagesOf } from "../compare/translations.ts";
 import type { ProtocolService, TableOptions, TracePrinter } from "../protocols/service.ts";
 import type { Style } from "../render/style.ts";
+import { refuseOwnLists } from "../trace/cluster/member-lists.ts";
+import { isHeader } from "../trace/format/protocol-events.ts";
 import { createMeasuredRuns } from "./measure.ts";
 import { simulate } from "./simulation/simulate.ts";
 import { createDiagramPrinter, createElectionTablePrinter } from "./views/election-table/print.ts";
@@ -9,7 +11,15 @@ export const zookeeper: ProtocolService = {
   name: "zookeeper",
   questions: ["rounds", "phases", "server", "round", "why-not", "what-if"],
   simulate: (cluster, emit) => simulate(cluster, emit),
-  tables: createTracePrinter,
+  tables: async (options, style) => {
+    const printer = await createTracePrinter(options, style);
+    return {
+      add: (line) => {
+        if (isHeader(line)) refuseOwnLists(line.cluster, `--format ${options.format}`);
+        return printer.add(line);
+      },
+    };
+  },
   explain: async (...asked) => (await import("./views/explain.ts")).explain(...asked),
   decides: (language) => compareMessagesOf(language).zookeeper,
   measured: createMeasuredRuns,

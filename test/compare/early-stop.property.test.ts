@@ -6,12 +6,13 @@ import { type ComparedProtocol, loadComparedProtocols } from "../../src/app/comp
 import { builtin } from "../../src/app/protocols/parse-scenario.ts";
 import { comparableProtocolNames } from "../../src/app/protocols/registry.ts";
 import { InputError } from "../../src/errors/input-error.ts";
-import { builtinDescription, builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
+import { builtinDescription } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import type { Description } from "../../src/scenario/model/description.ts";
 import { property, runs } from "../property-runs.ts";
+import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
 
-const scenarios = builtinScenarios().map(({ name }) => name);
+const scenarios = oneListScenarios.map(({ name }) => name);
 
 /** Prepares a protocol for comparison on a cluster. Returns undefined if the protocol does not support the scenario. */
 async function loadProtocol(

@@ -5,8 +5,8 @@ import { loadCluster } from "../../src/app/input/load-scenario.ts";
 import { LabError, type LabProblem } from "../../src/lab/errors.ts";
 import { type Plan, planLab } from "../../src/lab/plan.ts";
 import { buildMemberLines } from "../../src/lab/server-config.ts";
-import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { fakeIo } from "../cli/fake-io.ts";
+import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
 
 /** Plans a built-in scenario, or one given as data. */
 async function plan(scenario: string | object): Promise<Plan> {
@@ -130,7 +130,7 @@ test("a follower that catches up is accepted if the result stays the same", asyn
 
 test("docs/live.md lists exactly the built-in ZooKeeper scenarios that the lab refuses", async () => {
   const refused = [];
-  for (const { name } of builtinScenarios()) {
+  for (const { name } of oneListScenarios) {
     const [problem] = await refusals(name);
     if (problem && problem.kind !== "other-protocol") refused.push(name);
   }

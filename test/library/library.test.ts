@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { InputError } from "../../src/errors/input-error.ts";
 import * as zk from "../../src/index.ts";
-import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { run as command, runIn } from "../cli/fake-io.ts";
+import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
 
-const scenarios = builtinScenarios().map(({ name }) => name);
+const scenarios = oneListScenarios.map(({ name }) => name);
 
 describe("the library matches the commands' output", () => {
   test.each(scenarios)("for %s", async (name) => {

@@ -1,10 +1,12 @@
 /** Runs the page's simulator in Node.js. */
+
 import { parseChanges } from "../../src/page/changes.ts";
+import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
 import "../../src/page/engine.ts";
 import type { Engine, Run } from "../../src/page/engine.ts";
-import { builtinDescription, builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
+import { builtinDescription } from "../../src/scenario/importers/builtin-scenarios.ts";
 
-export const zooKeeperScenarios = builtinScenarios().flatMap(({ name, protocol }) =>
+export const zooKeeperScenarios = oneListScenarios.flatMap(({ name, protocol }) =>
   protocol === "zookeeper" ? [name] : [],
 );
 

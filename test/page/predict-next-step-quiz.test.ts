@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { createSceneQuestion } from "../../src/page/prediction.ts";
 import { pageMessagesOf } from "../../src/render/html/translations.ts";
-import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../cli/fake-io.ts";
+import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
 import { readPageData } from "./page-data.ts";
 
 test("each quiz question is answered by the next scene, and offers a wrong choice", async () => {
   let count = 0;
   const words = pageMessagesOf("en");
-  for (const { name } of builtinScenarios().filter(({ protocol }) => protocol === "zookeeper")) {
+  for (const { name } of oneListScenarios.filter(({ protocol }) => protocol === "zookeeper")) {
     const { out } = await run(["simulate", name, "-f", "html"]);
     const animation = readPageData(out).animations["en"];
     animation?.scenes.forEach((scene, at) => {

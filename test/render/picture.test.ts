@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { run as simulated } from "../../src/library/simulate.ts";
-import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../cli/fake-io.ts";
+import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
 
-const names = builtinScenarios().map(({ name }) => name);
+const names = oneListScenarios.map(({ name }) => name);
 
 interface Element {
   readonly name: string;

@@ -19,7 +19,6 @@ import type { Block } from "../../src/render/document.ts";
 import { symbolsFor } from "../../src/render/style.ts";
 import { blocksToText } from "../../src/render/terminal-text.ts";
 import { widthOf } from "../../src/render/text-width.ts";
-import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";
 import { runProtocol } from "../../src/simulation/protocol-runner/run.ts";
@@ -28,6 +27,7 @@ import type { ProtocolEvent, ProtocolTrace } from "../../src/trace/format/protoc
 import type { Segment } from "../../src/trace/trace-view.ts";
 import { row } from "../compare/rows.ts";
 import { property } from "../property-runs.ts";
+import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
 
 const languages: readonly Language[] = ["en", "zh-CN", "zh-TW"];
 const width = 80;
@@ -47,7 +47,7 @@ describe.each(Object.keys(protocols))("tables of %s are no wider than a terminal
     const loaded = await protocols[name]?.load();
     // Test the protocol's own scenarios and every second other one. The next protocol gets the remaining half.
     const turn = Object.keys(protocols).indexOf(name) % 2;
-    const shown = builtinScenarios().filter((one, at) => at % 2 === turn || builtin(one.name)?.protocol === name);
+    const shown = oneListScenarios.filter((one, at) => at % 2 === turn || builtin(one.name)?.protocol === name);
     for (const scenario of shown) {
       const cluster = builtin(scenario.name);
       if (loaded && cluster) expectTablesFit(scenario.name, loaded, switchProtocol(cluster, name));

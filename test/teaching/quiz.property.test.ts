@@ -4,7 +4,6 @@ import { describe, expect, test } from "vitest";
 import { builtin, normalize } from "../../src/app/protocols/parse-scenario.ts";
 import { readTrace } from "../../src/library/traces.ts";
 import { applyFlags } from "../../src/scenario/flags/apply-flags.ts";
-import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
 import { buildQuestions, generateRandomElection, selectQuestions } from "../../src/teaching/quiz/generate.ts";
@@ -19,6 +18,7 @@ import { TraceView } from "../../src/trace/trace-view.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { runIn } from "../cli/fake-io.ts";
 import { property, runs } from "../property-runs.ts";
+import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
 import { compareReceivedVote, participants } from "../zookeeper/explain/checker/quorums.ts";
 import { ReferenceModel } from "../zookeeper/explain/checker/reference-model.ts";
 import { runOf } from "../zookeeper/simulation/arbitrary.ts";
@@ -109,7 +109,7 @@ test("the quiz answers are right for any run, including server and network fault
   );
 });
 
-const scenarios = builtinScenarios().flatMap(({ name }) => {
+const scenarios = oneListScenarios.flatMap(({ name }) => {
   const cluster = builtin(name);
   return cluster && cluster.protocol === undefined ? [{ name, cluster }] : [];
 });

@@ -32,6 +32,7 @@ export function addScenarioOptions(command: Command): Command {
     if (name === "start") for (const flag of ["fail", "restart", "pause", "resume"]) command.option(`--${flag} <sids>`);
     if (name === "partition") command.option("--heal").option("--write <n>").option("--wipe <sids>");
   }
+  command.option("--members <sids>");
   for (const flag of stepFlags) {
     command.on(`option:${flag}`, (text: string | null) => {
       const before = (command.getOptionValue("steps") ?? []) as readonly StepFlag[];
@@ -47,7 +48,10 @@ export function toScenarioFlags(options: ScenarioOptions): ScenarioFlags {
   for (const name of Object.keys(singleUseFlags) as SingleUseFlag[]) {
     const [first, second] = options[name] ?? [];
     if (first === undefined) continue;
-    if (second !== undefined) faults.push({ path: `--${name}`, fault: ["flagTwice", quote(first), quote(second)] });
+    // A resize starts the old servers and the new ones with different lists.
+    const mayRepeat = name === "start" && options.steps?.some(({ flag }) => flag === "members");
+    if (second !== undefined && !mayRepeat)
+      faults.push({ path: `--${name}`, fault: ["flagTwice", quote(first), quote(second)] });
     if (name !== "start" && name !== "partition") flags[name] = first;
   }
   if (faults.length > 0) throw new InputError(faults);

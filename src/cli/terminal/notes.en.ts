@@ -48,6 +48,7 @@ export const texts = {
     failures: "The leader fails or is cut off:",
     timing: "Timing changes the result:",
     writes: "Writes and synchronization:",
+    resize: "Adding servers, while the member lists differ:",
   },
   assumedZxid: (sids: readonly number[], zxid: string) => {
     const names = list(sids.map((sid) => `S${sid}`));

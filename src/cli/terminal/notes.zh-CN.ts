@@ -38,6 +38,7 @@ export const texts: NoticeMessages = {
     failures: "Leader 宕机或失联：",
     timing: "时机改变结果：",
     writes: "写入与同步：",
+    resize: "扩容期间，各服务器的成员列表不同：",
   },
   observersAlone: (sid) =>
     `注意：真实的 S${sid} 按此配置无法启动：只有一个参与者时不能配置观察者，除非 standaloneEnabled=false`,

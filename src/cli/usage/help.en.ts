@@ -86,6 +86,7 @@ export const texts = {
     heal: "restore all network links",
     write: "number of writes to commit",
     wipe: "erase the data of these servers, which must be down",
+    members: "member list (zoo.cfg) for each later --start and --restart; before any step, the first list: 1,2,3",
     partition: "split the network into these groups of servers: 1,2,3/4,5",
     seed: "seed for random latency and loss",
     latency: "one-way latency in ms, fixed or a range: 1, 1-20",

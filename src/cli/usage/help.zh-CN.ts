@@ -77,6 +77,7 @@ export const texts: HelpMessages = {
     heal: "网络恢复，所有服务器又能互相通信",
     write: "提交多少次写入",
     wipe: "清空这些服务器的数据，它们必须已宕机",
+    members: "其后的 --start 和 --restart 所用的成员列表（zoo.cfg）；写在所有步骤之前则是最初的列表：1,2,3",
     partition: "网络分区后，哪些服务器仍能互相通信：1,2,3/4,5",
     seed: "随机延迟和随机丢失所用的种子",
     latency: "单程延迟（ms），固定值或范围：1、1-20",

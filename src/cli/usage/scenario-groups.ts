@@ -45,4 +45,5 @@ export const scenarioGroups = [
       "truncated-but-not-gone",
     ],
   },
+  { topic: "resize", names: ["grow-badly", "grow-leader-crashes", "grow-one-at-a-time"] },
 ] as const;

@@ -46,7 +46,7 @@ async function succeeds(attempt: () => unknown): Promise<boolean> {
   }
 }
 
-const scenarioOptions = `servers zxid epoch observers leader down start fail restart pause resume partition heal write wipe latency loss seed`;
+const scenarioOptions = `servers zxid epoch observers leader down start fail restart pause resume partition heal write wipe members latency loss seed`;
 const outputOptions = "format json output lang ascii no-color";
 
 /**
@@ -98,7 +98,7 @@ function detectFileAsFormat({ faults }: InputError, argv: readonly string[], io:
  */
 const listOptions: readonly (readonly [option: RegExp, value: RegExp])[] = [
   [
-    /^--(?:servers?|zxid|epoch|observers|down|start|fail|restart|pause|resume|wipe|partition)$/,
+    /^--(?:servers?|zxid|epoch|observers|down|start|fail|restart|pause|resume|wipe|members|partition)$/,
     /^(?:S?\d|0x)[\da-f:x,+/]*$/i,
   ],
   [/^--(?:protocols?|answers)$/, /^[a-z][a-z-]*,?$/i],

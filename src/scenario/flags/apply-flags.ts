@@ -46,8 +46,9 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   if (values.zxid) delete data.committed;
   if (values.down) data.down = values.down;
   if (changesOutcome(values)) for (const field of ["expect", "title", "source"]) delete data[field];
+  if (values.steps?.[0]?.flag === "members") data.members = values.steps[0].stepArguments[0];
   const entries = chooseServers(written.servers, values.servers);
-  const faults: LocatedError[] = [...(base?.faults ?? [])];
+  const faults: LocatedError[] = [...(base?.faults ?? []), ...findUnusedLists(values.steps ?? [])];
   if (entries) data.servers = setFields(entries, values, written.epoch, faults);
   else if (values.servers) data.servers = values.servers[0];
   const keepsStartOrder = values.leader === undefined && !values.steps?.some(({ flag }) => flag === "start");
@@ -79,7 +80,7 @@ function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): nu
   const count = Math.max(zxid.length, epoch.length);
   if (count > 1) return [count];
   const named = steps
-    .filter(({ flag }) => flag === "start" || flag === "partition")
+    .filter(({ flag }) => flag === "start" || flag === "partition" || flag === "members")
     .flatMap(({ stepArguments }) => stepArguments);
   const sids = new Set((named as (number | number[])[][]).flat(2));
   // The flags must name every sid from 1 to n: `--start 2,3` does not say whether S1 exists.
@@ -230,15 +231,32 @@ interface StepWithFlag {
   readonly step: Data;
 }
 
-/** In command-line order, except that `--start` always comes before the first `--fail`. */
+/** In command-line order. Without `--members`, `--start` always comes before the first `--fail`. */
 function stepsOf(values: readonly StepValue[]): StepWithFlag[] {
-  const firstFailure = values.findIndex(({ flag }) => flag === "fail");
+  const hasLists = values.some(({ flag }) => flag === "members");
+  const firstFailure = hasLists ? -1 : values.findIndex(({ flag }) => flag === "fail");
   const late = values.filter(({ flag }, at) => flag === "start" && firstFailure !== -1 && at > firstFailure);
   const others = values.filter((value) => !late.includes(value));
   const ordered = late.length === 0 ? values : others.toSpliced(firstFailure, 0, ...late);
-  return ordered.flatMap(({ flag, stepArguments }) =>
-    stepArguments.map((argument) => ({ flag, step: { [flag]: argument } })),
-  );
+  let members: unknown;
+  return ordered.flatMap(({ flag, stepArguments }) => {
+    if (flag === "members") {
+      [members] = stepArguments;
+      return [];
+    }
+    const list = members !== undefined && takesList(flag) && { members };
+    return stepArguments.map((argument) => ({ flag, step: { [flag]: argument, ...list } }));
+  });
+}
+
+function takesList(flag: StepFlag["flag"] | undefined): boolean {
+  return flag === "start" || flag === "restart";
+}
+
+function findUnusedLists(values: readonly StepValue[]): LocatedError[] {
+  const flags = values.slice(1).flatMap(({ flag }) => (flag === "members" || takesList(flag) ? [flag] : []));
+  const isAnyUnused = flags.some((flag, at) => flag === "members" && !takesList(flags[at + 1]));
+  return isAnyUnused ? [{ path: "--members", fault: ["membersUnused"] }] : [];
 }
 
 function setNetwork(data: Data, { latency, loss, seed }: FlagValues): void {
@@ -264,8 +282,10 @@ function locateInFlags(
     }
     case "steps": {
       const { flag: name } = steps[typeof index === "number" ? index : 0] ?? {};
-      return name && { path: `--${name}` };
+      return name && { path: part === "members" ? "--members" : `--${name}` };
     }
+    case "members":
+      return values.steps?.some(({ flag }) => flag === "members") ? { path: "--members" } : undefined;
     case "network":
       return index === "latency" || index === "loss" || index === "seed" ? flag(index) : undefined;
     default:

@@ -7,9 +7,21 @@ import { parseNumberWithUnit } from "../parse-values/quantities.ts";
 
 /**
  * The flags that add steps. Most take sids (`3,5`). `start` takes an order, with `+` between servers that start
- * together (`1+2,3`), `partition` sides (`1,2,3/4,5`), `write` a count, and `heal` nothing.
+ * together (`1+2,3`), `partition` sides (`1,2,3/4,5`), `write` a count, and `heal` nothing. `members` adds no step, but
+ * gives later steps their member list.
  */
-export const stepFlags = ["start", "fail", "restart", "pause", "resume", "wipe", "partition", "heal", "write"] as const;
+export const stepFlags = [
+  "start",
+  "fail",
+  "restart",
+  "pause",
+  "resume",
+  "wipe",
+  "partition",
+  "heal",
+  "write",
+  "members",
+] as const;
 
 export interface StepFlag {
   readonly flag: (typeof stepFlags)[number];
@@ -67,6 +79,7 @@ const flagSyntax: Readonly<Record<SingleFlag | StepFlag["flag"], FlagSyntax>> = 
   epoch: { pattern: /^\d+(,\d+)*$/, expected: ["epochForAll"] },
   observers: sidListSyntax,
   down: sidListSyntax,
+  members: sidListSyntax,
   leader: { pattern: /^\d+$/, expected: ["anySid"] },
   start: { pattern: /^\d+([+,]\d+)*$/, expected: ["startOrder"] },
   ...{ fail: sidListSyntax, restart: sidListSyntax, pause: sidListSyntax, resume: sidListSyntax, wipe: sidListSyntax },

@@ -1,11 +1,12 @@
+import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
 import { epochOf, shortZxid } from "../../zxid.ts";
 import type { Cluster, Server, Step } from "../model/cluster.ts";
 import { hasDifferentData } from "../normalize/initial-leader.ts";
 import type { ScenarioFlags, StepFlag } from "./apply-flags.ts";
 
 /**
- * Leaves out settings such as weights and timing. Returns undefined if there are slow or cut links, or a step that no
- * flag can express.
+ * Leaves out settings such as weights and timing. Returns undefined if there are slow or cut links, member lists, or a
+ * step that no flag can express.
  */
 export function flagsFromCluster({ servers, leader, steps, network }: Cluster): ScenarioFlags | undefined {
   const sids = servers.map(({ sid }) => sid);
@@ -14,7 +15,7 @@ export function flagsFromCluster({ servers, leader, steps, network }: Cluster): 
   const observers = servers.flatMap(({ sid, role }) => (role === "observer" ? [sid] : []));
   const flagSteps = stepsToFlags(leader === null ? withoutImplicitStart(steps, servers) : steps);
   const { latency, loss, seed, slow, cut } = network;
-  if (slow || cut) return undefined;
+  if (slow || cut || hasOwnLists({ servers })) return undefined;
   return (
     flagSteps && {
       servers: hasDefaultSids ? String(sids.length) : sids.join(","),
@@ -55,7 +56,8 @@ function stepsToFlags(steps: readonly Step[]): StepFlag[] | undefined {
     } else if (action.kind === "partition") {
       flags.push({ flag: "partition", text: action.groups.map((group) => group.join(",")).join("/") });
     } else if (action.kind === "heal") flags.push({ flag: "heal", text: "" });
-    else if (action.kind === "write" && !action.reach) flags.push({ flag: "write", text: String(action.count) });
+    else if (action.kind === "write" && !action.reach && action.via === undefined)
+      flags.push({ flag: "write", text: String(action.count) });
     else if ("sids" in action) flags.push({ flag: action.kind, text: action.sids.join(",") });
     else return undefined;
   }

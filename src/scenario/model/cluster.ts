@@ -32,6 +32,11 @@ export interface Server {
   weight?: number;
   /** The server's group in a hierarchical quorum. Either all participants have a group or none does. */
   group?: number;
+  /**
+   * The sids in the server's zoo.cfg when it first runs. Set on all servers if any of them ever runs with a list that
+   * lacks a server, and otherwise on none.
+   */
+  members?: number[];
 }
 
 /**
@@ -57,9 +62,13 @@ export type CrashPoint = (typeof crashPoints)[number];
 
 /** The action of one scenario step. */
 export type Action =
-  /** Starts the servers in `sids`. In the first step, `failed` lists the servers that have crashed before it. */
-  | { kind: "start"; sids: number[]; failed?: number[] }
-  | { kind: "restart" | "wipe" | "pause" | "resume"; sids: number[] }
+  /**
+   * Starts the servers in `sids`. In the first step, `failed` lists the servers that have crashed before it. `members`
+   * is their member list from now on.
+   */
+  | { kind: "start"; sids: number[]; failed?: number[]; members?: number[] }
+  | { kind: "restart"; sids: number[]; members?: number[] }
+  | { kind: "wipe" | "pause" | "resume"; sids: number[] }
   /**
    * Crashes the servers in `sids`. Normally, the previous scenario step finishes first. If `at` is set, the crash
    * interrupts that step, at the given point of the synchronization between leader and followers.
@@ -71,9 +80,10 @@ export type Action =
   | { kind: "cut"; links: LinkEnds[] }
   /**
    * Makes the leader propose `count` transactions. `reach` simulates an unfinished write: only the followers listed in
-   * it receive the proposals. The transactions then stay uncommitted during this step.
+   * it receive the proposals. The transactions then stay uncommitted during this step. `via` is the server that the
+   * client is connected to.
    */
-  | { kind: "write"; count: number; reach?: number[] }
+  | { kind: "write"; count: number; reach?: number[]; via?: number }
   | { kind: "wait"; ms: number }
   /** A scenario step that only some protocols support, written as `command: { name: argument }`. */
   | { kind: "command"; name: string; argument: unknown };

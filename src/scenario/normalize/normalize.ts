@@ -17,6 +17,7 @@ import {
   initialConditions,
   startAfterFailure,
 } from "./initial-leader.ts";
+import { normalizeMemberLists } from "./member-lists.ts";
 import { normalizeNetwork, normalizeTiming } from "./network.ts";
 import { checkProtocolOptions, extractProtocolFields } from "./protocol-options.ts";
 import { checkCommitted, normalizeServers } from "./servers.ts";
@@ -56,7 +57,6 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
   const servers = areValid("servers") ? normalizeServers(data, describePath, report) : [];
   const leader = data.leader ?? null;
   const committed = data.committed === undefined ? undefined : readZxid(data.committed);
-  if (committed !== undefined && areValid("servers")) checkCommitted(committed, servers, leader, report);
   const steps = (data.steps ?? []).map(normalizeStep);
   if (areValid("servers", "steps")) checkWriteTargets(steps, servers, report);
   if (areValid("steps")) checkCrashPoints(steps, report);
@@ -69,6 +69,10 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
     const expected = areValid("expect") ? data.expect?.leader : null;
     if (typeof expected === "number") checkExpectedLeader(expected, servers, conditions, report);
   }
+  const listed = areValid("servers", "leader", "down", "steps", "members")
+    ? normalizeMemberLists(data, setup, report)
+    : { servers, steps };
+  if (committed !== undefined && areValid("servers")) checkCommitted(committed, listed.servers, leader, report);
   const sids = areValid("servers") ? servers.map(({ sid }) => sid) : undefined;
   const network = normalizeNetwork(data.network, sids, report);
   const timing = normalizeTiming(data.timing, report);
@@ -76,13 +80,13 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
   throwIfInvalid(description, findings);
   const protocolFields = extractProtocolFields(data, extensions);
   const afterFailure = description.describesFailure && startAfterFailure(setup);
-  const allSteps = afterFailure ? steps.with(0, afterFailure) : [...implicitFirstSteps(setup), ...steps];
+  const allSteps = afterFailure ? listed.steps.with(0, afterFailure) : [...implicitFirstSteps(setup), ...listed.steps];
   return {
     ...(data.title !== undefined && data.title !== "" && { title: normalizeTitle(data.title) }),
     ...(data.source !== undefined && { source: oneLine(data.source) }),
     ...(data.protocol !== undefined && data.protocol !== "zookeeper" && { protocol: data.protocol }),
     ...(Object.keys(protocolFields).length > 0 && { parts: protocolFields }),
-    servers,
+    servers: listed.servers,
     leader,
     ...(committed !== undefined && { committed }),
     commitLogCount: data.commitLogCount ?? defaultCommitLogCount,

@@ -1,5 +1,6 @@
 import { type Path, parsePath } from "../../errors/field-path.ts";
 import { InputError } from "../../errors/input-error.ts";
+import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
 import type { Cluster } from "../model/cluster.ts";
 import type { Report } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
@@ -35,7 +36,11 @@ function toWrittenPath(path: Path, generatedStepCount: number): Path {
  */
 export function resolveProtocolOptions(cluster: Cluster, extensions: ProtocolExtensions): unknown {
   const { protocol } = cluster;
-  return protocol === undefined ? undefined : extensions[protocol]?.options(cluster.parts?.[protocol], cluster);
+  if (protocol === undefined) return undefined;
+  if (hasOwnLists(cluster)) throw new InputError([{ path: "members", fault: ["notIn", protocol] }]);
+  const via = cluster.steps.findIndex(({ action }) => action.kind === "write" && action.via !== undefined);
+  if (via >= 0) throw new InputError([{ path: `steps[${via}].write.via`, fault: ["notIn", protocol] }]);
+  return extensions[protocol]?.options(cluster.parts?.[protocol], cluster);
 }
 
 /** Drops `expect` and `source`, because they describe the old protocol. */

@@ -201,7 +201,8 @@ export function checkCommitted(
 ): void {
   const zxid = shortZxid(committed);
   const lacks = (server: Server) => !hasTransaction(server, committed);
-  const voters = servers.filter(({ role }) => role === "participant");
+  const { members } = servers.find(({ sid }) => sid === leader) ?? servers.find((server) => !lacks(server)) ?? {};
+  const voters = servers.filter(({ sid, role }) => role === "participant" && members?.includes(sid) !== false);
   const votersWithTransaction = voters.length - voters.filter(lacks).length;
   const majority = majorityOf(voters.length);
   const path = ["committed"];

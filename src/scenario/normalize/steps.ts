@@ -25,9 +25,10 @@ export function normalizeStep(data: StepData): Step {
 }
 
 function toAction(data: StepData): Action {
-  if ("start" in data) return { kind: "start", sids: data.start, ...(data.failed && { failed: data.failed }) };
+  const list = "members" in data && data.members && { members: data.members };
+  if ("start" in data) return { kind: "start", sids: data.start, ...(data.failed && { failed: data.failed }), ...list };
   if ("fail" in data) return { kind: "fail", sids: data.fail, ...(data.at && { at: data.at }) };
-  if ("restart" in data) return { kind: "restart", sids: data.restart };
+  if ("restart" in data) return { kind: "restart", sids: data.restart, ...list };
   if ("wipe" in data) return { kind: "wipe", sids: data.wipe };
   if ("pause" in data) return { kind: "pause", sids: data.pause };
   if ("resume" in data) return { kind: "resume", sids: data.resume };
@@ -46,7 +47,8 @@ function toCommand(command: Readonly<Record<string, unknown>>): Action {
 
 function toWrite(written: Extract<StepData, { write: unknown }>["write"]): Action {
   if (typeof written === "number") return { kind: "write", count: written };
-  return { kind: "write", count: written.n, ...(written.reach && { reach: written.reach }) };
+  const { n: count, reach, via } = written;
+  return { kind: "write", count, ...(reach && { reach }), ...(via !== undefined && { via }) };
 }
 
 /** A leader sends proposals only to participants (Leader.sendPacket). */
@@ -138,6 +140,7 @@ export function checkStepPreconditions(
       // `checkCuts` validates it.
     } else if (action.kind === "write") {
       checkSidList([...path, "reach"], action.reach ?? [], conditions, report);
+      if (action.via !== undefined) checkClientServer([...path, "via"], action.via, conditions, report);
     } else if ("sids" in action) {
       for (const { sid, at } of checkSidList(path, action.sids, conditions, report)) {
         const condition = conditions.get(sid) ?? "absent";
@@ -156,6 +159,18 @@ export function checkStepPreconditions(
     }
   }
   return conditions;
+}
+
+function checkClientServer(
+  path: Path,
+  sid: number,
+  conditions: ReadonlyMap<number, ServerCondition>,
+  report: Report,
+): void {
+  const condition = conditions.get(sid);
+  if (condition === undefined) report({ path, fault: ["noServer", sid, summarizeSids([...conditions.keys()])] });
+  else if (condition === "absent") report({ path, fault: ["notStarted", sid] });
+  else if (condition === "down") report({ path, fault: ["isDown", sid] });
 }
 
 /** Reports unknown and repeated sids, and returns the valid ones with their paths. */

@@ -28,16 +28,16 @@ type LatencyJson = number | [number, number];
 
 /** One scenario step: an action, and `for` (in ms) if the step has a time limit. */
 export type StepJson = (
-  | { start: number[]; failed?: number[] }
+  | { start: number[]; failed?: number[]; members?: number[] }
   | { fail: number[]; at?: CrashPoint }
-  | { restart: number[] }
+  | { restart: number[]; members?: number[] }
   | { wipe: number[] }
   | { pause: number[] }
   | { resume: number[] }
   | { partition: number[][] }
   | { heal: true }
   | { cut: LinkEnds[] }
-  | { write: number | { n: number; reach: number[] } }
+  | { write: number | { n: number; reach: number[]; via?: number } | { n: number; via: number } }
   | { wait: number }
   | { command: Record<string, unknown> }
 ) & { for?: number };
@@ -94,13 +94,14 @@ export function serializeCluster(cluster: Cluster): ClusterJson {
 
 /** Returns a deep copy of the server, without `acceptedEpoch` if that equals `epoch`. */
 export function omitServerDefaults(server: Server): CompactServer {
-  const { sid, zxid, epoch, electionEpoch, acceptedEpoch, log, snapshot, ...others } = server;
+  const { sid, zxid, epoch, electionEpoch, acceptedEpoch, log, snapshot, members, ...others } = server;
   return {
     ...{ sid, zxid, epoch, electionEpoch },
     ...(acceptedEpoch !== epoch && { acceptedEpoch }),
     ...(log && { log: [...log] }),
     ...(snapshot !== undefined && { snapshot }),
     ...others,
+    ...copyMembers(server),
   };
 }
 
@@ -122,11 +123,11 @@ export function serializeStep(step: Step): StepJson {
 function serializeAction(action: Step["action"]): StepJson {
   switch (action.kind) {
     case "start":
-      return { start: [...action.sids], ...(action.failed && { failed: [...action.failed] }) };
+      return { start: [...action.sids], ...(action.failed && { failed: [...action.failed] }), ...copyMembers(action) };
     case "fail":
       return { fail: [...action.sids], ...(action.at && { at: action.at }) };
     case "restart":
-      return { restart: [...action.sids] };
+      return { restart: [...action.sids], ...copyMembers(action) };
     case "wipe":
       return { wipe: [...action.sids] };
     case "pause":
@@ -139,13 +140,20 @@ function serializeAction(action: Step["action"]): StepJson {
       return { heal: true };
     case "cut":
       return { cut: structuredClone(action.links) };
-    case "write":
-      return { write: action.reach ? { n: action.count, reach: [...action.reach] } : action.count };
+    case "write": {
+      const { count: n, reach, via } = action;
+      if (reach) return { write: { n, reach: [...reach], ...(via !== undefined && { via }) } };
+      return { write: via === undefined ? n : { n, via } };
+    }
     case "wait":
       return { wait: action.ms };
     case "command":
       return { command: { [action.name]: structuredClone(action.argument) } };
   }
+}
+
+function copyMembers({ members }: { members?: number[] }): { members?: number[] } {
+  return members ? { members: [...members] } : {};
 }
 
 function serializeNetwork({ latency, slow, cut, ...others }: Network): NonNullable<ClusterJson["network"]> {

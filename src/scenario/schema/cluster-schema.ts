@@ -76,6 +76,8 @@ const invalidRoleMessage = issueMessage(({ input }: { input: unknown }) => {
   return ["expected", isKnown ? ["either", "participant", "observer"] : ["oneOf", statusWords], describeValue(input)];
 });
 
+const memberList = listSchema(sid, ["sidList", "[1, 2, 3]"], maxServers);
+
 const server = objectSchema(
   ["server", "{ sid: 1, zxid: 8 }"],
   {
@@ -101,6 +103,7 @@ const server = objectSchema(
       integer(0, maxSid),
       "The server's group in a hierarchical quorum. Set it on all participants or on none",
     ),
+    members: optional(memberList, "The sids in this server's zoo.cfg at first. Default: the top-level members"),
   },
   { sid: ["anySid"] },
 );
@@ -189,6 +192,10 @@ function clusterSchema(extensions: ProtocolExtensions, step: ReturnType<typeof s
         "The election protocol to simulate. Default: zookeeper",
       ),
       servers: required(servers, "The configured servers"),
+      members: optional(
+        memberList,
+        "The sids in each server's zoo.cfg, until a start or restart step changes its list. Default: all servers",
+      ),
       epoch: optional(epoch, "The epoch of every server that does not set its own"),
       leader: optional(
         leader,

@@ -67,6 +67,7 @@ const limitedWrite = objectSchema(
       reachedSids,
       "Only these participants and the leader get the transactions, and none is committed before the next step. Default: all followers",
     ),
+    via: optional(sid, "The server that the client is connected to. Default: the leader"),
   },
   { n: ["transactions", 1, maxCount] },
 );
@@ -78,6 +79,8 @@ const forMs = optional(
   "Run the next step after this many ms of virtual time. Default: when the cluster has settled",
 );
 
+const members = optional(sids, "The sids in the zoo.cfg of these servers from now on. Default: their previous list");
+
 const stepExample: MessagePart = ["step", "{ fail: [3] }"];
 
 const commonShapes = {
@@ -87,6 +90,7 @@ const commonShapes = {
       sids,
       "Only in the first step: these servers have already crashed, and a restart step brings them back",
     ),
+    members,
     for: forMs,
   }),
   fail: objectSchema(stepExample, {
@@ -99,6 +103,7 @@ const commonShapes = {
   }),
   restart: objectSchema(stepExample, {
     restart: required(sids, "Restarts these crashed servers with the data that they had logged"),
+    members,
     for: forMs,
   }),
   wipe: objectSchema(stepExample, {
@@ -173,7 +178,7 @@ export type StepData = v.InferOutput<ReturnType<typeof stepSchema>["step"]>;
 function notOneAction(kinds: readonly string[]): v.GenericSchema {
   return reject((input) => {
     if (!isMapping(input)) return ["expected", stepExample, describeValue(input)];
-    const words = Object.keys(input).filter((word) => word !== "for");
+    const words = Object.keys(input).filter((word) => word !== "for" && word !== "members");
     const actions = words.filter((word) => kinds.includes(word));
     if (actions.length > 1) return ["severalActions", actions];
     const [unknown] = words;

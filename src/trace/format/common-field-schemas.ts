@@ -20,6 +20,7 @@ export const notMember = v.pipe(
   v.literal(false),
   v.description("false if the server is not a member and so cannot vote"),
 );
+export const memberList = v.pipe(sids, v.description("the sids in the server's zoo.cfg, if the servers' lists differ"));
 export const serverState = v.picklist(["LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "DOWN"]);
 
 /** Only traces made from real logs have these. */

@@ -24,7 +24,8 @@ export type Rule = "peerEpoch" | "zxid" | "sid" | "weight" | "equal";
  *   joins a newer election.
  * - `observer`: the sender or the receiver cannot vote.
  * - `zxid-unknown`: the sender's or the receiver's zxid is -1.
- * - `member`: the proposed leader is not a voting member.
+ * - `member`: the proposed leader is not a voting member. With the outcome `replied`, the sender is not in the
+ *   receiver's member list.
  * - `decided`: the receiver was not counting votes, usually because it had already chosen a leader.
  * - `looking`: only the sender is LOOKING.
  * - `quorum`: the sender reports an existing leader, but too few servers have confirmed it.
@@ -104,6 +105,8 @@ export interface TraceServer {
   readonly role: "participant" | "observer";
   readonly weight?: number;
   readonly group?: number;
+  /** The sids in the server's zoo.cfg when it first runs. Set only if the servers have their own member lists. */
+  readonly members?: readonly number[];
   /**
    * False if the server is not a member of the ensemble and so cannot vote. Absent for members. It occurs only in
    * traces made from real logs.
@@ -197,6 +200,8 @@ export interface StateEvent extends OfServer {
    * "epoch-behind".
    */
   readonly zxid?: bigint;
+  /** The sids in the zoo.cfg of a server that starts. Set only if the servers have their own member lists. */
+  readonly members?: readonly number[];
 }
 
 export interface VoteEvent extends OfServer {
@@ -377,15 +382,23 @@ export interface CommitEvent extends OfServer {
   readonly count: number;
   /** The last zxid committed. */
   readonly zxid: bigint;
-  /** The sorted sids of the servers that have acknowledged the transactions so far, including the leader. */
+  /** The sorted sids of the servers that have acknowledged the transactions so far, including the leader.
+   * Followers that the leader does not list are left out. */
   readonly servers: readonly number[];
 }
 
 export interface SettledEvent extends At {
   readonly type: "settled";
   readonly leader: number | null;
+  /**
+   * The sorted sids of the leaders, if several have a quorum of their own member lists. `leader` is then the one with
+   * the highest epoch, or with the highest sid among those.
+   */
+  readonly leaders?: readonly number[];
   /** Set if the cluster never becomes stable: the same events repeat every `repeats` ms. */
   readonly repeats?: number;
+  /** The sorted sids of the servers that answer each other's replies without end, because their member lists differ. */
+  readonly replying?: readonly number[];
 }
 
 /**
@@ -419,6 +432,8 @@ export interface ServerResult {
 export interface ResultEvent extends At {
   readonly type: "result";
   readonly leader: number | null;
+  /** The sorted sids of the leaders, if several have a quorum of their own member lists. `expect` then fails. */
+  readonly leaders?: readonly number[];
   readonly electionEpoch: number;
   readonly rounds: number;
   readonly notifications: number;

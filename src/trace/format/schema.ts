@@ -3,7 +3,16 @@
  * order matches the trace output.
  */
 import * as v from "valibot";
-import { logOnlyFields, nonNegativeInteger, notMember, serverState, sid, time, zxid } from "./common-field-schemas.ts";
+import {
+  logOnlyFields,
+  memberList,
+  nonNegativeInteger,
+  notMember,
+  serverState,
+  sid,
+  time,
+  zxid,
+} from "./common-field-schemas.ts";
 
 export type LineSchema = v.GenericSchema & { readonly entries: { readonly type: { readonly literal: string } } };
 
@@ -26,6 +35,7 @@ const header = v.looseObject({
           role: v.picklist(["participant", "observer"]),
           weight: v.optional(nonNegativeInteger("the server's weight in its group")),
           group: v.optional(nonNegativeInteger("the server's group in a hierarchical quorum")),
+          members: v.optional(memberList),
           member: v.optional(notMember),
           state: v.optional(serverState),
           inferred: v.optional(v.array(v.string())),
@@ -59,7 +69,7 @@ const step = v.looseObject({
   ...logOnlyFields,
 });
 
-const settled = v.looseObject({
+export const settledEventSchema = v.looseObject({
   type: v.literal("settled"),
   t: time,
   leader: v.nullable(sid),
@@ -103,7 +113,14 @@ const result = v.looseObject({
   servers: v.array(v.looseObject({ sid, state: serverState, leader: v.nullable(sid) })),
 });
 
-export const sharedSchemas: readonly LineSchema[] = [header, step, settled, stateEventSchema, message, result];
+export const sharedSchemas: readonly LineSchema[] = [
+  header,
+  step,
+  settledEventSchema,
+  stateEventSchema,
+  message,
+  result,
+];
 
 /** A protocol's `own` schemas override shared ones of the same type. */
 export function lineSchemas(own: readonly LineSchema[]): ReadonlyMap<string, LineSchema> {

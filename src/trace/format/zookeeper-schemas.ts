@@ -2,6 +2,7 @@ import * as v from "valibot";
 import {
   integerFrom,
   logOnlyFields,
+  memberList,
   nonNegativeInteger,
   notMember,
   serverState,
@@ -10,7 +11,7 @@ import {
   time,
   zxid,
 } from "./common-field-schemas.ts";
-import type { LineSchema } from "./schema.ts";
+import { type LineSchema, settledEventSchema } from "./schema.ts";
 
 const electionEpoch = nonNegativeInteger("the logical clock that identifies the election");
 const senderElectionEpoch = integerFrom(
@@ -40,6 +41,7 @@ const state = v.looseObject({
   reason: v.pipe(v.string(), v.description("why the state changed: start, crash, leader-lost, elected, …")),
   detail: v.optional(v.pipe(v.string(), v.description("the reason as written in the log"))),
   zxid: v.optional(zxid),
+  members: v.optional(memberList),
   ...logOnlyFields,
 });
 
@@ -210,9 +212,18 @@ const members = v.looseObject({
   ...logOnlyFields,
 });
 
+const leaders = v.pipe(sids, v.description("the leaders, if several have a quorum of their own member lists"));
+
+const settled = v.looseObject({
+  ...settledEventSchema.entries,
+  leaders: v.optional(leaders),
+  replying: v.optional(v.pipe(sids, v.description("the servers that answer each other's replies without end"))),
+});
+
 const result = v.looseObject({
   type: v.literal("result"),
   leader: v.nullable(sid),
+  leaders: v.optional(leaders),
   electionEpoch,
   rounds: nonNegativeInteger("the highest exchange round in the last election"),
   notifications: nonNegativeInteger("the number of notifications received"),
@@ -234,8 +245,8 @@ const result = v.looseObject({
   ),
 });
 
-/** They include extended versions of the shared `state` and `result` lines. */
+/** They include extended versions of the shared `state`, `settled` and `result` lines. */
 export const zookeeperSchemas: readonly LineSchema[] = [
   ...[state, voteEvent, send, receive, tally, timeout, decide, phase],
-  ...[epochEvent, refuse, propose, loggedEvent, commit, members, result],
+  ...[epochEvent, refuse, propose, loggedEvent, commit, members, settled, result],
 ];

@@ -3,6 +3,7 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
+import { refuseOwnLists } from "../../trace/cluster/member-lists.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
 import type { ServerState } from "../election/server-state.ts";
@@ -41,12 +42,13 @@ export interface ElectionStart {
  * @throws InputError if the scenario has no election
  */
 export function findElectionStart(cluster: Cluster): ElectionStart {
+  refuseOwnLists(cluster, "check");
   const position = findLastElection(cluster);
   const members = traceHeader(cluster).cluster;
   const dataOf = ({ currentEpoch, zxid }: ServerData): ServerData => ({ currentEpoch, zxid });
   return runWithManualElection(cluster, position, (election) => {
     const { nodes, network } = election.parts;
-    const voters = nodes.filter(({ voter, fle, paused }) => voter !== undefined && fle && !paused);
+    const voters = nodes.filter(({ self, fle, paused }) => self.canVote && fle && !paused);
     return {
       position,
       servers: voters.map(({ fle, history }) => ({

@@ -38,8 +38,9 @@ export class Network {
   readonly #unsent: (Notification | undefined)[][] = [];
   readonly #lastSent: (Notification | undefined)[][] = [];
   readonly #queued: Queued[] = [];
-  readonly #voters: readonly number[];
-  readonly #isVoter: boolean[];
+  readonly #allVoters: ReadonlySet<number>;
+  /** By sender: the voters in its member list, which get its broadcasts. */
+  readonly #voters: ReadonlySet<number>[];
   #dirty = false;
   readonly #inFlight = new Timeline<Delivery>();
 
@@ -58,10 +59,17 @@ export class Network {
     this.lossy = (conditions.loss > 0 && conditions.loss < 1) || links?.isLossy === true;
     this.#up = new Array(size).fill(false);
     this.#paused = new Array(size).fill(false);
-    this.#voters = voters;
-    this.#isVoter = new Array(size).fill(false);
+    this.#allVoters = new Set(voters);
+    this.#voters = new Array(size).fill(this.#allVoters);
     for (let server = 0; server < size; server++) this.#reset(server);
-    for (const voter of voters) this.#isVoter[voter] = true;
+  }
+
+  setVoters(server: number, voters: readonly number[]): void {
+    this.#voters[server] = new Set(voters);
+  }
+
+  #votersOf(server: number): ReadonlySet<number> {
+    return this.#voters[server] ?? this.#allVoters;
   }
 
   #reset(server: number): void {
@@ -90,10 +98,11 @@ export class Network {
     return links === null || links.carries(this.#sid(from), this.#sid(to));
   }
 
-  /** Connects a starting server to every reachable server, in both directions. */
+  /** Connects a starting server to every reachable server, in both directions. It calls no voter that it does not list. */
   open(server: number): void {
     this.#up[server] = true;
     for (let other = 0; other < this.#size; other++) {
+      if (this.#allVoters.has(other) && !this.#votersOf(server).has(other)) continue;
       this.#connect(server, other);
       this.#connect(other, server);
     }
@@ -174,7 +183,7 @@ export class Network {
   #hasQueued(from: number, to: number): boolean {
     const queued = this.#queued[from];
     if (!queued) return false;
-    return (queued.broadcast !== undefined && this.#isVoter[to] === true) || queued.direct?.has(to) === true;
+    return (queued.broadcast !== undefined && this.#votersOf(from).has(to)) || queued.direct?.has(to) === true;
   }
 
   /** Queues a notification for one server, replacing any that has not been sent yet. */
@@ -191,13 +200,14 @@ export class Network {
     const queued = this.#queued[from];
     if (!queued) return;
     queued.broadcast = notification;
-    if (queued.direct) for (const to of this.#voters) queued.direct.delete(to);
+    if (queued.direct) for (const to of this.#votersOf(from)) queued.direct.delete(to);
     this.#dirty = true;
   }
 
   /** Checks whether the send queue to at least one other voter is empty (QuorumCnxManager.haveDelivered). */
   haveDelivered(from: number): boolean {
-    return this.#voters.some((to) => to !== from && this.#unsent[from]?.[to] === undefined);
+    for (const to of this.#votersOf(from)) if (to !== from && this.#unsent[from]?.[to] === undefined) return true;
+    return false;
   }
 
   get hasUnsent(): boolean {
@@ -218,7 +228,7 @@ export class Network {
       if (!direct) continue;
       queued.direct = undefined;
       for (const [to, notification] of direct) {
-        if (!broadcast || !this.#isVoter[to]) this.#sendOne(now, from, to, notification, onSend);
+        if (!broadcast || !this.#votersOf(from).has(to)) this.#sendOne(now, from, to, notification, onSend);
       }
     }
   }
@@ -232,7 +242,7 @@ export class Network {
     onSend: OnSend | undefined,
   ): void {
     const together = new Map<number, number[]>();
-    for (const to of this.#voters) {
+    for (const to of this.#votersOf(from)) {
       if (to === from) continue;
       const other = direct?.get(to);
       const channel = this.#channels.between(from, to);
@@ -270,6 +280,10 @@ export class Network {
 
   nextArrival(): number {
     return this.#inFlight.next();
+  }
+
+  inFlight(): Delivery[] {
+    return this.#inFlight.items();
   }
 
   /** Removes and returns the notifications that arrive next, in the order they were sent. */

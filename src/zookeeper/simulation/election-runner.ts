@@ -11,7 +11,8 @@ import {
 } from "../election/server-state.ts";
 import { type Notification, sameVote } from "../election/vote.ts";
 import type { Network } from "./election-network.ts";
-import { killProcess, type Node } from "./simulated-server.ts";
+import { type ReplyLoop, ReplyLoopDetector } from "./reply-loop.ts";
+import { killProcess, listsAsVoter, type Node } from "./simulated-server.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 
 /**
@@ -58,6 +59,8 @@ export class ElectionRunner {
   /** By receiver, then by sender. Recorded only on a lossy network. */
   readonly #lastReceived = new Map<Node, Map<number, Notification>>();
   readonly #rounds = new Map<number, number>();
+  /** Only if the member lists differ. On a lossy network, a lost reply ends a loop. */
+  readonly #loops: ReplyLoopDetector | undefined;
 
   constructor(
     nodes: readonly Node[],
@@ -74,6 +77,7 @@ export class ElectionRunner {
     this.#onDecided = onDecided;
     this.maxInputs = inputsPerStep + inputsPerPair * nodes.length ** 2;
     this.#changesAtLastTimeout = new Array(nodes.length).fill(-1);
+    this.#loops = nodes.some(({ members }) => members) && !network.lossy ? new ReplyLoopDetector() : undefined;
   }
 
   /**
@@ -83,7 +87,12 @@ export class ElectionRunner {
    */
   beginStep(changes: boolean): void {
     this.#inputs = 0;
-    if (changes) this.#changes++;
+    if (changes) this.#noteChange();
+  }
+
+  #noteChange(): void {
+    this.#changes++;
+    this.#loops?.reset();
   }
 
   get inputs(): number {
@@ -153,7 +162,7 @@ export class ElectionRunner {
     const before = this.#running(node);
     const { state, effects } = stepElection(before, input);
     node.fle = state;
-    if (state !== before && input.kind !== "timeout") this.#changes++;
+    if (state !== before && input.kind !== "timeout") this.#noteChange();
     return effects;
   }
 
@@ -168,7 +177,9 @@ export class ElectionRunner {
     this.notifications++;
     if (this.#network.lossy) this.#recordReceived(node, notification);
     const before = node.fle;
-    this.#perform(node, before, this.#step(node, { kind: "receive", notification }), notification);
+    const effects = this.#step(node, { kind: "receive", notification });
+    this.#loops?.record(this.#clock.now, node.sid, notification, effects);
+    this.#perform(node, before, effects, notification);
   }
 
   /**
@@ -210,7 +221,7 @@ export class ElectionRunner {
   }
 
   #broadcast(node: Node, notification: Notification): void {
-    if (node.voter !== undefined) this.#loopback.push(notification);
+    if (node.self.canVote) this.#loopback.push(notification);
     this.#network.broadcast(node.index, notification);
   }
 
@@ -222,7 +233,7 @@ export class ElectionRunner {
     node.pollUntil = Number.POSITIVE_INFINITY;
     node.decided = node.fle?.current ?? null;
     this.lastProgressMs = this.#clock.now;
-    this.#changes++;
+    this.#noteChange();
     const { logicalClock } = this.#running(node);
     this.#report?.state(this.#clock.now, node, logicalClock, "LOOKING", via === "quorum" ? "elected" : "joined");
     this.#onDecided(node);
@@ -283,8 +294,23 @@ export class ElectionRunner {
       this.#nodes,
       this.#network,
       (node, sender) => this.#lastReceived.get(node)?.get(sender.sid),
-      (node) => this.#changesAtLastTimeout[node.index] === this.#changes,
+      (node) => this.#hasResentVote(node),
     );
+  }
+
+  #hasResentVote(node: Node): boolean {
+    return this.#changesAtLastTimeout[node.index] === this.#changes;
+  }
+
+  /** Returns a loop of replies, if it is all that still happens in the election. */
+  findReplyLoop(): ReplyLoop | undefined {
+    const loops = this.#loops;
+    const isStuck = (node: Node) => loops?.holds(node.sid) || (!node.fle?.finalizing && this.#hasResentVote(node));
+    if (!loops || !this.#nodes.filter(isLooking).every(isStuck)) return undefined;
+    const inFlight = this.#network
+      .inFlight()
+      .flatMap(({ to, notification }) => to.map((index) => ({ sid: this.#nodes[index]?.sid ?? -1, notification })));
+    return loops.find(this.#clock.now, inFlight);
   }
 
   #nodeOf(sid: number): Node {
@@ -294,6 +320,10 @@ export class ElectionRunner {
   }
 }
 
+function isLooking({ fle, paused }: Node): boolean {
+  return fle?.peerState === "LOOKING" && !paused;
+}
+
 /** Whether the election is over, or so stuck that resending would change nothing. No notification may be in flight. */
 function isSettled(
   nodes: readonly Node[],
@@ -301,7 +331,7 @@ function isSettled(
   lastReceived: (node: Node, sender: Node) => Notification | undefined,
   hasResentVote: (node: Node) => boolean,
 ): boolean {
-  const looking = nodes.filter((node) => node.fle?.peerState === "LOOKING" && !node.paused);
+  const looking = nodes.filter(isLooking);
   if (!looking.every((node) => !node.fle?.finalizing && hasResentVote(node))) return false;
   return !network.lossy || looking.every((node) => allHeard(node));
 
@@ -317,7 +347,8 @@ function isSettled(
     if (!newest || !network.isLinkIntact(sender.index, node.index)) return true;
     // A sender that is no longer LOOKING only replies to votes. If this server's votes cannot reach it, no reply will
     // come.
-    if (sender.fle?.peerState !== "LOOKING" && !network.isLinkIntact(node.index, sender.index)) return true;
+    const onlyReplies = sender.fle?.peerState !== "LOOKING" || sender.members?.includes(node.sid) === false;
+    if (onlyReplies && !network.isLinkIntact(node.index, sender.index)) return true;
     const last = lastReceived(node, sender);
     return (
       last?.state === newest.state && last.electionEpoch === newest.electionEpoch && sameVote(last.vote, newest.vote)
@@ -328,9 +359,11 @@ function isSettled(
 /** Returns the notification that `sender` would send to `node` now, or undefined if it would send none. */
 function newestFor(node: Node, sender: Node): Notification | undefined {
   if (!sender.fle) return undefined;
-  // An observer receives votes only as replies to its own notifications. It sends those only while it is LOOKING.
-  if (node.voter === undefined && node.fle?.peerState !== "LOOKING") return undefined;
-  if (node.voter === undefined) return sender.voter === undefined ? undefined : observerReply(sender.fle);
+  if (sender.self.canVote && !listsAsVoter(node, sender)) return undefined;
+  // An observer or unlisted server receives votes only as replies to its own. It sends those only while it is LOOKING.
+  if (!listsAsVoter(sender, node)) {
+    return node.fle?.peerState === "LOOKING" && sender.self.canVote ? observerReply(sender.fle) : undefined;
+  }
   if (sender.fle.peerState === "LOOKING") return proposalNotification(sender.fle);
-  return sender.voter === undefined ? undefined : decisionNotification(sender.fle);
+  return sender.self.canVote ? decisionNotification(sender.fle) : undefined;
 }

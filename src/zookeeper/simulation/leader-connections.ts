@@ -1,7 +1,6 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { Links } from "../../simulation/network-links.ts";
 import type { StateReason } from "../../trace/format/events.ts";
-import type { QuorumVerifier } from "../election/quorum.ts";
 import {
   type ConnectionSide,
   ConnectionTimeouts,
@@ -24,13 +23,16 @@ export interface LeaderConnectionEvents {
   serves(node: Node, epoch: number): void;
 }
 
+function acceptsWrites(node: Node): boolean {
+  return !node.paused && node.leader?.stage === "broadcast";
+}
+
 /**
  * Manages the connections between leaders and learners, and their timeouts. Servers notice a closed connection at once,
  * and a silent one only after a timeout. `ZabRunner` handles the packets.
  */
 export class LeaderConnections {
   readonly #nodes: readonly Node[];
-  readonly #verifier: QuorumVerifier;
   readonly #limits: ConnectionTimeouts;
   readonly #simulatesZab: boolean;
   readonly #clock: Clock;
@@ -47,7 +49,6 @@ export class LeaderConnections {
 
   constructor(
     nodes: readonly Node[],
-    verifier: QuorumVerifier,
     cluster: Cluster,
     clock: Clock,
     carries: (from: number, to: number) => boolean,
@@ -56,7 +57,6 @@ export class LeaderConnections {
   ) {
     this.#nodes = nodes;
     this.#bySid = new Map(nodes.map((node) => [node.sid, node]));
-    this.#verifier = verifier;
     this.#limits = new ConnectionTimeouts(cluster, (node) => this.#isRefused(node));
     this.#simulatesZab = cluster.until === "established";
     this.#clock = clock;
@@ -65,7 +65,7 @@ export class LeaderConnections {
     const links = Links.of(cluster);
     const conditionsOf = links ? (from: Node, to: Node) => links.conditions(from.sid, to.sid) : undefined;
     this.#links = new QuorumNetwork(cluster.network, (from, to) => this.#isBlocked(from, to), conditionsOf);
-    this.#zab = new ZabRunner(verifier, cluster, clock, this.#links, report, {
+    this.#zab = new ZabRunner(cluster, clock, this.#links, report, {
       linkTo: (leader, learner) => this.#sideOf(leader, learner)?.link,
       linkFrom: (learner) => this.#connectionsByNode.get(learner)?.leader?.link,
       refuse: (leader, learner) => this.#refuse(leader, learner),
@@ -168,29 +168,43 @@ export class LeaderConnections {
     return next;
   }
 
-  /** Returns the leader that has a quorum of followers, or null if there is none. */
-  leader(): Node | null {
+  /**
+   * Returns the leaders that have a quorum of followers, the highest epoch and sid first. There can be several only if
+   * the member lists differ.
+   */
+  leaders(): Node[] {
+    const leaders: Node[] = [];
     for (const [node, leadership] of this.#connectionsByNode) {
       if (
         isEstablished(node, leadership) &&
         !node.paused &&
         this.#isQuorum(node, this.#reachableLearners(node, leadership))
-      )
-        return node;
+      ) {
+        if (!node.members) return [node];
+        leaders.push(node);
+      }
     }
-    return null;
+    return leaders.sort((a, b) => b.history.currentEpoch - a.history.currentEpoch || b.sid - a.sid);
   }
 
   /**
    * If no leader has a quorum, the writes go to a server that still believes that it leads. With `reach`, the other
-   * servers get them only in the next step.
+   * servers get them only in the next step. With `via`, they go to the leader of that server.
    */
-  write(count: number, reach: readonly number[] | undefined): void {
-    const leader = this.leader() ?? this.#nodes.find((node) => !node.paused && node.leader?.stage === "broadcast");
+  write(count: number, reach: readonly number[] | undefined, via: Node | undefined): void {
+    const leader = via ? this.#leaderBehind(via) : (this.leaders()[0] ?? this.#nodes.find(acceptsWrites));
     if (!leader) return;
     if (reach && leader.leader) this.#hold(leader, leader.leader.proposed + 1n, reach);
     this.#zab.write(leader, count, reach);
     if (reach) this.#expectAcks(leader);
+  }
+
+  /** The leader that gets the writes of this server's clients (FollowerRequestProcessor.run). */
+  #leaderBehind(node: Node): Node | undefined {
+    if (acceptsWrites(node)) return node;
+    const link = this.#connectionsByNode.get(node)?.leader?.link;
+    if (!link?.open || node.paused || node.learner?.stage !== "broadcast") return undefined;
+    return acceptsWrites(link.leader) && !this.#isBlocked(node, link.leader) ? link.leader : undefined;
   }
 
   /** Deadlines are needed only if the scenario delays the ACKs, to leave a write uncommitted. */
@@ -252,11 +266,7 @@ export class LeaderConnections {
   }
 
   #isQuorum(leader: Node, learners: Iterable<Node>): boolean {
-    let support = this.#verifier.none;
-    for (const node of [leader, ...learners]) {
-      if (node.voter !== undefined) support = this.#verifier.add(support, node.voter);
-    }
-    return this.#verifier.isQuorum(support);
+    return leader.self.verifier.containsQuorum([leader, ...learners].map(({ sid }) => sid));
   }
 
   #reasonForElection(node: Node): StateReason | undefined {

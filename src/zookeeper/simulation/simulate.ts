@@ -1,9 +1,10 @@
 import { InputError } from "../../errors/input-error.ts";
-import type { Action, Cluster, CrashPoint, Step } from "../../scenario/model/cluster.ts";
+import type { Action, Cluster, CrashPoint, Server, Step } from "../../scenario/model/cluster.ts";
 import { serializeStep } from "../../scenario/normalize/to-json.ts";
 import { WaitForecast } from "../../simulation/estimate-events.ts";
 import { isRandomNetwork, Links } from "../../simulation/network-links.ts";
 import type { ResultEvent, StateReason, TraceEvent } from "../../trace/format/events.ts";
+import { sortUnique } from "../../trace/lists.ts";
 import { epochOf } from "../../zxid.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
 import { initialServer } from "../election/server-state.ts";
@@ -15,6 +16,7 @@ import { type Clock, ElectionRunner } from "./election-runner.ts";
 import { buildInitialHistories, emptyHistory } from "./initial-history.ts";
 import { LeaderConnections } from "./leader-connections.ts";
 import { LivelockDetector } from "./livelock-detector.ts";
+import type { ReplyLoop } from "./reply-loop.ts";
 import { type Node, newNode, reportedVote, startProcess } from "./simulated-server.ts";
 import { TraceReporter } from "./trace-reporter.ts";
 
@@ -78,25 +80,23 @@ export class Simulation {
   /** @param beforeEvents called whenever the simulation is about to deliver messages and fire timers */
   constructor(cluster: Cluster, emit?: (event: TraceEvent) => void, beforeEvents?: (parts: SimulationParts) => void) {
     this.#cluster = cluster;
-    const participants = cluster.servers
-      .filter((server) => server.role === "participant")
-      .map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group }));
-    const verifier = new QuorumVerifier(participants);
+    const verifier = createVerifier(cluster.servers);
     const histories = buildInitialHistories(cluster);
     this.#nodes = cluster.servers.map((server, index) => {
       return newNode(index, server, histories.get(server.sid) as History, verifier, cluster.timing);
     });
     this.#bySid = new Map(this.#nodes.map((node) => [node.sid, node]));
-    const voters = this.#nodes.filter((node) => node.voter !== undefined).map((node) => node.index);
+    const voters = this.#nodes.filter((node) => node.self.canVote).map((node) => node.index);
     const sids = this.#nodes.map(({ sid }) => sid);
     this.#network = new Network(sids, voters, cluster.network, Links.of(cluster));
+    for (const { sid, members } of cluster.servers) if (members) this.#setMembers(this.#node(sid), members);
     this.#report = emit && new TraceReporter(emit);
     this.#processes = new ElectionRunner(this.#nodes, this.#network, this.#clock, this.#report, (node) => {
       this.#ensemble.decided(node);
       this.#ensembleNeedsUpdate = true;
     });
     const carries = (from: number, to: number) => this.#network.isLinkIntact(from, to);
-    this.#ensemble = new LeaderConnections(this.#nodes, verifier, cluster, this.#clock, carries, this.#report, {
+    this.#ensemble = new LeaderConnections(this.#nodes, cluster, this.#clock, carries, this.#report, {
       look: (node, reason) => this.#startElection(node, reason),
       stops: (node) => {
         this.#processes.pause(node);
@@ -149,23 +149,29 @@ export class Simulation {
   }
 
   result(): ResultEvent {
-    const leader = this.#ensemble.leader()?.sid ?? null;
+    const leadership = this.#leadership();
+    const { leader, leaders } = leadership;
     const { expect } = this.#cluster;
     const electionEpoch = this.#lastElection(leader);
     return {
       type: "result",
-      leader,
+      ...leadership,
       electionEpoch,
       rounds: this.#processes.highestRound(electionEpoch),
       notifications: this.#processes.notifications,
       t: this.#clock.now,
-      ...(expect && { expect: expect.leader === leader ? "met" : "failed" }),
+      ...(expect && { expect: expect.leader === leader && !leaders ? "met" : "failed" }),
       servers: this.#nodes.map((node) => {
         const { vote, electionEpoch } = reportedVote(node);
         const state = node.fle?.peerState ?? "DOWN";
         return { sid: node.sid, state, ...vote, electionEpoch, ...diskOf(node) };
       }),
     };
+  }
+
+  #leadership(): Pick<ResultEvent, "leader" | "leaders"> {
+    const sids = this.#ensemble.leaders().map(({ sid }) => sid);
+    return { leader: sids[0] ?? null, ...(sids.length > 1 && { leaders: sortUnique(sids) }) };
   }
 
   #lastElection(leader: number | null): number {
@@ -194,6 +200,17 @@ export class Simulation {
     );
   }
 
+  /** A server reads its list from zoo.cfg when it starts (QuorumPeerConfig.setupQuorumPeerConfig). */
+  #setMembers(node: Node, members: readonly number[]): void {
+    const verifier = createVerifier(this.#cluster.servers.filter(({ sid }) => members.includes(sid)));
+    node.members = members;
+    node.self = { ...node.self, verifier };
+    this.#network.setVoters(
+      node.index,
+      verifier.voters.map(({ sid }) => this.#node(sid).index),
+    );
+  }
+
   #node(sid: number): Node {
     const node = this.#bySid.get(sid);
     if (!node) throw new Error(`no server ${sid}`);
@@ -219,7 +236,7 @@ export class Simulation {
     switch (action.kind) {
       case "start":
       case "restart":
-        for (const sid of action.sids) this.#start(this.#node(sid), action.kind);
+        for (const sid of action.sids) this.#start(this.#node(sid), action.kind, action.members);
         break;
       case "fail":
         for (const node of this.#running(action.sids)) this.#crash(node);
@@ -243,7 +260,7 @@ export class Simulation {
         network.heal();
         break;
       case "write":
-        this.#ensemble.write(action.count, action.reach);
+        this.#ensemble.write(action.count, action.reach, this.#bySid.get(action.via ?? -1));
         break;
       case "wait":
       // `command` steps, such as Kafka's `shut-down`, have no effect on a simulated ZooKeeper server.
@@ -257,9 +274,10 @@ export class Simulation {
     return sids.map((sid) => this.#node(sid)).filter(({ fle }) => fle !== null);
   }
 
-  #start(node: Node, reason: "start" | "restart"): void {
+  #start(node: Node, reason: "start" | "restart", members: readonly number[] | undefined): void {
     // The server can still be running after Kafka's `shut-down` step, which does nothing here.
     if (node.fle) this.#crash(node);
+    if (members) this.#setMembers(node, members);
     const { zxid, currentEpoch } = node.history;
     if (this.#cluster.until === "established" && epochOf(zxid) > currentEpoch) {
       // QuorumPeer.loadDataBase fails with "The current epoch, 1, is older than the last zxid, …" and the process
@@ -395,12 +413,14 @@ export class Simulation {
     const begin = this.#clock.now;
     let livelockDetector: LivelockDetector | undefined;
     let repeats: number | undefined;
+    let loop: ReplyLoop | undefined;
     let givenUp = this.#abandonedLeaders;
-    while (!this.#reachedCrashPoint && repeats === undefined && !this.#settled()) {
+    while (!this.#reachedCrashPoint && repeats === undefined && !loop && !this.#settled()) {
       this.#clock.now = this.#nextTime();
       this.#runDueEvents();
       if (this.#clock.now - Math.max(begin, this.#processes.lastProgressMs) > stalledAfterMs)
         throw new InputError([{ fault: ["unsettled", this.#processes.inputs, this.#clock.now] }]);
+      loop = this.#findReplyLoop();
       if (this.#abandonedLeaders === givenUp) continue;
       givenUp = this.#abandonedLeaders;
       if (givenUp <= abandonedLeadersBeforeCheck * this.#nodes.length) continue;
@@ -408,8 +428,15 @@ export class Simulation {
       repeats = livelockDetector.check(this.#clock.now);
     }
     if (this.#reachedCrashPoint) return;
-    const leader = this.#ensemble.leader()?.sid ?? null;
-    this.#report?.event({ type: "settled", t: this.#clock.now, leader, ...(repeats !== undefined && { repeats }) });
+    const repetition = repeats === undefined ? loop : { repeats };
+    this.#report?.event({ type: "settled", t: this.#clock.now, ...this.#leadership(), ...repetition });
+  }
+
+  #findReplyLoop(): ReplyLoop | undefined {
+    const loop = this.#processes.findReplyLoop();
+    if (!loop) return undefined;
+    const next = Math.min(this.#ensemble.nextArrival(), this.#ensemble.nextDeadline());
+    return next === Number.POSITIVE_INFINITY ? loop : undefined;
   }
 
   #createLivelockDetector(): LivelockDetector {
@@ -429,6 +456,11 @@ export class Simulation {
     if (this.#nextArrival() < Number.POSITIVE_INFINITY) return false;
     return this.#ensemble.nextDeadline() === Number.POSITIVE_INFINITY && this.#processes.settled();
   }
+}
+
+function createVerifier(servers: readonly Server[]): QuorumVerifier {
+  const participants = servers.filter(({ role }) => role === "participant");
+  return new QuorumVerifier(participants.map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group })));
 }
 
 function diskOf({ history: { currentEpoch, acceptedEpoch, zxid } }: Node) {

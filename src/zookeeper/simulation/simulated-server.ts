@@ -13,9 +13,9 @@ export interface Node {
   /** This server's index among all configured servers, in sid order. */
   readonly index: number;
   readonly sid: number;
-  readonly self: ServerConfig;
-  /** This server's index among the voting servers, or undefined for an observer. */
-  readonly voter: number | undefined;
+  self: ServerConfig;
+  /** The sids in this server's zoo.cfg. Undefined if all servers have the same list. */
+  members: readonly number[] | undefined;
   /** The FastLeaderElection state, or null while the process is down. */
   fle: ServerState | null;
   /** The server's data, both on disk (which survives a crash) and in memory. */
@@ -68,7 +68,7 @@ export function newNode(
     index,
     sid: server.sid,
     self,
-    voter: verifier.indexOf(server.sid),
+    members: undefined,
     fle: null,
     history,
     leader: null,
@@ -81,6 +81,11 @@ export function newNode(
     pollUntil: Number.POSITIVE_INFINITY,
     decided: null,
   };
+}
+
+/** Whether `node` sends its votes to `other`, and counts the votes of `other`. */
+export function listsAsVoter(node: Node, other: Node): boolean {
+  return node.self.verifier.indexOf(other.sid) !== undefined;
 }
 
 export function startProcess(node: Node): ServerState {

@@ -12,6 +12,8 @@ export interface ReportedServer {
   readonly self: ServerConfig;
   /** The server's FastLeaderElection state, or null while the process is down. */
   readonly fle: Election | null;
+  /** The sids in the server's zoo.cfg, if the servers have their own member lists. */
+  readonly members?: readonly number[] | undefined;
 }
 
 /** Kept so that only changes are written to the trace. */
@@ -49,7 +51,8 @@ export class TraceReporter {
   ): void {
     const to = node.fle?.peerState ?? "DOWN";
     const onDisk = zxid !== undefined && { zxid };
-    this.#emit({ type: "state", t, sid: node.sid, electionEpoch, from, to, reason, ...onDisk });
+    const list = from === "DOWN" && node.members && { members: node.members };
+    this.#emit({ type: "state", t, sid: node.sid, electionEpoch, from, to, reason, ...onDisk, ...list });
   }
 
   send(t: number, to: number, notification: Notification, lost: boolean): void {
@@ -86,7 +89,7 @@ export class TraceReporter {
           vote,
           state,
           outcome: effect.outcome,
-          by: effect.by,
+          by: effect.by === "observer" && node.members?.includes(from) === false ? "member" : effect.by,
           ...(effect.rule && { rule: effect.rule }),
         });
       } else if (effect.kind === "vote") {

@@ -2,7 +2,6 @@ import type { Cluster, Release } from "../../scenario/model/cluster.ts";
 import { defaultRelease } from "../../scenario/model/defaults.ts";
 import type { StateReason, TraceEvent, ZxidRange } from "../../trace/format/events.ts";
 import { sortUnique } from "../../trace/lists.ts";
-import type { QuorumVerifier } from "../election/quorum.ts";
 import {
   ackersOf,
   initialLeader,
@@ -48,7 +47,6 @@ export interface ZabCallbacks {
 
 /** Simulates Zab after an election. It passes packets to leaders and learners, and sends their replies. */
 export class ZabRunner {
-  readonly #verifier: QuorumVerifier;
   readonly #commitLogCount: number;
   readonly #order: SyncOrder;
   readonly #clock: Clock;
@@ -59,14 +57,12 @@ export class ZabRunner {
   readonly #pendingCommits = new Map<Node, { count: number; zxid: bigint; servers: readonly number[] }>();
 
   constructor(
-    verifier: QuorumVerifier,
     { commitLogCount, release = defaultRelease }: Cluster,
     clock: Clock,
     links: QuorumNetwork,
     report: TraceReporter | undefined,
     callbacks: ZabCallbacks,
   ) {
-    this.#verifier = verifier;
     this.#commitLogCount = commitLogCount;
     this.#order = syncOrderByRelease[release];
     this.#clock = clock;
@@ -80,7 +76,7 @@ export class ZabRunner {
     const detail = { leader, zxid: history.zxid };
     this.#report?.event({ type: "phase", t: this.#clock.now, sid: node.sid, phase: "discovery", detail });
     if (leader === node.sid) {
-      const { state, effects } = startLeading(node.sid, this.#verifier, history, this.#commitLogCount);
+      const { state, effects } = startLeading(node.sid, node.self.verifier, history, this.#commitLogCount);
       this.#applyLeaderStep(node, state, effects);
     } else node.learner = startFollowing(leader, node.self.canVote, history, this.#commitLogCount, this.#order);
   }
@@ -92,7 +88,7 @@ export class ZabRunner {
     );
     const { sid, history } = leader;
     const count = this.#commitLogCount;
-    leader.leader = initialLeader(sid, this.#verifier, history, count, followers, committed);
+    leader.leader = initialLeader(sid, leader.self.verifier, history, count, followers, committed);
     leader.history = leader.leader.history;
     for (const node of learners) {
       node.learner = initialLearner(sid, node.self.canVote, node.history, count, this.#order);

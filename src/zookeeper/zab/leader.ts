@@ -347,10 +347,12 @@ function lastQuorumAckedZxid({ sid, verifier, learners, proposed }: LeaderState)
   return 0n;
 }
 
-/** Returns the voters that have acknowledged every proposal up to `zxid`, starting with the leader. */
-export function ackersOf({ sid, learners }: LeaderState, zxid: bigint): number[] {
+/** Returns the leader's voters that have acknowledged every proposal up to `zxid`, starting with the leader. */
+export function ackersOf({ sid, verifier, learners }: LeaderState, zxid: bigint): number[] {
   const servers = [sid];
-  for (const [learner, { votes, acked }] of learners) if (votes && acked >= zxid) servers.push(learner);
+  for (const [learner, { votes, acked }] of learners) {
+    if (votes && acked >= zxid && verifier.indexOf(learner) !== undefined) servers.push(learner);
+  }
   return servers;
 }
 

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import schemas from "virtual:document-schemas";
 import { describe, expect, test } from "vitest";
 import type { Documents } from "../../../src/app/json-output-types.ts";
-import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
+import { oneListScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { runIn } from "../fake-io.ts";
 import { findSchemaViolation } from "../strict-schema.ts";
 
@@ -14,8 +14,8 @@ async function runAndParseJson(line: string): Promise<unknown> {
   return JSON.parse(out);
 }
 
-const scenarioNames = builtinScenarios().map(({ name }) => name);
-const zooKeeperScenarioNames = builtinScenarios().flatMap(({ name, protocol }) =>
+const scenarioNames = oneListScenarios.map(({ name }) => name);
+const zooKeeperScenarioNames = oneListScenarios.flatMap(({ name, protocol }) =>
   protocol === "zookeeper" ? [name] : [],
 );
 const otherScenarioNames = scenarioNames.filter((name) => !zooKeeperScenarioNames.includes(name));

@@ -9,7 +9,7 @@ describe("scenarios", () => {
   test("lists every scenario with its title", async () => {
     const { code, out, err } = await run(["scenarios"]);
     expect({ code, err }).toEqual({ code: 0, err: "" });
-    const isHeading = (line: string) => /^(\w[\w -]*:)?$/.test(line);
+    const isHeading = (line: string) => /^(\w[\w ,-]*:)?$/.test(line);
     const listed = out
       .trimEnd()
       .split("\n")

@@ -90,6 +90,7 @@ const values: Record<string, string> = {
   "--partition": "1/2",
   "--write": "1",
   "--wipe": "2",
+  "--members": "1,2",
   "--seed": "7",
   "--latency": "300",
   "--loss": "0.5",

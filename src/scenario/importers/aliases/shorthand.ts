@@ -43,6 +43,7 @@ function canonicalizeAll(original: Description): Description {
   const before = "steps" in data ? buildSetupSteps(canonical["steps"], setupSteps) : [];
   if (before.length > 0) canonical["steps"] = [...before, ...(canonical["steps"] as readonly unknown[])];
   if (typeof canonical["epoch"] === "string") canonical["epoch"] = parseCellValue("epoch", canonical["epoch"]);
+  if ("members" in canonical) canonical["members"] = canonicalizeArgument("members", canonical["members"]);
   if ("release" in canonical) canonical["release"] = findEquivalentRelease(canonical["release"]);
   return {
     ...description,
@@ -80,7 +81,8 @@ function canonicalizeSteps(steps: unknown): unknown {
 
 /** Finds a top-level field such as `fail: 3` that stands in for `steps`. */
 function findTopLevelStep(data: Readonly<Record<string, unknown>>): StepFlag["flag"] | undefined {
-  const [name, ...more] = "steps" in data ? [] : stepFlags.filter((flag) => Object.hasOwn(data, flag));
+  const [name, ...more] =
+    "steps" in data ? [] : stepFlags.filter((flag) => flag !== "members" && Object.hasOwn(data, flag));
   return more.length === 0 ? name : undefined;
 }
 
