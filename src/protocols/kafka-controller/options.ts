@@ -31,7 +31,7 @@ export const maxNameLength = 249;
 
 const sid = integer(0, maxSid, "sid");
 const sids = listSchema(sid, ["sidList", "[1, 2, 3]"], maxServers);
-const maybeSids = v.pipe(v.array(sid, expectedMessage(["sidList", "[1, 2]"])), v.maxLength(maxServers));
+const maybeSids = listSchema(sid, ["sidList", "[1, 2]"], maxServers, 0);
 const positiveMs = integer(1, maxMs, "milliseconds");
 const flag = v.boolean(expectedMessage(["either", "true", "false"]));
 // The characters and the length that Kafka allows in a topic name (Topic.validate).

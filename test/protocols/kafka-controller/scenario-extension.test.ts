@@ -93,3 +93,9 @@ test.each(["constructor", "prototype", "__proto__"])("a move of the partition %s
     expect(await traceOf(scenario(name, moved, "[2]"))).toBe(plain.replaceAll("aaa", name));
   }
 });
+
+test("an in-sync list past the limit is refused with the limit", async () => {
+  const partitions = [{ name: "a", replicas: [1], isr: Array.from({ length: 2001 }, (_, at) => at + 1) }];
+  const text = JSON.stringify({ servers: 3, protocol: "kafka-controller", "kafka-controller": { partitions } });
+  await expect(readScenario(text, "k.json")).rejects.toThrow("at most 2000");
+});
