@@ -125,7 +125,7 @@ test("docs/findings.md is generated from the rules, and has one row for each kin
   const [file, page] = [join(root, "docs/findings.md"), renderFindingsPage()];
   if (isUpdating) writeFileSync(file, page);
   expect(readFileSync(file, "utf8")).toBe(page);
-  const rows = page.matchAll(/^\| \[`([\w-]+)`\]/gm);
+  const rows = page.matchAll(/^\| `([\w-]+)`/gm);
   expect(Array.from(rows, ([, kind]) => kind).sort()).toEqual(findingKinds.toSorted());
 });
 
