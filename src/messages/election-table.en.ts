@@ -75,7 +75,7 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
   }
 }
 
-interface PossiblyConfirmedWrites {
+export interface PossiblyConfirmedWrites {
   /**
    * - `quorum`: a quorum of servers had the writes.
    * - `observer`: an observer had them, and observers receive only committed writes.
@@ -393,6 +393,7 @@ export const texts = {
   committedLost: (written: WriteList, wiped: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded. ${shortServers(wiped)} had ${them(written.count)}, but ${pluralForm(wiped, "its disk was", "their disks were")} erased.`,
   kept: "Every write that reached a majority is kept.",
+  inStep: (step: number, note: string) => `Step ${step}: ${note}`,
   ends: (text: string) => `${capitalize(text)}.`,
   expected: (leader: number | null) =>
     leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,

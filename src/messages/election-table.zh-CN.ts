@@ -266,6 +266,7 @@ export const texts: ElectionTableMessages = {
   committedLost: ({ text }, wiped) =>
     `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：${servers(wiped)} 原本有，但磁盘已被清空。`,
   kept: "过半服务器已有的写入，都没有丢失。",
+  inStep: (step, note) => `第 ${step} 步：${note}`,
   ends: (text) => `${text}。`,
   expected: (leader) => `预期的是${leader === null ? "没有 Leader" : ` S${leader}`}。`,
   noService: (outages) => `${service.noService(outages)}。`,

@@ -20,6 +20,12 @@ export function findElectingDecision(term: LeaderTerm, { view }: Timeline): Occu
   });
 }
 
+export function findLastWonElection({ outcome, terms }: Timeline): Occurrence<DecideEvent> | undefined {
+  if (outcome.kind !== "leader") return undefined;
+  const decision = terms.findLast(({ sid }) => sid === outcome.leader)?.decision;
+  return decision?.event.via === "quorum" ? decision : undefined;
+}
+
 /** The followers are listed as they were just before the event at index `moment`. */
 export function describeElection(
   decision: Occurrence<DecideEvent>,

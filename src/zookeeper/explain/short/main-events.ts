@@ -9,11 +9,13 @@ import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { votersOf } from "../../timeline/history.ts";
 import type { LeaderOverlap, LeaderTerm, Timeline } from "../../timeline/timeline.ts";
 import { describeElection, findElectingDecision, findWait } from "./how-elected.ts";
-import { type DraftItem, mergeWindowMs, StatementList, VoteChanges } from "./statement-list.ts";
+import { type DraftItem, mergeInto, mergeWindowMs, StatementList, VoteChanges } from "./statement-list.ts";
 import type { StepClaim, StepStatement, TwoLeadersClaim } from "./statements.ts";
+import { findWriteStatements } from "./writes.ts";
 
 export function describeWhatHappened(timeline: Timeline): StepStatement[] {
-  return addQuorumSize(dropRepetitions(narrateSteps(timeline)), timeline);
+  const all = [...narrateSteps(timeline), ...findWriteStatements(timeline)];
+  return addQuorumSize(dropRepetitions(all.sort((a, b) => a.step - b.step || a.t - b.t)), timeline);
 }
 
 /** A longer list has its earlier steps shortened. */
@@ -39,6 +41,8 @@ const detailKinds: ReadonlySet<StepStatement["kind"]> = new Set([
   "follows",
   "serves",
   "outage",
+  "caught-up",
+  "all-caught-up",
 ] as const);
 
 /** In a step that loops forever, a server may keep joining and leaving a leader. */
@@ -55,6 +59,7 @@ function dropRepetitions(statements: readonly StepStatement[]): StepStatement[] 
         ...one,
         step: one.kind === "step" || one.kind === "repeats" ? one.step : 0,
         t: 0,
+        until: 0,
         events: [],
         ms: 0,
         newerElection: 0,
@@ -69,10 +74,11 @@ function addQuorumSize(statements: StepStatement[], { view }: Timeline): StepSta
   const first = statements.findIndex((one) => one.kind === "looking" && one.votes.length > 0);
   const statement = statements[first];
   if (!statement) return statements;
-  const { t, at, step } = statement;
+  const { t, at, until, step } = statement;
   const changed = view.ofType("members").findLast(({ line }) => line < (statement.events[0] ?? 0));
   const support = supportOf(view.clusterAt((changed?.index ?? -1) + 1), []);
-  const size: StepStatement = { kind: "quorum-size", support, t, at, step, events: changed ? [changed.line] : [] };
+  const events = changed ? [changed.line] : [];
+  const size: StepStatement = { kind: "quorum-size", support, t, at, until, step, events };
   return [...statements.slice(0, first + 1), size, ...statements.slice(first + 1)];
 }
 
@@ -170,9 +176,9 @@ class StepNarrator {
       fields.every(([name, value]) => (other as Record<string, unknown>)[name] === value),
     );
     if (!open) return this.#list.add(claim, occurrence);
-    const { sids, events } = open as DraftItem<"seen">;
-    sids.push(occurrence.event.sid);
-    events.push(occurrence.line);
+    const item = open as DraftItem<"seen">;
+    item.sids.push(occurrence.event.sid);
+    mergeInto(item, occurrence);
     return open;
   }
 
@@ -212,7 +218,7 @@ class StepNarrator {
     this.#looking.delete(sid);
     if (looking && was === null && vote.leader === sid) {
       looking.votes.push(vote);
-      looking.events.push(this.#view.lineOf(index));
+      mergeInto(looking, this.#view.occurrence(index));
       this.#changes.reset(sid, vote);
       return;
     }
@@ -289,13 +295,14 @@ class StepNarrator {
   }
 
   /** Succeeds only if the last item reports the election of the follower's leader. */
-  #addFollower({ event, line }: Occurrence<DecideEvent>): boolean {
+  #addFollower(decision: Occurrence<DecideEvent>): boolean {
+    const { event } = decision;
     if (this.#isLarge) this.#changes.reset(event.sid);
     else this.#changes.flush(this.#list);
     const elected = this.#list.findMergeTarget("elected", event, ({ leader }) => leader === event.leader);
     if (!elected || elected !== this.#list.statements.at(-1)) return false;
     elected.followers.push(event.sid);
-    elected.events.push(line);
+    mergeInto(elected, decision);
     return true;
   }
 

@@ -1,9 +1,9 @@
 import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import type { Vote, VoteEvent } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/leaderships.ts";
-import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
-import type { StepClaim, StepStatement, VoteRule } from "./statements.ts";
+import { type StepClaim, type StepStatement, timeOf, type VoteRule } from "./statements.ts";
 
 /** Similar events within this time may share an item. */
 export const mergeWindowMs = 100;
@@ -24,8 +24,7 @@ export class StatementList {
 
   /** Returns the item, so that later events can be merged into it. `lines` are the trace lines that prove it. */
   add<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines: readonly number[] = [first.line]) {
-    const { t, at } = first.event as { t: number; at?: string };
-    const statement = { ...claim, t, at, step: this.#step, events: [...lines] };
+    const statement = { ...claim, ...timeOf(first), until: timeOf(first), step: this.#step, events: [...lines] };
     this.statements.push(statement);
     return statement as unknown as DraftItem<Claim["kind"]>;
   }
@@ -44,6 +43,11 @@ export class StatementList {
     }
     return undefined;
   }
+}
+
+export function mergeInto(item: Pick<DraftItem, "events" | "until">, later: Occurrence): void {
+  item.events.push(later.line);
+  item.until = timeOf(later);
 }
 
 /** With more different vote changes in a row, all but the last are merged into one item. */
@@ -90,13 +94,17 @@ export class VoteChanges {
       [vote.leader, vote.zxid, vote.peerEpoch, was === undefined, rule, newerElection].join(" "),
     );
     const summarized = groups.length > maxGroups ? groups.splice(0, groups.length - 1).flat() : [];
-    const linesOf = (some: typeof changes) => sortUnique(some.map(({ cast }) => cast.line));
-    if (summarized[0])
-      list.add({ kind: "votes-changed", sids: sidsOf(summarized) }, summarized[0].cast, linesOf(summarized));
+    const add = (claim: StepClaim, some: typeof changes) => {
+      const [first, ...later] = some.map(({ cast }) => cast).sort((a, b) => a.index - b.index);
+      if (!first) return;
+      const item = list.add(claim, first);
+      for (const cast of later) mergeInto(item, cast);
+    };
+    add({ kind: "votes-changed", sids: sidsOf(summarized) }, summarized);
     for (const group of groups) {
-      const [{ cast, vote, rule, newerElection }] = group;
+      const [{ vote, rule, newerElection }] = group;
       const was = [...group].sort((a, b) => a.sid - b.sid).flatMap((change) => change.was ?? []);
-      list.add({ kind: "vote-changed", sids: sidsOf(group), vote, was, rule, newerElection }, cast, linesOf(group));
+      add({ kind: "vote-changed", sids: sidsOf(group), vote, was, rule, newerElection }, group);
     }
   }
 }

@@ -1,5 +1,10 @@
+import { countLeading } from "../../../binary-search.ts";
+import type { PossiblyConfirmedWrites } from "../../../messages/election-table.en.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
-import type { PeerState, ServerState, StateReason, StepAction, Vote } from "../../../trace/format/events.ts";
+import type { PeerState, ServerState, StateReason, StepAction, Vote, ZxidRange } from "../../../trace/format/events.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
+import { sortUnique } from "../../../trace/lists.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { Proven } from "../facts.ts";
 
@@ -96,12 +101,82 @@ export interface TwoLeadersClaim {
   readonly isOver: boolean;
 }
 
-export type StepStatement = StepClaim &
-  Proven & {
-    /** The time of the item's first event, in ms. */
-    readonly t: number;
-    /** The log timestamp of that event. Undefined for a simulation. */
-    readonly at: string | undefined;
-    /** From 1, or 0 in a trace from logs. */
-    readonly step: number;
-  };
+export type WriteClaim =
+  | FateClaim
+  /** The server's currentEpoch is lower than the epoch of its last zxid. */
+  | { readonly kind: "cannot-start"; readonly sid: number; readonly zxid: bigint }
+  /** No write has a zxid such as 2:0. The servers got it with a snapshot from `leader`. */
+  | {
+      readonly kind: "snapshot-zxid";
+      readonly sids: readonly number[];
+      readonly leader: number;
+      readonly zxid: bigint;
+    }
+  /** A new leader has every write that a quorum had. */
+  | { readonly kind: "kept" }
+  /** `leader` won with the zxid that starts `epoch`. After one write in that epoch, `wins` would have won. */
+  | { readonly kind: "after-any-write"; readonly epoch: number; readonly leader: number; readonly wins: number }
+  /** Writes stay in memory after a TRUNC (ZOOKEEPER-1549), or come back with the snapshot of such a leader. */
+  | ({ readonly kind: "stays-in-tree" | "comes-back"; readonly leader: number } & WritesOn)
+  | ({ readonly kind: "caught-up"; readonly leader: number; readonly isSnapshot: boolean } & WritesOn)
+  /** No server lacked more than `most` writes. */
+  | {
+      readonly kind: "all-caught-up";
+      readonly leader: number;
+      readonly sids: readonly number[];
+      readonly most: number;
+    };
+
+/** The kinds are those of `Fate`. */
+export type FateClaim =
+  /** `sids` are all servers that ever had the writes. "deleted" means that they all drop them in one step. */
+  | ({ readonly kind: "lost" | "deleted"; readonly doubt: PossiblyConfirmedWrites | undefined } & WritesOn)
+  | {
+      readonly kind: "undone";
+      readonly ranges: readonly ZxidRange[];
+      readonly leader: number;
+      readonly left: readonly number[];
+    }
+  | ({ readonly kind: "survived"; readonly leader: number } & WritesOn)
+  | ({ readonly kind: "open" | "committed-lost" } & WritesOn);
+
+interface WritesOn {
+  readonly ranges: readonly ZxidRange[];
+  readonly sids: readonly number[];
+}
+
+export interface Time {
+  /** In ms. */
+  readonly t: number;
+  /** The log timestamp. Undefined for a simulation. */
+  readonly at?: string | undefined;
+}
+
+/** When the events that a statement reports happen. Its proof may also cite earlier lines. */
+export interface Placed extends Proven, Time {
+  /** From 1, or 0 in a trace from logs. */
+  readonly step: number;
+  /** The time of the last event, if several are merged. Otherwise the same as the first. */
+  readonly until: Time;
+}
+
+export type WriteStatement = WriteClaim & Placed;
+
+export type StepStatement = (StepClaim & Placed) | WriteStatement;
+
+/** `reported` and `proof` are event indexes. The reported events must be in order, and in one step. */
+export function place(view: ZooKeeperView, reported: readonly number[], proof: readonly number[] = []): Placed {
+  const [first = 0, last = 0] = [reported[0], reported.at(-1)];
+  const events = sortUnique([...proof, ...reported].map((index) => view.lineOf(index)));
+  const [from, until] = [timeOf(view.occurrence(first)), timeOf(view.occurrence(last))];
+  return { step: stepAt(view, first), ...from, until, events };
+}
+
+export function timeOf({ event }: Occurrence): Time {
+  const { t, at } = event as Time;
+  return { t, at };
+}
+
+export function stepAt({ segments }: ZooKeeperView, index: number): number {
+  return segments[countLeading(segments, ({ from }) => from <= index) - 1]?.number ?? 0;
+}

@@ -10,7 +10,7 @@ import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { counterOf } from "../../../zxid.ts";
 import { trackLastWrites } from "../../timeline/history.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "../election-table/build-rows.ts";
-import { renderFooter } from "../election-table/footer.ts";
+import { describeNotes, type Note } from "../election-table/footer.ts";
 import { describeOutcome, describeSubject, renderLegend } from "../election-table/header.ts";
 import { buildElectionTable, type RowContext } from "../election-table/render-rows.ts";
 import type { Wording } from "../notation.ts";
@@ -67,16 +67,17 @@ export function buildElectionAnimation(view: ZooKeeperView, { words, messages, s
   const notation = chooseElectionTableNotation(view, frames.map(votesIn));
   const context = { words, signs, notation };
   const { columns, rows } = addNetwork(dropShortOnlyRows(buildElectionTable(frames, context)), trackNetwork(view));
-  const scenes = planScenes(view, chapters, context, messages).map((planned, at, all): Scene => {
-    const { label: _label, statement: _statement, t: _t, ...scene } = planned;
+  const failures = buildFailedExpectationBlocks(view.trace, words.expected).filter((block) => "text" in block);
+  const notes: Note[] = [...describeNotes(view, chapters, context), ...failures];
+  const scenes = planScenes(view, chapters, context, messages).flatMap((planned, at, all): Scene[] => {
+    const { label: _label, statement: _statement, t: _t, ...rest } = planned;
+    const [step, next] = [planned.moment?.steps, all[at + 1]];
     const caption = renderCaption(planned, { words, messages, notation });
-    return { caption, ...scene, ...(at === all.length - 1 && { isOver: true }) };
+    const scene: Scene = { caption, ...rest, ...(!next && { isOver: true }) };
+    if (next && next.moment?.steps === step) return [scene];
+    const due = notes.filter((note) => (note.step ? note.step === step : !next));
+    return [scene, ...due.flatMap(({ text }) => splitIntoCaptions(text)).map((text) => buildNoteScene(text, scene))];
   });
-  const footer = [
-    ...renderFooter(view, chapters, context),
-    ...buildFailedExpectationBlocks(view.trace, words.expected),
-  ];
-  const notes = footer.flatMap((block) => ("text" in block ? splitIntoCaptions(block.text) : []));
   const subject = title ?? describeSubject(view, chapters, words);
   return {
     subject,
@@ -84,15 +85,16 @@ export function buildElectionAnimation(view: ZooKeeperView, { words, messages, s
     rule: renderAnimationLegend(view, frames, context, messages),
     columns,
     rows,
-    scenes: [...scenes, ...notes.map((caption) => buildClosingScene(caption, scenes.at(-1), rows.length))],
+    scenes,
   };
 }
 
-function buildClosingScene(caption: string, last: Scene | undefined, rowCount: number): Scene {
-  const { cells = [], follows, network, writes, presence, moment } = last ?? {};
+/** A note is shown with the last picture of its step. */
+function buildNoteScene(caption: string, last: Scene): Scene {
+  const { cells, rowCount, follows = [], network, writes, presence, moment, isOver } = last;
   const simulated = writes && presence && moment && { writes, presence, moment };
   const settled = cells.map(({ changed: _, ...cell }) => cell);
-  return { caption, cells: settled, rowCount, network, follows: follows ?? [], isOver: true, ...simulated };
+  return { caption, cells: settled, rowCount, network, follows, ...(isOver && { isOver }), ...simulated };
 }
 
 /** The legend has no example vote, which could reveal the winner. */

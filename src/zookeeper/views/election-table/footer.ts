@@ -2,6 +2,7 @@ import type { ElectionTableMessages } from "../../../messages/election-table.en.
 import type { Block } from "../../../render/document.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import { findWriteStatements } from "../../explain/short/writes.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import type { Wording } from "../notation.ts";
 import { type ElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
@@ -16,7 +17,7 @@ import {
   findServiceStatements,
 } from "./summary.ts";
 import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
-import { describeWrites } from "./writes.ts";
+import { describeWrite, selectWriteNotes } from "./writes.ts";
 
 export function renderVoteReasons(chapters: readonly Chapter[], { words, notation }: Wording): Block[] {
   return findVoteChangeReasons(chapters).map(({ rule, sids, to, votes, zxidKind, always }): Block => {
@@ -46,6 +47,12 @@ function formatVoteComparison(
 /** A longer table can push the headline off the screen, so the leader is named again below it. */
 const maxRowsWithoutRepeat = 13;
 
+export interface Note {
+  readonly text: string;
+  /** Undefined for a note on the whole run. */
+  readonly step?: number | undefined;
+}
+
 /** `before` is the earlier part of the trace, if only one step is shown. Notes about that part are left out. */
 export function renderFooter(
   view: ZooKeeperView,
@@ -53,25 +60,43 @@ export function renderFooter(
   context: Wording,
   before?: ZooKeeperView,
 ): Block[] {
+  const last = view.steps.length;
+  return describeNotes(view, chapters, context, before).map(({ text, step = last }) => {
+    return { kind: "line", text: step < last ? context.words.inStep(step, text) : text };
+  });
+}
+
+export function describeNotes(
+  view: ZooKeeperView,
+  chapters: readonly Chapter[],
+  context: Wording,
+  before?: ZooKeeperView,
+): Note[] {
   const { words } = context;
   const isLog = view.trace.header.source === "log";
   const describe = (statement: FooterStatement) => describeStatement(statement, words, before !== undefined);
   const passedOver = before && findPassedOverServer(timelineOf(before));
   const known = new Set([
-    ...(before ? describeWrites(before, context) : []),
+    ...(before ? describeWrites(before, context).map(({ text }) => text) : []),
     ...(passedOver ? [describe({ kind: "passed-over", ...passedOver })] : []),
   ]);
   const statements = findElectionStatements(view, chapters);
   const overlaps = describeOverlaps(view, chapters, words);
   const rows = chapters.reduce((sum, { frames }) => sum + frames.length, 0);
-  const texts = [
-    ...(overlaps.length > 0 ? [words.sentences([...overlaps, words.overlapMeaning(isLog)])] : []),
-    ...statements.filter(({ kind }) => kind !== "overlap").map(describe),
+  const toNote = (one: FooterStatement): Note => ({ text: describe(one), step: "step" in one ? one.step : undefined });
+  const notes = [
+    ...(overlaps.length > 0 ? [{ text: words.sentences([...overlaps, words.overlapMeaning(isLog)]) }] : []),
+    ...statements.filter(({ kind }) => kind !== "overlap").map(toNote),
     ...describeWrites(view, context),
-    ...(rows > maxRowsWithoutRepeat ? [words.ends(describeOutcome(view, chapters, words))] : []),
-    ...findServiceStatements(view, before).map(describe),
+    ...(rows > maxRowsWithoutRepeat ? [{ text: words.ends(describeOutcome(view, chapters, words)) }] : []),
+    ...findServiceStatements(view, before).map(toNote),
   ];
-  return texts.flatMap((text): Block[] => (known.has(text) ? [] : [{ kind: "line", text }]));
+  return notes.filter(({ text }) => !known.has(text));
+}
+
+function describeWrites(view: ZooKeeperView, context: Wording): Note[] {
+  const statements = selectWriteNotes(findWriteStatements(timelineOf(view)));
+  return statements.flatMap((one) => describeWrite(one, context).map((text) => ({ text, step: one.step })));
 }
 
 /** For a slide: how votes are compared, or why the best vote lost. */

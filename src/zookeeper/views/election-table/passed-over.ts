@@ -5,6 +5,7 @@ import type { DecideEvent, TraceServer, VoteEvent } from "../../../trace/format/
 import type { Occurrence } from "../../../trace/leaderships.ts";
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { linkLatency } from "../../../trace/trackers/reachability.ts";
+import { findLastWonElection } from "../../explain/short/how-elected.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 
 export interface PassedOver {
@@ -18,12 +19,6 @@ export interface PassedOver {
 }
 
 type VoteOccurrence = Occurrence<VoteEvent>;
-
-export function findLastWonElection({ outcome, terms }: Timeline): Occurrence<DecideEvent> | undefined {
-  if (outcome.kind !== "leader") return undefined;
-  const decision = terms.findLast(({ sid }) => sid === outcome.leader)?.decision;
-  return decision?.event.via === "quorum" ? decision : undefined;
-}
 
 /** Finds a surprising loser: a server with a better vote than the winner, or a former leader that has come back. */
 export function findPassedOverServer(timeline: Timeline): PassedOver | undefined {

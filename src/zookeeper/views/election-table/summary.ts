@@ -2,6 +2,7 @@ import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { Proven } from "../../explain/facts.ts";
+import { type Placed, place } from "../../explain/short/statements.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import type { Chapter } from "./build-rows.ts";
 import type { Repetition } from "./elections.ts";
@@ -44,13 +45,13 @@ export type FooterStatement = Proven &
       }
     | ({ readonly kind: "passed-over" } & PassedOver)
     /** `sids` raised their electionEpoch to `epoch`, which the server `alreadyInElection` had first. */
-    | {
+    | (Placed & {
         readonly kind: "newer-election";
         readonly sids: readonly number[];
         readonly epoch: number;
         readonly alreadyInElection: number | undefined;
-      }
-    | ({ readonly kind: "repeats" } & Repetition)
+      })
+    | ({ readonly kind: "repeats" } & Repetition & Placed)
     | { readonly kind: "outages"; readonly outages: readonly Outage[] }
     | { readonly kind: "no-service" }
   );
@@ -92,8 +93,8 @@ export function findElectionStatements(view: ZooKeeperView, chapters: readonly C
     ...findIdleCluster(view),
     ...findOverlaps(timeline, chapters[0]?.segment.from ?? 0),
     ...findUnsuccessfulVotes(timeline, chapters),
-    ...findNewerElections(chapters),
-    ...findRepetitions(chapters),
+    ...findNewerElections(view, chapters),
+    ...findRepetitions(view, chapters),
   ];
 }
 
@@ -157,7 +158,7 @@ function findLateVotes(
 }
 
 /** Users often assume that the highest electionEpoch wins, but it does not. */
-function findNewerElections(chapters: readonly Chapter[]): FooterStatement[] {
+function findNewerElections(view: ZooKeeperView, chapters: readonly Chapter[]): FooterStatement[] {
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((election) => !isJoinOnly(election));
   return elections.flatMap(({ votes, looking, stillLooking }): FooterStatement[] => {
     const all = votes.filter(({ event }) => event.by === "electionEpoch");
@@ -172,7 +173,8 @@ function findNewerElections(chapters: readonly Chapter[]): FooterStatement[] {
     const others = [...stillLooking].filter((sid) => !all.some(({ event }) => event.sid === sid));
     const alreadyInElection =
       opener?.event.sid ?? (others.length === 1 && stillLooking.size === 1 ? others[0] : undefined);
-    return [{ kind: "newer-election", sids, epoch, alreadyInElection, events: moved.map(({ line }) => line) }];
+    const indexes = moved.map(({ index }) => index);
+    return [{ kind: "newer-election", sids, epoch, alreadyInElection, ...place(view, indexes) }];
   });
 }
 
@@ -183,8 +185,8 @@ export function findIdleCluster({ trace: { header, events } }: ZooKeeperView): F
     : [];
 }
 
-function findRepetitions(chapters: readonly Chapter[]): FooterStatement[] {
+function findRepetitions(view: ZooKeeperView, chapters: readonly Chapter[]): FooterStatement[] {
   return chapters.flatMap(({ repetition, segment: { settled } }): FooterStatement[] =>
-    repetition && settled ? [{ kind: "repeats", ...repetition, events: [settled.line] }] : [],
+    repetition && settled ? [{ kind: "repeats", ...repetition, ...place(view, [settled.index]) }] : [],
   );
 }

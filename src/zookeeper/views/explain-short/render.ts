@@ -12,7 +12,6 @@ import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import { buildChapters, votesIn } from "../election-table/build-rows.ts";
 import { describeIdleCluster } from "../election-table/footer.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
-import { describeWrites } from "../election-table/writes.ts";
 import { chooseElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
 import * as en from "./messages.en.ts";
@@ -82,7 +81,7 @@ function section(heading: string, entries: readonly Block[]): Block[] {
 }
 
 function renderWhatHappened(timeline: Timeline, step: number | undefined, context: SentenceContext): Block[] {
-  const { words, electionTable, notation, view } = context;
+  const { words, electionTable, view } = context;
   const idle = describeIdleCluster(view, electionTable);
   if (idle !== undefined) return [toEntry(idle)];
   const all = describeWhatHappened(timeline);
@@ -92,10 +91,9 @@ function renderWhatHappened(timeline: Timeline, step: number | undefined, contex
     ({ label, text }): Block => ({ kind: "entry", label, text }),
   );
   const network = describeNetwork(view.trace.header, electionTable);
-  const writes = step === undefined ? describeWrites(view, { words: electionTable, notation }) : [];
   const toNote = (text: string): Block => ({ kind: "entry", label: "", text });
   const notes = [network, step === undefined && statements.length < all.length ? words.shortened : ""];
-  return [...notes.filter((note) => note !== "").map(toNote), ...items, ...writes.map(toNote)];
+  return [...notes.filter((note) => note !== "").map(toNote), ...items];
 }
 
 function shortenList(items: readonly StepItem[], { words, view }: SentenceContext): readonly StepItem[] {

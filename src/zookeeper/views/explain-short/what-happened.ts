@@ -2,8 +2,9 @@ import type { ElectionTableMessages } from "../../../messages/election-table.en.
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import type { StepStatement } from "../../explain/short/statements.ts";
+import type { StepStatement, Time } from "../../explain/short/statements.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
+import { describeWrite } from "../election-table/writes.ts";
 import { type ElectionTableNotation, formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
 import { findDetectionTimeout, isRestartedWait, timingOf } from "../timing.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
@@ -47,23 +48,32 @@ const slowStartMs = 1000;
 /** After this long, the list for real logs prints a time of day instead of "+20 ms", and counts from there. */
 const maxRelativeMs = 5000;
 
-const majorKinds: ReadonlySet<string> = new Set(["step", "elected", "two-leaders", "takes-over", "serves"]);
+/** A shortened list keeps these. */
+const majorKinds: ReadonlySet<StepStatement["kind"]> = new Set([
+  ...(["step", "elected", "two-leaders", "takes-over", "serves"] as const),
+  ...(["lost", "deleted", "undone", "committed-lost", "stays-in-tree", "comes-back"] as const),
+]);
 
 export function renderStepItems(statements: readonly StepStatement[], context: SentenceContext): StepItem[] {
   const renderer = new StepRenderer(context);
-  const labelOf = createLabeller(context);
-  const items: { label: string; sentences: string[]; isMajor: boolean }[] = [];
+  const items: { first: StepStatement; until: Time; sentences: string[]; isMajor: boolean }[] = [];
   statements.forEach((statement, at) => {
+    const { kind, until } = statement;
     const before = statements[at - 1];
     const sentences = renderer.render(statement, before);
     const last = items.at(-1);
-    const isMajor = majorKinds.has(statement.kind) || (statement.kind === "looking" && statement.from === "LEADING");
+    const isMajor = majorKinds.has(kind) || (kind === "looking" && statement.from === "LEADING");
     if (last && before && continues(statement, before)) {
       last.sentences.push(...sentences);
       last.isMajor ||= isMajor;
-    } else items.push({ label: labelOf(statement), sentences, isMajor });
+      // "S1 stays LOOKING" holds until the step ends, and is no event.
+      if (kind !== "no-quorum" && until.t > last.until.t) last.until = until;
+    } else if (sentences.length > 0 || kind === "waited") items.push({ first: statement, until, sentences, isMajor });
   });
-  return items.map(({ sentences, ...item }) => ({ ...item, text: context.words.sentences(sentences) }));
+  const labelOf = createLabeller(context);
+  return items.map(({ first, until, sentences, isMajor }) => {
+    return { label: labelOf(first, until), text: context.words.sentences(sentences), isMajor };
+  });
 }
 
 function continues(statement: StepStatement, before: StepStatement): boolean {
@@ -95,18 +105,26 @@ function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepSt
 /**
  * A label is a step number, a time of day, or an offset from the last one. So call the result on the items in order.
  */
-function createLabeller({ words, view: { steps } }: SentenceContext): (statement: StepStatement) => string {
+function createLabeller({ words, view: { steps } }: SentenceContext): (first: StepStatement, until: Time) => string {
   let logStart: number | undefined;
-  return ({ kind, step, t, at }) => {
+  return ({ kind, step, t, at }, until) => {
     const time = timeOfDay(at) || undefined;
     if (time !== undefined && (logStart === undefined || t - logStart > maxRelativeMs)) {
       logStart = t;
-      return time;
+      return until.t - t < 1000 ? time : formatRange(time, timeOfDay(until.at) || time);
     }
-    const since = words.duration(t - (logStart ?? steps[step - 1]?.start ?? 0));
+    const start = logStart ?? steps[step - 1]?.start ?? 0;
+    const since = formatRange(words.duration(t - start), words.duration(until.t - start));
     if (logStart === undefined && steps.length <= 1) return since;
     return kind === "step" ? words.stepLabel(step) : `+${since}`;
   };
+}
+
+/** Such as "1-38 ms" or "950 ms-1.1 s". */
+function formatRange(from: string, to: string): string {
+  if (from === to) return from;
+  const [number, unit] = from.split(" ");
+  return `${to.endsWith(` ${unit}`) ? number : from}-${to}`;
 }
 
 class StepRenderer {
@@ -119,7 +137,7 @@ class StepRenderer {
   }
 
   render(statement: StepStatement, before: StepStatement | undefined): string[] {
-    const { words, view } = this.#context;
+    const { words, electionTable, notation, view } = this.#context;
     switch (statement.kind) {
       case "step":
         return [this.#renderStep(statement.action, statement.leader)];
@@ -179,6 +197,8 @@ class StepRenderer {
         return [words.takesOver(statement.leader)];
       case "repeats":
         return [words.repeats(statement.ms)];
+      default:
+        return describeWrite(statement, { words: electionTable, notation });
     }
   }
 

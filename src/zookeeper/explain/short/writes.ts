@@ -1,0 +1,160 @@
+/** What a run did to the servers' data. */
+import type { PhaseEvent, TraceCluster, ZxidRange } from "../../../trace/format/events.ts";
+import type { Occurrence } from "../../../trace/leaderships.ts";
+import { groupBy, sidsOf } from "../../../trace/lists.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import { epochOf, isEpochStart } from "../../../zxid.ts";
+import { toValidRanges } from "../../rounds/zxid-set.ts";
+import type { Timeline } from "../../timeline/timeline.ts";
+import type { Fate } from "../facts.ts";
+import { TransactionTracker } from "../transaction-tracker.ts";
+import { findLastWonElection } from "./how-elected.ts";
+import { type FateClaim, place, stepAt, type WriteStatement } from "./statements.ts";
+
+type Sync = Occurrence<PhaseEvent>;
+
+export function findWriteStatements(timeline: Timeline): WriteStatement[] {
+  const { view } = timeline;
+  const tracker = new TransactionTracker(view.trace.header);
+  // The tracker's facts cite the numbers that it is given: here event indexes, not lines.
+  view.trace.events.forEach((event, index) => {
+    tracker.add(event, index);
+  });
+  const syncs = view.ofType("phase").filter(({ event }) => event.detail.leader !== event.sid);
+  return [
+    ...findFailedStarts(view),
+    ...findSnapshotZxids(tracker, view),
+    ...findFates(tracker.fates(), syncs, view),
+    ...findWinnerAfterWrite(timeline),
+    ...findWritesLeftInTree(syncs, view),
+    ...findCatchUps(syncs, view),
+  ].sort((a, b) => a.step - b.step || a.t - b.t);
+}
+
+function findFailedStarts(view: ZooKeeperView): WriteStatement[] {
+  return view.ofType("state").flatMap(({ event: { sid, reason, zxid = 0n }, index }) => {
+    return reason === "epoch-behind" ? [{ kind: "cannot-start", sid, zxid, ...place(view, [index]) }] : [];
+  });
+}
+
+/** Only the last such zxid is explained, at the last vote that has it. */
+function findSnapshotZxids({ facts }: TransactionTracker, view: ZooKeeperView): WriteStatement[] {
+  const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
+  const last = votes.at(-1);
+  if (!last) return [];
+  const { leader, zxid } = last;
+  const same = votes.filter((vote) => vote.zxid === zxid);
+  const proof = same.flatMap(({ events }) => events);
+  return [{ kind: "snapshot-zxid", sids: sidsOf(same), leader, zxid, ...place(view, last.events.slice(-1), proof) }];
+}
+
+function findFates(fates: readonly Fate[], syncs: readonly Sync[], view: ZooKeeperView): WriteStatement[] {
+  const hasWrites = view.steps.some(({ step }) => step.action["write"] !== undefined);
+  return fates.flatMap((fate): WriteStatement[] => {
+    const { kind, range, left, dropped, inTree, events } = fate;
+    const when = place(view, kind === "open" ? [view.trace.events.length - 1] : events.slice(-1), events);
+    if (kind === "kept") return fates.length === 1 && hasWrites ? [{ kind, ...when }] : [];
+    const claim = toFateClaim(fate, view.trace.header.cluster);
+    if (claim.kind !== "lost" || left.length > 0) return [{ ...claim, ...when }];
+    // "stays-in-tree" tells this story.
+    if (inTree) return [];
+    const drops = syncs.filter(({ event }) =>
+      toValidRanges(event.detail.discarded).some(([first, last]) => first <= range[1] && range[0] <= last),
+    );
+    const isOneDeletion = String(dropped) === String(claim.sids) && groupByStep(drops, view, () => "").length === 1;
+    return [isOneDeletion ? { ...claim, kind: "deleted", ...placeSyncs(drops, view) } : { ...claim, ...when }];
+  });
+}
+
+/** Not for a fate of the kind "kept". */
+export function toFateClaim(fate: Fate, { servers }: Pick<TraceCluster, "servers">): FateClaim {
+  const { kind, range, leader, sids, left, had = sids, mayBeConfirmed: why } = fate;
+  const ranges = [range];
+  if (kind === "undone") return { kind, ranges, leader, left };
+  if (kind === "survived") return { kind, ranges, leader, sids };
+  if (kind === "open" || kind === "committed-lost") return { kind, ranges, sids };
+  const empty = sidsOf(servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n));
+  return { kind: "lost", ranges, sids: had, doubt: why && { why, empty, isOddStart: had.length === sids.length } };
+}
+
+function findWinnerAfterWrite(timeline: Timeline): WriteStatement[] {
+  const { view } = timeline;
+  const won = findLastWonElection(timeline);
+  if (!won || view.trace.header.source === "log" || !isEpochStart(won.event.vote.zxid)) return [];
+  const { leader, vote } = won.event;
+  const heard = view.trace.header.cluster.servers.filter(({ sid, role, weight }) => {
+    const { presence, reaches } = view.servers.of(sid, won.index) ?? {};
+    return role === "participant" && weight !== 0 && presence === "up" && (reaches?.includes(leader) ?? true);
+  });
+  const wins = Math.max(...sidsOf(heard));
+  return [{ kind: "after-any-write", epoch: epochOf(vote.zxid), leader, wins, ...place(view, [won.index]) }];
+}
+
+function findWritesLeftInTree(syncs: readonly Sync[], view: ZooKeeperView): WriteStatement[] {
+  const last = new Map<number, Sync>();
+  for (const sync of syncs) {
+    const { sid, detail } = sync.event;
+    if (detail.mode === "SNAP") last.delete(sid);
+    if (toValidRanges(detail.inTree).length > 0) last.set(sid, sync);
+  }
+  const inOrder = [...last.values()].sort((a, b) => a.index - b.index);
+  return groupByStep(inOrder, view, ({ mode, inTree }) => `${mode === "SNAP"} ${inTree}`).map((same) => {
+    const { mode, leader, inTree } = same[0].event.detail;
+    const kind = mode === "SNAP" ? "comes-back" : "stays-in-tree";
+    return { kind, leader, sids: sidsIn(same), ranges: toValidRanges(inTree), ...placeSyncs(same, view) };
+  });
+}
+
+/** With more different catch-ups from one leader in a step, they share one statement. */
+const maxCatchUps = 2;
+
+function findCatchUps(syncs: readonly Sync[], view: ZooKeeperView): WriteStatement[] {
+  const receivedIn = ({ event }: Sync) => toValidRanges(event.detail.received);
+  const saved = syncs.filter((sync) => receivedIn(sync).length > 0 && isSaved(sync, view));
+  return groupByStep(saved, view, () => "").flatMap((all): WriteStatement[] => {
+    const { leader } = all[0].event.detail;
+    const groups = groupByStep(all, view, ({ mode, received }) => `${mode === "SNAP"} ${received}`);
+    if (groups.length > maxCatchUps) {
+      const most = Math.max(...all.map((sync) => countWrites(receivedIn(sync))));
+      return [{ kind: "all-caught-up", leader, sids: sidsIn(all), most, ...placeSyncs(all, view) }];
+    }
+    return groups.map((same) => {
+      const [ranges, isSnapshot] = [receivedIn(same[0]), same[0].event.detail.mode === "SNAP"];
+      return { kind: "caught-up", leader, sids: sidsIn(same), ranges, isSnapshot, ...placeSyncs(same, view) };
+    });
+  });
+}
+
+/** A learner may crash, or lose its leader, before it has saved what it received. */
+function isSaved({ event: { sid, detail }, index }: Sync, view: ZooKeeperView): boolean {
+  const { events } = view.trace;
+  let isWritten = false;
+  for (let at = index + 1; at < events.length; at++) {
+    const event = events[at];
+    if (!event || !("sid" in event) || event.sid !== sid) continue;
+    if (event.type === "phase") return true;
+    if (event.type === "epoch") isWritten = true;
+    if (event.type !== "state") continue;
+    const { zxid } = event;
+    return zxid === undefined ? isWritten : toValidRanges(detail.received).every(([, last]) => last <= zxid);
+  }
+  return isWritten;
+}
+
+export function countWrites(ranges: readonly ZxidRange[]): number {
+  return Number(ranges.reduce((sum, [first, last]) => sum + last - first + 1n, 0n));
+}
+
+/** Only synchronizations in one step and with one leader share a group. */
+function groupByStep(syncs: readonly Sync[], view: ZooKeeperView, keyOf: (detail: PhaseEvent["detail"]) => string) {
+  return groupBy(syncs, ({ event: { detail }, index }) => `${stepAt(view, index)} ${detail.leader} ${keyOf(detail)}`);
+}
+
+function sidsIn(syncs: readonly Sync[]): number[] {
+  return sidsOf(syncs.map(({ event }) => event));
+}
+
+function placeSyncs(syncs: readonly Sync[], view: ZooKeeperView) {
+  const indexes = syncs.map(({ index }) => index);
+  return place(view, indexes);
+}
