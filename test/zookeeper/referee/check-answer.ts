@@ -4,19 +4,13 @@
  */
 import type { AnswerStatement } from "../../../src/zookeeper/explain/short/who-leads.ts";
 import type { LossStatement } from "../../../src/zookeeper/explain/short/why-others-lost.ts";
-import {
-  type Conditions,
-  checkElection,
-  checkTwoLeaders,
-  findCertainOverlaps,
-  isCountTrue,
-  listFaults,
-} from "./check-steps.ts";
+import { checkElection, checkTwoLeaders, findCertainOverlaps } from "./check-steps.ts";
+import { type Conditions, isCountTrue, listFaults } from "./conditions.ts";
 import { isSameVote, type RawTrace, winningField } from "./raw-trace.ts";
 
 export function checkAnswer(statements: readonly AnswerStatement[], raw: RawTrace): string[] {
   const isOmitted = findCertainOverlaps(raw).length > 0 && !statements.some(({ kind }) => kind === "two-leaders");
-  const each = statements.flatMap((one) => listFaults(one, checkClaim(one, raw)));
+  const each = statements.flatMap((one) => listFaults(one, checkAnswerClaim(one, raw)));
   return isOmitted ? [...each, "omitted from the answer: two servers were LEADING together"] : each;
 }
 
@@ -36,11 +30,10 @@ function checkOverlapTotal(
   };
 }
 
-function checkClaim(statement: AnswerStatement, raw: RawTrace): Conditions {
+export function checkAnswerClaim(statement: AnswerStatement, raw: RawTrace): Conditions {
   const end = raw.lastLine;
   const inState = (...states: string[]) => raw.sids.filter((sid) => states.includes(raw.stateAt(sid, end)));
-  const isQuorum = (sids: readonly number[]) =>
-    sids.filter((sid) => raw.votersAt(end).includes(sid)).length * 2 > raw.votersAt(end).length;
+  const isQuorum = (sids: readonly number[]) => raw.isQuorum(sids, end);
   switch (statement.kind) {
     case "leads":
     case "leads-unelected": {

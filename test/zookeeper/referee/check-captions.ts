@@ -1,15 +1,37 @@
 /** Checks the data behind the captions of the web page's animation against the raw trace events. */
+
+import type { Moment } from "../../../src/render/animation.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import type { CaptionStatement } from "../../../src/zookeeper/views/animation/messages.en.ts";
-import { type Conditions, checkWait, haveSameServers, isCountTrue, listFaults } from "./check-steps.ts";
+import { checkWait } from "./check-steps.ts";
+import { type Conditions, haveSameServers, isCountTrue, listFaults } from "./conditions.ts";
 import { isSameVote, RawTrace, winningField } from "./raw-trace.ts";
 
-export function checkCaptions(statements: readonly CaptionStatement[], lines: readonly TraceLine[]): string[] {
+/** `moment` is that of the picture below the caption. */
+export type Caption = CaptionStatement & { readonly moment: Moment | undefined };
+
+export function checkCaptions(captions: readonly Caption[], lines: readonly TraceLine[]): string[] {
   const raw = new RawTrace(lines);
-  return statements.flatMap((one) => listFaults({ ...one, kind: `caption ${one.kind}` }, checkClaim(one, raw, lines)));
+  return captions.flatMap((one) => {
+    const conditions = { ...checkMoment(one, raw), ...checkCaptionClaim(one, raw, lines) };
+    return listFaults({ ...one, kind: `caption ${one.kind}` }, conditions);
+  });
 }
 
-function checkClaim(statement: CaptionStatement, raw: RawTrace, lines: readonly TraceLine[]): Conditions {
+function checkMoment({ kind, events, moment }: Caption, raw: RawTrace): Conditions {
+  if (!moment) return { "only logs have no steps": raw.isLog };
+  const line = events.at(-1) ?? 1;
+  const start = raw.all("step")[moment.steps - 1]?.t ?? 0;
+  // A wait is shown until just before the first decision. The other captions cite what the picture shows.
+  const isCurrent = kind === "waited" || kind === "majority" || kind === "refused";
+  const lastChange = Math.max(0, ...[...raw.on("vote", events), ...raw.on("state", events)].map(({ t }) => t));
+  return {
+    "it happens in this step": raw.stepAt(line) === moment.steps,
+    "it has happened by this time": isCurrent || moment.ms === undefined || lastChange <= start + moment.ms,
+  };
+}
+
+export function checkCaptionClaim(statement: CaptionStatement, raw: RawTrace, lines: readonly TraceLine[]): Conditions {
   const line = statement.events.at(-1) ?? 1;
   const casts = raw.on("vote", statement.events);
   const isLooking = (sid: number) => raw.stateAt(sid, line) === "LOOKING" && !raw.isPausedAt(sid, line);

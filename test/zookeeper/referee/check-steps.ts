@@ -1,36 +1,10 @@
 /** Checks the items in the explanation's list "What happened" against the raw trace events. */
-import type { Support } from "../../../src/trace/cluster/quorum.ts";
 import type { StepStatement } from "../../../src/zookeeper/explain/short/statements.ts";
+import { checkWrite } from "./check-writes.ts";
+import { type Conditions, checkStepAndTime, haveSameServers, isCountTrue, listFaults } from "./conditions.ts";
 import { isSameVote, type RawTrace, winningField } from "./raw-trace.ts";
 
 type Statement<Kind> = Extract<StepStatement, { kind: Kind }>;
-
-/** Named conditions that must all hold. */
-export type Conditions = Readonly<Record<string, boolean>>;
-
-export function listFaults(
-  statement: { readonly kind?: string; readonly events: readonly number[] },
-  conditions: Conditions,
-): string[] {
-  const failed = Object.keys(conditions).filter((name) => !conditions[name]);
-  return failed.map((name) => `${statement.kind ?? "statement"} (lines ${statement.events}): not true that ${name}`);
-}
-
-export function haveSameServers(a: readonly number[], b: readonly { readonly sid: number }[]): boolean {
-  return String([...a].sort()) === String([...new Set(b.map(({ sid }) => sid))].sort());
-}
-
-/** Returns whether `support` is the right count for these servers. Hierarchical quorums are not recounted. */
-export function isCountTrue(
-  { unit, have, need, of }: Support,
-  sids: readonly number[],
-  line: number,
-  raw: RawTrace,
-): boolean {
-  const voters = raw.votersAt(line);
-  const counted = sids.filter((sid) => voters.includes(sid)).length;
-  return unit === "groups" || (have === counted && of === voters.length && need === Math.floor(of / 2) + 1);
-}
 
 /** Checks that the cited decision elected `leader`, with the votes of `voters`. */
 export function checkElection(
@@ -52,27 +26,68 @@ export function checkElection(
 export function checkSteps(statements: readonly StepStatement[], raw: RawTrace): string[] {
   const each = statements.flatMap((statement, at) => {
     const before = statements.slice(0, at);
-    return listFaults(statement, { ...checkOrder(statement, before, raw), ...checkClaim(statement, before, raw) });
+    return listFaults(statement, {
+      ...checkOrder(statement, before, raw),
+      ...checkPlace(statement, raw),
+      ...checkStepClaim(statement, before, raw),
+    });
   });
   return [...each, ...findOmissions(statements, raw)];
+}
+
+/** Returns the lines of the events that a statement reports. Its other lines only prove it. */
+function findReportedLines(statement: StepStatement, raw: RawTrace): readonly number[] {
+  const { events } = statement;
+  switch (statement.kind) {
+    case "elected": {
+      const began = raw.on("state", events)[0]?.line ?? 1;
+      const followers = raw.on("decide", events).filter(({ sid }) => statement.followers.includes(sid));
+      return [began, ...followers.map(({ line }) => line).filter((line) => line > began)];
+    }
+    case "two-leaders": {
+      const overlap = raw.overlaps().find(({ from, ms }) => events.includes(from) && ms === statement.ms);
+      return [overlap?.from ?? 1];
+    }
+    case "wait-broken":
+    case "waited":
+    case "serves":
+    case "outage":
+    case "no-quorum":
+    case "snapshot-zxid":
+    case "lost":
+    case "undone":
+    case "survived":
+    case "open":
+    case "kept":
+    case "committed-lost":
+      return events.slice(-1);
+    default:
+      return events;
+  }
+}
+
+function checkPlace(statement: StepStatement, raw: RawTrace): Conditions {
+  // The size of a quorum is no event.
+  return statement.kind === "quorum-size" ? {} : checkStepAndTime(statement, findReportedLines(statement, raw), raw);
 }
 
 function checkOrder(statement: StepStatement, before: readonly StepStatement[], raw: RawTrace): Conditions {
   const changesIn = ({ kind, events }: StepStatement) => {
     const isSummary = kind === "two-leaders" || kind === "outage" || kind === "serves" || kind === "no-quorum";
-    return isSummary || kind === "wait-broken" ? [] : [...raw.on("vote", events), ...raw.on("state", events)];
+    const looksBack = kind === "wait-broken" || kind === "snapshot-zxid" || kind === "cannot-start";
+    return isSummary || looksBack ? [] : [...raw.on("vote", events), ...raw.on("state", events)];
   };
   const earlier = before.flatMap(changesIn);
   return {
     "it cites a line": statement.events.length > 0 || statement.kind === "quorum-size",
-    "time moves forward": statement.t >= (before.at(-1)?.t ?? 0),
+    "time moves forward": statement.t >= (before.at(-1)?.t ?? 0) && statement.step >= (before.at(-1)?.step ?? 0),
     "each server's changes are in order": changesIn(statement).every(({ sid, line }) =>
       earlier.every((other) => other.sid !== sid || other.line < line),
     ),
   };
 }
 
-function checkClaim(statement: StepStatement, before: readonly StepStatement[], raw: RawTrace): Conditions {
+export function checkStepClaim(statement: StepStatement, before: readonly StepStatement[], raw: RawTrace): Conditions {
   const { events } = statement;
   const [first = 1, last = 1] = [events[0], events.at(-1)];
   const [states, decisions] = [raw.on("state", events), raw.on("decide", events)];
@@ -187,10 +202,9 @@ function checkClaim(statement: StepStatement, before: readonly StepStatement[], 
       return checkTwoLeaders(statement, raw);
     case "no-quorum": {
       const tallies = statement.sids.flatMap((sid) => raw.last("tally", sid, last) ?? []);
-      const most = tallies.reduce(
-        (best, one) => (one.supporters.length > best.length ? one.supporters : best),
-        [] as readonly number[],
-      );
+      const most = tallies
+        .map(({ supporters }) => supporters)
+        .reduce((best, one) => (raw.count(one, last).have > raw.count(best, last).have ? one : best), []);
       return {
         "they are LOOKING": statement.sids.every((sid) => raw.stateAt(sid, last) === "LOOKING"),
         "none has a quorum": tallies.length === statement.sids.length && tallies.every(({ quorum }) => !quorum),
@@ -223,6 +237,8 @@ function checkClaim(statement: StepStatement, before: readonly StepStatement[], 
       };
     case "repeats":
       return { "the step repeats": raw.on("settled", events)[0]?.repeats === statement.ms };
+    default:
+      return checkWrite(statement, raw);
   }
 }
 

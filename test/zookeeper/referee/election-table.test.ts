@@ -10,7 +10,8 @@ import { recorded, traceLogs } from "../replay/support/trace-logs.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-election-table.ts";
 import { claimsOf, findElectionTableFaults, toTrace } from "./election-table.ts";
-import { listShortenedVersions, randomScenario, seeds, simulateScenario } from "./runs.ts";
+import { listShortenedVersions, seeds, simulateScenario } from "./runs.ts";
+import { randomScenario } from "./scenarios.ts";
 
 test("the election table of a random run matches its trace", async () => {
   const faults: string[] = [];

@@ -11,7 +11,8 @@ import { linesOf } from "../explain/build-trace.ts";
 import { recorded, traceLogs } from "../replay/support/trace-logs.ts";
 import { checkCaptions } from "./check-captions.ts";
 import { captionsOf, explainLines, findExplanationFaults } from "./explanation.ts";
-import { listShortenedVersions, randomScenario, seeds, simulateScenario } from "./runs.ts";
+import { listShortenedVersions, seeds, simulateScenario } from "./runs.ts";
+import { randomScenario } from "./scenarios.ts";
 
 function findFaults(name: string, lines: readonly TraceLine[]): string[] {
   const faults = [...findExplanationFaults(explainLines(lines)), ...checkCaptions(captionsOf(lines), lines)];

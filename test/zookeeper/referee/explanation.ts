@@ -4,21 +4,24 @@
 import { electionTableMessagesOf } from "../../../src/messages/translations.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
+import type { ZooKeeperView } from "../../../src/trace/trace-view.ts";
 import { ConclusionTracker } from "../../../src/zookeeper/explain/conclusion.ts";
 import { describeWhatHappened } from "../../../src/zookeeper/explain/short/main-events.ts";
 import { describeAnswer } from "../../../src/zookeeper/explain/short/who-leads.ts";
 import { describeLosses } from "../../../src/zookeeper/explain/short/why-others-lost.ts";
 import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
-import { planScenes } from "../../../src/zookeeper/views/animation/animation.ts";
-import type { CaptionStatement } from "../../../src/zookeeper/views/animation/messages.en.ts";
+import { buildElectionAnimation, planScenes } from "../../../src/zookeeper/views/animation/animation.ts";
 import { animationMessagesOf } from "../../../src/zookeeper/views/animation/print.ts";
 import { buildChapters } from "../../../src/zookeeper/views/election-table/build-rows.ts";
+import { renderElectionTable } from "../../../src/zookeeper/views/election-table/render.ts";
 import {
   renderShortExplanation,
   shortExplanationMessagesOf,
 } from "../../../src/zookeeper/views/explain-short/render.ts";
 import { checkAnswer, checkLosses, checkText } from "./check-answer.ts";
+import type { Caption } from "./check-captions.ts";
 import { checkSteps } from "./check-steps.ts";
+import { checkPrintedPlaces, type Printed, readItems } from "./check-text.ts";
 import { RawTrace } from "./raw-trace.ts";
 import { viewOfLines } from "./runs.ts";
 
@@ -33,33 +36,53 @@ export function explainLines(lines: readonly TraceLine[]) {
   const timeline = timelineOf(view);
   const words = { words: shortExplanationMessagesOf("en"), electionTable: electionTableMessagesOf("en") };
   const blocks = renderShortExplanation(view, conclusion, { ...words, step: undefined, unknown: [] });
+  const entries = blocks.flatMap((block) => (block.kind === "entry" ? [{ ...block, label: block.label ?? "" }] : []));
   return {
     raw,
     answer: describeAnswer(conclusion.answer, timeline),
     steps: describeWhatHappened(timeline),
     losses: describeLosses(conclusion, timeline),
     text: blocks.map((block) => ("text" in block ? block.text : "")).join(" "),
+    printed: [...readItems(entries, raw), ...readNotes(view)],
   };
 }
 
-export function captionsOf(lines: readonly TraceLine[]): CaptionStatement[] {
+/** Returns the notes under the table, and the captions of the page. */
+function readNotes(view: ZooKeeperView): Printed[] {
+  const [words, signs] = [electionTableMessagesOf("en"), symbolsFor(false)];
+  const notes = renderElectionTable(view, { words, signs, title: undefined }).flatMap((block) => {
+    if (block.kind !== "line") return [];
+    const [, step = view.steps.length, text = ""] = /^(?:Step (\d+): )?(.*)/.exec(block.text) ?? [];
+    return [{ text, step: Number(step) }];
+  });
+  const { scenes } = buildElectionAnimation(view, {
+    words,
+    signs,
+    messages: animationMessagesOf("en"),
+    title: undefined,
+  });
+  return [...notes, ...scenes.map(({ caption, moment }) => ({ text: caption, step: moment?.steps ?? 0 }))];
+}
+
+export function captionsOf(lines: readonly TraceLine[]): Caption[] {
   const view = viewOfLines(lines, true);
   const context = {
     words: electionTableMessagesOf("en"),
     signs: symbolsFor(false),
     notation: { split: true, withEpoch: true },
   };
-  return planScenes(view, buildChapters(view), context, animationMessagesOf("en")).flatMap(
-    ({ statement }) => statement ?? [],
+  return planScenes(view, buildChapters(view), context, animationMessagesOf("en")).flatMap(({ statement, moment }) =>
+    statement ? [{ ...statement, moment }] : [],
   );
 }
 
-export function findExplanationFaults({ raw, answer, steps, losses, text }: Explained): string[] {
+export function findExplanationFaults({ raw, answer, steps, losses, text, printed }: Explained): string[] {
   const decided = raw.on("decide", answer.find(({ kind }) => kind.startsWith("leads"))?.events ?? [])[0]?.line;
   return [
     ...checkAnswer(answer, raw),
     ...checkSteps(steps, raw),
     ...checkLosses(losses, decided ?? raw.lastLine, raw),
     ...checkText(text, raw),
+    ...checkPrintedPlaces(printed, raw),
   ];
 }

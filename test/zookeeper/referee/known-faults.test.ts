@@ -46,7 +46,7 @@ test("the referee catches this fault: a server's vote changes are given in the w
     const late: StepStatement = { ...last, sids: [4], vote: earlier.vote, was: [earlier.was], events: [earlier.line] };
     return { steps: steps.toSpliced(at + 1, 0, late) };
   });
-  expect(faults).toMatch(/^vote-changed .*each server's changes are in order$/);
+  expect(faults).toMatch(/^vote-changed .*each server's changes are in order$/m);
 });
 
 test("the referee catches this fault: two LEADING servers are not reported", async () => {

@@ -27,6 +27,7 @@ export class RawTrace {
   readonly lastLine: number;
   readonly sids: readonly number[];
   readonly #byLine: ReadonlyMap<number, Numbered>;
+  readonly #found = new Map<string, Numbered[]>();
 
   constructor(lines: readonly TraceLine[]) {
     this.header = lines[0] as Header;
@@ -45,10 +46,12 @@ export class RawTrace {
   }
 
   /** Returns the events of one type, of one server if `sid` is given. */
-  all<T extends TraceEvent["type"]>(type: T, sid?: number): Numbered<T>[] {
+  all<T extends TraceEvent["type"]>(type: T, sid?: number): readonly Numbered<T>[] {
     const isWanted = (event: Numbered) =>
       event.type === type && (sid === undefined || ("sid" in event && event.sid === sid));
-    return this.events.filter(isWanted) as unknown as Numbered<T>[];
+    const key = `${type} ${sid}`;
+    if (!this.#found.has(key)) this.#found.set(key, this.events.filter(isWanted));
+    return this.#found.get(key) as unknown as Numbered<T>[];
   }
 
   /** Returns the events of one type on these lines. */
@@ -141,6 +144,31 @@ export class RawTrace {
     const changed = this.all("members").findLast((event) => event.line <= line);
     const voters = this.header.cluster.servers.filter(({ role, weight }) => role === "participant" && weight !== 0);
     return changed?.voters ?? voters.map(({ sid }) => sid);
+  }
+
+  isObserver(sid: number): boolean {
+    return this.header.cluster.servers.some((one) => one.sid === sid && one.role === "observer");
+  }
+
+  /** Counts votes or, if the voters have groups, the groups in which `sids` have most of the weight. */
+  count(sids: readonly number[], line: number): { readonly have: number; readonly of: number } {
+    const voters = this.votersAt(line);
+    const grouped = this.header.cluster.servers.filter(({ sid, group }) => group !== undefined && voters.includes(sid));
+    if (grouped.length === 0) return { have: voters.filter((sid) => sids.includes(sid)).length, of: voters.length };
+    const margins = new Map<unknown, number>();
+    for (const { sid, group, weight = 1 } of grouped)
+      margins.set(group, (margins.get(group) ?? 0) + (sids.includes(sid) ? weight : -weight));
+    return { have: [...margins.values()].filter((margin) => margin > 0).length, of: margins.size };
+  }
+
+  isQuorum(sids: readonly number[], line: number): boolean {
+    const { have, of } = this.count(sids, line);
+    return have * 2 > of;
+  }
+
+  /** Returns the number of the scenario step, or 0 before the first. */
+  stepAt(line: number): number {
+    return this.all("step").filter((step) => step.line <= line).length;
   }
 
   #resetLine(sid: number, line: number): number {

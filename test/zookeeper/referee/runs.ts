@@ -13,51 +13,6 @@ import { createRandom } from "./scenarios.ts";
 /** The seeds to try. `REFEREE_RUNS=5000` tries more. */
 export const seeds = Array.from({ length: Number(process.env["REFEREE_RUNS"] ?? 300) }, (_, at) => at + 1);
 
-/** Returns a scenario with latency ranges, loss, observers, crashes, restarts, pauses and partitions. */
-export function randomScenario(seed: number): object {
-  const draw = createRandom(seed);
-  const pick = <T>(items: readonly T[]) => items[draw(items.length)] as T;
-  const some = (sids: readonly number[]) => [...new Set([pick(sids), ...sids.filter(() => draw(4) === 0)])].sort();
-  const voters = pick([3, 3, 4, 5, 5, 7]);
-  const sids = Array.from({ length: voters + pick([0, 0, 0, 1]) }, (_, at) => at + 1);
-  const hasData = draw(2) === 0;
-  const servers = sids.map((sid) => ({
-    sid,
-    ...(hasData && { zxid: 7 + draw(3), epoch: 1 }),
-    ...(sid > voters && { role: "observer" }),
-  }));
-  const now = new Map(sids.map((sid) => [sid, "off"]));
-  const steps: object[] = [];
-  const change = (action: string, from: string, to: string, choose: typeof some = some) => {
-    const able = sids.filter((sid) => now.get(sid) === from);
-    if (able.length === 0) return;
-    const chosen = choose(able);
-    for (const sid of chosen) now.set(sid, to);
-    steps.push({ [action]: chosen });
-  };
-  let isSplit = false;
-  const toggleSplit = () => {
-    const side = some(sids);
-    if (side.length === sids.length) return;
-    steps.push(isSplit ? { heal: true } : { partition: [side, sids.filter((sid) => !side.includes(sid))] });
-    isSplit = !isSplit;
-  };
-  change("start", "off", "up", (all) => (draw(3) === 0 ? some(all) : [...all]));
-  for (let left = draw(6); left > 0; left--) {
-    pick([
-      () => change("start", "off", "up"),
-      () => change("fail", "up", "down"),
-      () => change("restart", "down", "up"),
-      () => change("pause", "up", "paused"),
-      () => change("resume", "paused", "up"),
-      () => steps.push({ write: 1 + draw(2) }),
-      toggleSplit,
-    ])();
-  }
-  const network = { latency: [1, pick([2, 20, 150, 600, 600])], loss: pick([0, 0, 0.05, 0.2]), seed };
-  return { servers, network, steps };
-}
-
 export async function simulateScenario(scenario: object): Promise<TraceLine[]> {
   return linesOf(await readScenario(JSON.stringify(scenario), "scenario.json"));
 }

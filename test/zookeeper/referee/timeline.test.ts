@@ -5,7 +5,8 @@ import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { type ServerSituation, timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
 import { recorded, traceLogs } from "../replay/support/trace-logs.ts";
 import { isSameVote, RawTrace } from "./raw-trace.ts";
-import { listShortenedVersions, randomScenario, seeds, simulateScenario, viewOfLines } from "./runs.ts";
+import { listShortenedVersions, seeds, simulateScenario, viewOfLines } from "./runs.ts";
+import { randomScenario } from "./scenarios.ts";
 
 function isTrue(now: ServerSituation, sid: number, line: number, raw: RawTrace): boolean {
   const state = raw.stateAt(sid, line);

@@ -43,7 +43,7 @@ function findSnapshotZxids({ facts }: TransactionTracker, view: ZooKeeperView): 
   const last = votes.at(-1);
   if (!last) return [];
   const { leader, zxid } = last;
-  const same = votes.filter((vote) => vote.zxid === zxid);
+  const same = votes.filter((vote) => vote.zxid === zxid && vote.leader === leader);
   const proof = same.flatMap(({ events }) => events);
   return [{ kind: "snapshot-zxid", sids: sidsOf(same), leader, zxid, ...place(view, last.events.slice(-1), proof) }];
 }
@@ -55,6 +55,8 @@ function findFates(fates: readonly Fate[], syncs: readonly Sync[], view: ZooKeep
     const when = place(view, kind === "open" ? [view.trace.events.length - 1] : events.slice(-1), events);
     if (kind === "kept") return fates.length === 1 && hasWrites ? [{ kind, ...when }] : [];
     const claim = toFateClaim(fate, view.trace.header.cluster);
+    // `left` is true at the end of the run, so it cannot be said at an earlier step.
+    if (claim.kind === "undone" && when.step < view.steps.length) return [{ ...claim, left: [], ...when }];
     if (claim.kind !== "lost" || left.length > 0) return [{ ...claim, ...when }];
     // "stays-in-tree" tells this story.
     if (inTree) return [];
