@@ -1,21 +1,33 @@
 import type { Network } from "../scenario/model/cluster.ts";
+import { defaultNetwork } from "../scenario/model/defaults.ts";
 
 /** Linux's minimum retransmission timeout. */
 const retransmissionMs = 200;
 
 export type ChannelConditions = Pick<Network, "latency" | "loss">;
 
+/** Shared by the channels of one network, so that a change also reaches those that are already open. */
+interface Override {
+  conditions: ChannelConditions | undefined;
+}
+
 /**
  * One direction of a connection. It decides each message's latency and whether it is lost, and keeps messages in order.
  */
 export class Channel {
-  readonly #conditions: ChannelConditions;
+  readonly #ownConditions: ChannelConditions;
   readonly #random: () => number;
+  readonly #override: Override;
   #lastDue = 0;
 
-  constructor(conditions: ChannelConditions, random: () => number) {
-    this.#conditions = conditions;
+  constructor(conditions: ChannelConditions, random: () => number, override: Override) {
+    this.#ownConditions = conditions;
     this.#random = random;
+    this.#override = override;
+  }
+
+  get #conditions(): ChannelConditions {
+    return this.#override.conditions ?? this.#ownConditions;
   }
 
   get hasConstantLatency(): boolean {
@@ -61,6 +73,7 @@ export type ChannelConditionsLookup<Process> = (from: Process, to: Process) => C
 export class Channels<Process> {
   readonly #conditionsOf: ChannelConditionsLookup<Process>;
   readonly #random: () => number;
+  readonly #override: Override = { conditions: undefined };
   readonly #bySender = new Map<Process, Map<Process, Channel>>();
   /** With constant latency and no loss, no message can overtake another, so one channel serves all links. */
   readonly #sharedChannel: Channel | undefined;
@@ -69,12 +82,17 @@ export class Channels<Process> {
   constructor(conditions: ChannelConditions, random: () => number, conditionsOf?: ChannelConditionsLookup<Process>) {
     this.#conditionsOf = conditionsOf ?? (() => conditions);
     this.#random = random;
-    const only = new Channel(conditions, random);
+    const only = new Channel(conditions, random, this.#override);
     if (!conditionsOf && only.hasConstantLatency && conditions.loss === 0) this.#sharedChannel = only;
   }
 
   open(from: Process, to: Process): Channel {
-    return new Channel(this.#conditionsOf(from, to), this.#random);
+    return new Channel(this.#conditionsOf(from, to), this.#random, this.#override);
+  }
+
+  /** From now on, every channel has the default latency and loses nothing. */
+  makeFast(): void {
+    this.#override.conditions = defaultNetwork;
   }
 
   between(from: Process, to: Process): Channel {

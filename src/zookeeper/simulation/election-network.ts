@@ -278,6 +278,10 @@ export class Network {
     return !lost;
   }
 
+  makeFast(): void {
+    this.#channels.makeFast();
+  }
+
   nextArrival(): number {
     return this.#inFlight.next();
   }

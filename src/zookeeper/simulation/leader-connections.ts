@@ -121,6 +121,10 @@ export class LeaderConnections {
     }
   }
 
+  makeFast(): void {
+    this.#links.makeFast();
+  }
+
   nextArrival(): number {
     return this.#links.nextArrival();
   }

@@ -75,6 +75,10 @@ export class QuorumNetwork {
     if (due !== undefined) this.#inFlight.add(due, { link, stream, packet });
   }
 
+  makeFast(): void {
+    this.#channels.makeFast();
+  }
+
   nextArrival(): number {
     return this.#inFlight.next();
   }

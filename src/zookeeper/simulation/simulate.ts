@@ -50,6 +50,7 @@ export interface SimulationParts {
   readonly nodes: readonly Node[];
   readonly network: Network;
   readonly processes: ElectionRunner;
+  readonly ensemble: LeaderConnections;
   readonly clock: Clock;
   readonly report: TraceReporter | undefined;
   /** Performs a scenario step's action, such as a crash, without simulating how the servers react. */
@@ -106,7 +107,9 @@ export class Simulation {
     });
     const parts = { nodes: this.#nodes, network: this.#network, processes: this.#processes, clock: this.#clock };
     this.#beforeEvents =
-      beforeEvents && (() => beforeEvents({ ...parts, report: this.#report, act: (action) => this.#act(action) }));
+      beforeEvents &&
+      (() =>
+        beforeEvents({ ...parts, ensemble: this.#ensemble, report: this.#report, act: (action) => this.#act(action) }));
     if (cluster.leader !== null) this.#installInitialLeader(cluster.leader);
   }
 
@@ -133,6 +136,12 @@ export class Simulation {
     if (forMs !== undefined) this.#advance(index, begin, forMs);
     else this.#settle(givesUp ? this.#stalledAfterMs() : Number.POSITIVE_INFINITY);
     this.#setCrashPoint(next, undefined);
+  }
+
+  /** From now on, the scenario's latency and loss no longer apply. Broken links stay broken. */
+  makeNetworkFast(): void {
+    this.#network.makeFast();
+    this.#ensemble.makeFast();
   }
 
   /** If a server never reached the point at which it was to crash, the trace records an ordinary crash. */
