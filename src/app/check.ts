@@ -5,8 +5,8 @@ import { isMapping } from "../formats/object-type-guards.ts";
 import { renderBlocks } from "../render/print.ts";
 import type { Style } from "../render/style.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
-import { defaultNetwork } from "../scenario/model/defaults.ts";
-import { type CheckResult, type CheckSettings } from "../zookeeper/check/check-election.ts";
+import type { CheckResult, CheckSettings } from "../zookeeper/check/check-election.ts";
+import { hasOwnConditions } from "../zookeeper/check/find-election.ts";
 import { renderCheckReport } from "../zookeeper/check/report.ts";
 import { type CheckDocument, faultKinds, propertyNames, waitRules } from "../zookeeper/check/result-types.ts";
 
@@ -47,11 +47,9 @@ export function validateCheckSettings(given: { readonly [Name in keyof CheckSett
 export function formatCheck(result: CheckResult, cluster: Cluster, format: string, style: () => Style): string {
   if (format === "json" || format === "ndjson") {
     const document: CheckDocument = { ...result, violations: result.violations.map(({ trace, ...rest }) => rest) };
-    return `${JSON.stringify(document, undefined, format === "json" && result.walks === undefined ? 2 : 0)}\n`;
+    return `${JSON.stringify(document, undefined, format === "json" ? 2 : 0)}\n`;
   }
-  const { latency, loss, slow } = cluster.network;
-  const hasNetworkSettings = loss > 0 || slow !== undefined || latency.max !== defaultNetwork.latency.max;
   const resolvedStyle = style();
-  const scenario = { hasSeveralSteps: cluster.steps.length > 1, hasNetworkSettings };
-  return renderBlocks(renderCheckReport(result, scenario, resolvedStyle), format, resolvedStyle);
+  const scenario = { hasSeveralSteps: cluster.steps.length > 1, hasNetworkSettings: hasOwnConditions(cluster.network) };
+  return renderBlocks(renderCheckReport(result, scenario, resolvedStyle, format === "markdown"), format, resolvedStyle);
 }

@@ -7,7 +7,8 @@ export interface CheckOptions extends CheckSettings, Pick<ScenarioOptions, "set"
 
 /**
  * Checks a scenario's last election for safety violations, like `zk-elect check`. It tries every order in which the
- * messages could arrive.
+ * messages could arrive. With four or more running voters, it first tries random orders, and stops if they violate a
+ * property.
  *
  * The search has limits, which the result lists in `bounds`. If the result's `complete` is false, the search ended
  * before it had tried every order within those limits.

@@ -310,6 +310,7 @@ export const texts = {
 
   network: formatNetwork,
   chosenDelays: "The message delays in this run were chosen by zk-elect check.",
+  lateTimer: (sid: number) => `The timer of S${sid} fires late, as on a stalled server.`,
 
   // Below the table.
   reason: (

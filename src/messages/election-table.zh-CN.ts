@@ -196,6 +196,7 @@ export const texts: ElectionTableMessages = {
         : `${epoch}:${counter} 是 epoch ${epoch} 的第 ${counter} 次写入；每任新 Leader 开始一个新 epoch。`,
   network: networkText,
   chosenDelays: "这次运行中的延迟由 zk-elect check 选定。",
+  lateTimer: (sid) => `S${sid} 的定时器没有按时触发，就像服务器卡顿时那样。`,
   rule: "先比 epoch，再比 zxid（最新的事务 ID），最后比 sid（myid），大的胜出。",
   notServing: (isLog) =>
     isLog ? "(LEADING) 表示已经当选，但日志没有显示它对外服务。" : "(LEADING) 表示已经当选，但还没有对外服务。",

@@ -84,7 +84,8 @@ export function buildElectionTableHeading(
 /** A note on slow and cut links, and on delays that `check` chose. Returns "" if there are none. */
 export function describeNetwork({ cluster, check }: Header, words: ElectionTableMessages): string {
   const links = words.network(cluster["network"]);
-  return check ? words.sentences([words.chosenDelays, links]).trim() : links;
+  const late = (check?.lateTimers ?? []).map(words.lateTimer);
+  return check ? words.sentences([words.chosenDelays, ...late, links]).trim() : links;
 }
 
 export function buildFailedExpectationBlocks(

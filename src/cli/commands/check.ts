@@ -72,11 +72,17 @@ async function run(
       : await loadCluster(name, flags, context, options);
 
   const result = checkWithProgress(cluster, settings, counterexample !== undefined, context);
+  for (const name of ["latency", "loss"] as const) {
+    if (options[name] === undefined) continue;
+    context.io.notes.write(`zk-elect: ${checkMessagesOf(context.language).ignoresOption(`--${name}`, result.step)}\n`);
+  }
   if (counterexample) {
     const isTrace = format === "json" || command.getOptionValueSource("format") === "default";
     await printCounterexample(result, { ...options, ...(isTrace && { format: "ndjson" }) }, context);
   } else {
-    const text = formatCheck(result, cluster, format, () => resolveStyle(options, context));
+    // Each shard of random walks prints one line, so that their results can be concatenated.
+    const shownFormat = format === "json" && walks !== undefined ? "ndjson" : format;
+    const text = formatCheck(result, cluster, shownFormat, () => resolveStyle(options, context));
     await writeOutput(context.io, options.output, (output) => output.write(text));
   }
   if (result.violations.length > 0) return exitCode.negative;
@@ -110,7 +116,7 @@ function checkWithProgress(
       onProgress: (done) =>
         progress.update(() =>
           "walks" in done
-            ? walking(done.walks, settings.walks ?? 0)
+            ? walking(done.walks, done.of)
             : searching(done.states, done.depth, Math.round(done.bytes / 1e6)),
         ),
     });

@@ -251,13 +251,14 @@ export const texts = {
       arguments: { scenario: `${scenario} (default: three servers without data)` },
       options: {
         wait: "when a server may stop waiting for votes: at any time (any), only when no message is on its way to that server (own), or only when no message is on its way to any server (all)",
-        slow: "try fewer message orders, to save time: at most k connections may delay messages (default: 2 for five or more voters, unless you pass --wait or --walks)",
+        slow: "try fewer message orders, to save time: at most k connections may delay messages",
         faults: "maximum number of each kind of fault in a run, such as loss=1,timeout=1,crash=1",
         property: "check only these properties: agreement, one-leader, best-vote",
         states:
           "stop the search after n states, with exit code 4 (default: 8000000, or fewer if they would need more than 500 MB)",
-        walks: "try n random message orders instead of all orders",
-        counterexample: "print the shortest run that violates this property, as a trace",
+        walks:
+          "try n random message orders instead of all orders (default with four or more running voters: 2000 first, then all orders if none violates a property)",
+        counterexample: "print a short run that violates this property, as a trace",
         seed: "seed for --walks, or else for random latency and loss before the election",
       },
       examples: [

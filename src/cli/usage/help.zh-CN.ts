@@ -233,12 +233,13 @@ export const texts: HelpMessages = {
       arguments: { scenario: `${scenario}；默认是三台没有数据的服务器` },
       options: {
         wait: "服务器何时可以结束等待：any（任何时候）、own（收完发给自己的消息后）或 all（所有消息都到达后）",
-        slow: "缩小搜索范围：最多 k 条连接可以延迟消息，其余连接按固定顺序及时送达（投票成员有五个及以上，且未指定 --wait 或 --walks 时，默认为 2）",
+        slow: "缩小搜索范围：最多 k 条连接可以延迟消息，其余连接按固定顺序及时送达",
         faults: "一次运行中每种故障最多发生几次，例如 loss=1,timeout=1,crash=1",
         property: "只检查这些性质：agreement、one-leader、best-vote",
         states: "搜索到 n 个状态就停止，退出码为 4（默认：8000000 个；如果会超过 500 MB，则相应减少）",
-        walks: "不穷举，改为随机运行 n 次",
-        counterexample: "把违反该性质的最短运行输出为 trace",
+        walks:
+          "不穷举，改为随机运行 n 次（运行中的投票成员有四个及以上时，默认先随机运行 2000 次，没有找到反例再穷举）",
+        counterexample: "把违反该性质的一次简短运行输出为 trace",
         seed: "--walks 的种子；没有 --walks 时，用于这次选举之前的随机延迟和丢包",
       },
       examples: [

@@ -151,8 +151,14 @@ export interface Header {
    * - `property`: the name of the violated property.
    * - `line`: the trace line that shows the violation; the header is line 1.
    * - `step`: the first scenario step in which `check` chose the delays.
+   * - `lateTimers`: the servers whose wait for a better vote should have ended before they took another vote.
    */
-  readonly check?: { readonly property: string; readonly step: number; readonly line: number };
+  readonly check?: {
+    readonly property: string;
+    readonly step: number;
+    readonly line: number;
+    readonly lateTimers?: readonly number[];
+  };
   /**
    * Set if the trace was made from real logs.
    *

@@ -51,6 +51,7 @@ const header = v.looseObject({
       property: v.pipe(v.string(), v.description("the property that this counterexample of zk-elect check violates")),
       step: nonNegativeInteger("the number of the step from which the check chose the delays"),
       line: nonNegativeInteger("the line at which the property is violated"),
+      lateTimers: v.optional(v.pipe(v.array(sid), v.description("the servers whose election timer fires late"))),
     }),
   ),
   logs: v.optional(

@@ -16,7 +16,9 @@ import {
   type WaitRule,
 } from "./result-types.ts";
 import { bytesPerState, type SearchOptions, type SearchProgress, searchBreadthFirst } from "./search/breadth-first.ts";
+import type { Exploration } from "./search/model.ts";
 import { walkRandomly } from "./search/random-walks.ts";
+import { shortenPath } from "./search/shorten-path.ts";
 import { serverKey } from "./server-table.ts";
 
 /** The options of `zk-elect check`. Each field has the name of its command-line flag. */
@@ -26,12 +28,7 @@ export interface CheckSettings {
    * expire at any moment.
    */
   readonly wait?: WaitRule | undefined;
-  /**
-   * The maximum number of connections on which the model checker may delay messages.
-   *
-   * Default: 2 if five or more voters are running, to keep the search small, and unlimited otherwise. If `wait` or
-   * `walks` is set, the default is always unlimited.
-   */
+  /** The maximum number of connections on which the model checker may delay messages. Default: unlimited. */
   readonly slow?: number | undefined;
   /** The maximum number of lost messages, resend timeouts and crashes in one run. Each defaults to 0. */
   readonly faults?: Partial<CheckBounds["faults"]> | undefined;
@@ -42,7 +39,12 @@ export interface CheckSettings {
    * not fit in 500 MB.
    */
   readonly states?: number | undefined;
-  /** If set, the check tries this many random runs instead of searching all runs. */
+  /**
+   * If set, the check tries this many random runs instead of searching all runs.
+   *
+   * With four or more running voters, and none of `wait`, `slow`, `states` and `walks`, the check tries 2,000 random
+   * runs first. It searches all runs only if these violate no property.
+   */
   readonly walks?: number | undefined;
   /** The random seed for `--walks`, which checks randomly chosen message orders instead of all of them. Default: 1. */
   readonly seed?: number | undefined;
@@ -56,7 +58,7 @@ export interface CheckResult extends CheckDocument {
 interface CheckControl {
   /** Whether model checking stops at the first violated property. The result is then reported as incomplete. */
   readonly stopsAtViolation?: boolean;
-  readonly onProgress?: (progress: SearchProgress | { readonly walks: number }) => void;
+  readonly onProgress?: (progress: SearchProgress | { readonly walks: number; readonly of: number }) => void;
 }
 
 /**
@@ -64,9 +66,9 @@ interface CheckControl {
  * and each voter needs one bit in a bit mask.
  */
 export const maxVoters = 15;
-/** From this many running voters on, an election is too large to try every message order. */
-const largeElection = 5;
-const defaultSlow = 2;
+/** From this many running voters on, a full search can take long, so random walks look for a violation first. */
+const largeElection = 4;
+const defaultWalks = 2000;
 const defaultStates = 8_000_000;
 const defaultBytes = 500_000_000;
 export const maxSearchBytes = 4_000_000_000;
@@ -84,22 +86,29 @@ export function checkElection(
   if (cluster.protocol !== undefined) throw new InputError([{ path: "check", fault: ["notIn", cluster.protocol] }]);
   const configured = cluster.servers.filter(({ role }) => role === "participant").length;
   if (configured > maxVoters) throw new InputError([{ fault: ["tooManyVoters", configured, maxVoters] }]);
-  const start = findElectionStart(cluster);
-  const voters = start.servers.map(({ state }) => state.self.sid);
-  const { wait, walks, seed = 1 } = settings;
-  const isLarge = voters.length >= largeElection && wait === undefined && walks === undefined;
-  const slow = settings.slow ?? (isLarge ? defaultSlow : undefined);
+  const { wait = "any", slow, seed = 1 } = settings;
   const { loss = 0, timeout = 0, crash = 0 } = settings.faults ?? {};
-  const bounds = { wait: wait ?? "any", ...(slow !== undefined && { slow }), faults: { loss, timeout, crash } };
-
+  const bounds = { wait, ...(slow !== undefined && { slow }), faults: { loss, timeout, crash } };
+  const start = findElectionStart(cluster, wait === "any" && slow === undefined);
+  const voters = start.servers.map(({ state }) => state.self.sid);
   const properties = propertyNames.filter((name) => settings.property?.includes(name) ?? true);
-  const stopAt = stopsAtViolation ? properties.reduce((mask, name) => mask | violationLabel(name), 0) : 0;
-
   const createModel = () => new ElectionModel(start, bounds);
-  const { paths, ...counts } =
-    walks === undefined
-      ? search(createModel(), settings.states, { stopAt, onProgress })
-      : walkRandomly(createModel, walks, createSeededRandom(seed), (done) => onProgress?.({ walks: done }));
+
+  const walk = (walks: number) => {
+    const report = (done: number) => onProgress?.({ walks: done, of: walks });
+    return { walks, seed, ...walkRandomly(createModel, walks, createSeededRandom(seed), report) };
+  };
+  const explore = (): Exploration & Pick<CheckDocument, "walks" | "seed"> => {
+    if (settings.walks !== undefined) return walk(settings.walks);
+    const isDefault = [settings.wait, slow, settings.states].every((value) => value === undefined);
+    const walked = isDefault && voters.length >= largeElection ? walk(defaultWalks) : undefined;
+    if (walked && properties.some((name) => walked.paths.has(violationLabel(name)))) return walked;
+    const stopAt = stopsAtViolation ? properties.reduce((mask, name) => mask | violationLabel(name), 0) : 0;
+    const searched = search(createModel(), settings.states, { stopAt, onProgress });
+    // A search that stops early may not get as deep as the winners that the walks have found.
+    return { ...searched, paths: new Map([...(walked?.paths ?? []), ...searched.paths]) };
+  };
+  const { paths, ...counts } = explore();
 
   return {
     type: "check",
@@ -108,12 +117,14 @@ export function checkElection(
     voters,
     bounds,
     properties,
-    ...(walks !== undefined && { walks, seed }),
     ...counts,
     winners: voters.filter((_, server) => paths.has(winnerLabel(server))),
     violations: properties.flatMap((property) => {
-      const path = paths.get(violationLabel(property));
-      return path ? [buildCounterexample(cluster, start, createModel(), property, path)] : [];
+      const label = violationLabel(property);
+      const found = paths.get(label);
+      if (!found) return [];
+      const path = counts.walks === undefined ? found : shortenPath(createModel(), found, label);
+      return [buildCounterexample(cluster, start, createModel(), property, path)];
     }),
   };
 }
@@ -165,13 +176,14 @@ function buildCounterexample(
         throw new Error(`server ${sid} of the simulation differs from the model of check`);
       });
     }
-    return election.events.length;
+    return { line: election.events.length + 1, lateTimers: [...election.lateTimers].sort((a, b) => a - b) };
   });
   const decisions = sids.flatMap((sid, server) => {
     const leader = model.serverIn(state, server)?.leader;
     return leader === undefined ? [] : [{ sid, leader }];
   });
-  const check = { property, step: start.position.step + 1, line: value + 1 };
+  const { line, lateTimers } = value;
+  const check = { property, step: start.position.step + 1, line, ...(lateTimers.length > 0 && { lateTimers }) };
   const header = { ...traceHeader({ ...scenario, steps, network: keepOnlyCuts(cluster.network) }), check };
   return { property, steps: path.length, actions, decisions, trace: { header, events, result } };
 }

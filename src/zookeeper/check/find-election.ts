@@ -1,16 +1,17 @@
 /** The state of the cluster when the election that `check` explores begins. */
 
 import { InputError } from "../../errors/input-error.ts";
-import type { Cluster } from "../../scenario/model/cluster.ts";
+import type { Cluster, Network } from "../../scenario/model/cluster.ts";
+import { defaultNetwork } from "../../scenario/model/defaults.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
 import { refuseOwnLists } from "../../trace/cluster/member-lists.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
 import type { ServerState } from "../election/server-state.ts";
 import type { Notification } from "../election/vote.ts";
-import { simulate } from "../simulation/simulate.ts";
+import { Simulation } from "../simulation/simulate.ts";
 import { loadDatabase } from "../zab/transaction-history.ts";
-import { type ElectionPosition, runWithManualElection } from "./manual-election.ts";
+import { type ElectionPosition, runWithFastLastStep, runWithManualElection } from "./manual-election.ts";
 import type { ServerData } from "./server-table.ts";
 
 export interface ElectionStart {
@@ -39,11 +40,12 @@ export interface ElectionStart {
 /**
  * Returns the state of the servers and connections at the start of a scenario's last election.
  *
+ * @param allowsAnyDelay whether votes may be so slow that they wait for servers that enter the election much later
  * @throws InputError if the scenario has no election
  */
-export function findElectionStart(cluster: Cluster): ElectionStart {
+export function findElectionStart(cluster: Cluster, allowsAnyDelay: boolean): ElectionStart {
   refuseOwnLists(cluster, "check");
-  const position = findLastElection(cluster);
+  const position = findLastElection(cluster, allowsAnyDelay);
   const members = traceHeader(cluster).cluster;
   const dataOf = ({ currentEpoch, zxid }: ServerData): ServerData => ({ currentEpoch, zxid });
   return runWithManualElection(cluster, position, (election) => {
@@ -71,22 +73,63 @@ export function findElectionStart(cluster: Cluster): ElectionStart {
   }).value;
 }
 
-/** An election starts when all its servers are LOOKING. One without a leader counts, but joining a leader does not. */
-function findLastElection(cluster: Cluster): ElectionPosition {
-  const events: TraceEvent[] = [];
-  simulate(cluster, (event) => events.push(event));
-  const starts = events.flatMap(({ type }, at) => (type === "step" ? [at] : []));
-  for (let step = starts.length - 1; step >= 0; step--) {
-    const from = starts[step] ?? 0;
-    const ofStep = events.slice(from, starts[step + 1]);
-    const elected = ofStep.findIndex((event) => event.type === "state" && event.to === "LEADING");
+/** An election without a winner counts, but joining a leader does not. */
+function findLastElection(cluster: Cluster, allowsAnyDelay: boolean): ElectionPosition {
+  const lastStep = cluster.steps.length - 1;
+  const wholeRun = simulateWithFastStep(cluster, lastStep);
+  const starts = wholeRun.flatMap(({ type }, at) => (type === "step" ? [at] : []));
+  let continuesInNextStep = false;
+  for (let step = lastStep; step >= 0; step--) {
+    const [from = 0, to] = [starts[step], starts[step + 1]];
+    const isCandidate = wholeRun.slice(from, to).some(isElected) || !hasLeaderAtEnd(cluster, wholeRun.slice(0, to));
+    if (!isCandidate && !continuesInNextStep) continue;
+
+    const needsOwnRun = step < lastStep && hasOwnConditions(cluster.network);
+    const events = needsOwnRun ? simulateWithFastStep(cluster, step) : wholeRun.slice(0, to);
+    const ofStep = events.slice(from);
+    const elected = ofStep.findIndex(isElected);
     const before = elected < 0 ? ofStep : ofStep.slice(0, elected);
-    const entered = before.findLastIndex((event) => event.type === "state" && event.to === "LOOKING");
-    const settled = ofStep.find((event) => event.type === "settled");
-    const hasLeader = settled ? settled.leader !== null : isAnyLeading(cluster, events.slice(0, starts[step + 1]));
-    if (elected >= 0 || (entered >= 0 && !hasLeader)) return { step, events: from + Math.max(entered, 0) + 1 };
+    const entered = before.findLastIndex(isEntering);
+    if (elected < 0 && !continuesInNextStep && (entered < 0 || hasLeaderAtEnd(cluster, events))) continue;
+
+    const kind = cluster.steps[step]?.action.kind;
+    continuesInNextStep = entered < 0 && step > 0 && (kind === "wait" || kind === "write");
+    if (continuesInNextStep) continue;
+    // A write happens only after the step's first events, and the search must not start before it.
+    const waitsForAll = allowsAnyDelay && kind !== "write";
+    const last = waitsForAll ? findAbandonedDecision(before) : entered;
+    return { step, events: from + Math.max(last, 0) + 1, waitsForAll };
   }
   throw new InputError([{ fault: ["nothingToCheck"] }]);
+}
+
+const isElected = (event: TraceEvent) => event.type === "state" && event.to === "LEADING";
+const isEntering = (event: TraceEvent) => event.type === "state" && event.to === "LOOKING";
+
+/** True if the network has a latency or a loss rate, on all links or on some. */
+export function hasOwnConditions({ latency, loss, slow }: Network): boolean {
+  const usual = defaultNetwork.latency;
+  return loss > 0 || slow !== undefined || latency.min !== usual.min || latency.max !== usual.max;
+}
+
+function simulateWithFastStep(cluster: Cluster, step: number): TraceEvent[] {
+  const events: TraceEvent[] = [];
+  runWithFastLastStep(new Simulation(cluster, (event) => events.push(event)), cluster.steps.slice(0, step + 1));
+  return events;
+}
+
+/** Finds the last choice of a leader that its server gave up again. It ends an earlier election of the same step. */
+function findAbandonedDecision(events: readonly TraceEvent[]): number {
+  const lastEntry = new Map<number, number>();
+  events.forEach((event, at) => {
+    if (event.type === "state" && event.to === "LOOKING") lastEntry.set(event.sid, at);
+  });
+  return events.findLastIndex((event, at) => event.type === "decide" && at < (lastEntry.get(event.sid) ?? 0));
+}
+
+function hasLeaderAtEnd(cluster: Cluster, events: readonly TraceEvent[]): boolean {
+  const end = events.findLast(({ type }) => type === "settled" || type === "step");
+  return end?.type === "settled" ? end.leader !== null : isAnyLeading(cluster, events);
 }
 
 function isAnyLeading({ leader }: Cluster, events: readonly TraceEvent[]): boolean {

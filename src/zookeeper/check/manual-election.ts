@@ -1,18 +1,20 @@
 import type { Cluster, Step } from "../../scenario/model/cluster.ts";
 import { serializeStep } from "../../scenario/normalize/to-json.ts";
 import type { ResultEvent, TraceEvent } from "../../trace/format/events.ts";
-import type { Notification } from "../election/vote.ts";
+import type { ServerState } from "../election/server-state.ts";
+import { type Notification, sameVote } from "../election/vote.ts";
 import { Simulation, type SimulationParts } from "../simulation/simulate.ts";
 import type { Node } from "../simulation/simulated-server.ts";
 import type { CheckAction } from "./result-types.ts";
 
-/**
- * The point in a simulation at which an election begins: `step` is the scenario step's index, and `events` is the
- * number of trace events before it.
- */
+/** The point in a simulation at which an election begins. */
 export interface ElectionPosition {
+  /** The index of the scenario step. */
   readonly step: number;
+  /** The number of trace events before the election. */
   readonly events: number;
+  /** Whether votes are held back from here until every server that will lose its leader has entered the election. */
+  readonly waitsForAll: boolean;
 }
 
 interface Message {
@@ -24,7 +26,7 @@ interface Message {
 
 /**
  * Simulates a scenario up to one election, and lets the `schedule` callback control that election's messages and
- * timers.
+ * timers. The scenario's latency and loss apply only to the steps before the election.
  *
  * @returns the trace, the steps that were performed, and the value that `schedule` returned
  */
@@ -42,6 +44,7 @@ export function runWithManualElection<Value>(
   const takeOver = (parts: SimulationParts) => {
     if (values.length > 0 || events.length < position.events) return;
     const election = new ManualElection(parts, events, steps);
+    if (position.waitsForAll) election.waitForAll();
     values.push(schedule(election));
     election.deliverRemaining();
   };
@@ -51,10 +54,17 @@ export function runWithManualElection<Value>(
     .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));
   const scenario = { ...cluster, steps: [...planned, ...lateStarts] };
   const simulation = new Simulation(scenario, (event) => events.push(event), takeOver);
-  for (const [index, step] of planned.entries()) simulation.run(step, index);
+  runWithFastLastStep(simulation, planned);
   if (values.length === 0) throw new Error("the simulation did not reach the election");
   for (const step of lateStarts) simulation.run(step, steps.push(step) - 1);
   return { events, result: simulation.result(), steps, value: values[0] as Value };
+}
+
+export function runWithFastLastStep(simulation: Simulation, steps: readonly Step[]): void {
+  for (const [index, step] of steps.entries()) {
+    if (index === steps.length - 1) simulation.makeNetworkFast();
+    simulation.run(step, index);
+  }
 }
 
 /**
@@ -65,6 +75,8 @@ export function runWithManualElection<Value>(
 export class ManualElection {
   readonly parts: SimulationParts;
   readonly events: TraceEvent[];
+  /** The servers that took a vote after their wait for a better one should have ended. */
+  readonly lateTimers = new Set<number>();
   readonly #steps: Step[];
   #messages: Message[] = [];
 
@@ -84,6 +96,33 @@ export class ManualElection {
 
   nodeOf(sid: number): Node {
     return this.parts.nodes.find((node) => node.sid === sid) as Node;
+  }
+
+  /** Lets time pass, without delivering a vote, until no other server is about to enter the election. */
+  waitForAll(): void {
+    const { clock, ensemble, nodes, processes } = this.parts;
+    for (let next = clock.now; next < Number.POSITIVE_INFINITY; ) {
+      this.#advanceTo(next);
+      if (ensemble.nextArrival() <= clock.now) ensemble.deliver();
+      ensemble.update();
+      ensemble.reportCommits();
+      this.#holdSentMessages();
+      next = Math.min(ensemble.nextArrival(), ensemble.nextDeadline(), ensemble.nextAckTimeout());
+    }
+    // A vote of an earlier step may be lost, or have reached a server that had a leader. Its sender will repeat it.
+    for (const node of nodes.filter((sender) => nodes.some((receiver) => this.#missesVote(receiver, sender)))) {
+      this.#advanceTo(node.pollUntil);
+      processes.timeOut(node, true);
+      this.#holdSentMessages();
+    }
+  }
+
+  #missesVote(receiver: Node, sender: Node): boolean {
+    if (!isCollectingVotes(sender) || !isCollectingVotes(receiver) || sender === receiver) return false;
+    if (!this.parts.network.isLinkIntact(sender.index, receiver.index)) return false;
+    if (this.inFlight(sender.sid, receiver.sid).length > 0) return false;
+    const known = receiver.fle.recvset.get(receiver.self.verifier.indexOf(sender.sid) as number);
+    return known?.electionEpoch !== sender.fle.logicalClock || !sameVote(known.vote, sender.fle.proposal);
   }
 
   perform(action: CheckAction): void {
@@ -106,13 +145,20 @@ export class ManualElection {
   }
 
   deliverRemaining(): void {
-    this.#advanceTo(this.parts.clock.now + 1);
+    const { clock, nodes, processes } = this.parts;
+    this.#advanceTo(clock.now + 1);
+    for (const node of nodes) if (this.#isOverdue(node)) processes.timeOut(node);
     for (const message of this.#messages.splice(0)) this.#deliver(message);
   }
 
   #deliver({ to, notification, event }: Message): void {
     this.#advanceTo((this.events[event]?.t ?? 0) + 1);
+    if (this.#isOverdue(to)) this.lateTimers.add(to.sid);
     this.parts.processes.deliver(to, notification);
+  }
+
+  #isOverdue({ fle, paused, pollUntil }: Node): boolean {
+    return fle?.finalizing === true && !paused && pollUntil < this.parts.clock.now;
   }
 
   #advanceTo(ms: number): void {
@@ -161,6 +207,10 @@ export class ManualElection {
     while (network.nextArrival() < Number.POSITIVE_INFINITY) deliveries.push(...network.arrivals());
     return deliveries;
   }
+}
+
+function isCollectingVotes(node: Node): node is Node & { fle: ServerState } {
+  return node.self.canVote && !node.paused && node.fle?.peerState === "LOOKING" && !node.fle.finalizing;
 }
 
 function isBetween({ to, notification }: Message, from: number, sid: number): boolean {

@@ -23,39 +23,51 @@ function describeFaults({ faults: { loss, timeout, crash } }: CheckBounds): stri
   return allowed.length === 0 ? "no faults" : `at most ${list(allowed)}`;
 }
 
+/** `step` is undefined if the scenario has only one step. */
+function describePlace(voters: readonly number[], step: number | undefined): string {
+  return `${step === undefined ? "" : ` in step ${step}`}${voters.length === 0 ? "" : ` among ${servers(voters)}`}`;
+}
+
 export const texts = {
-  /** `step` is undefined if the scenario has only one step. */
-  election: (voters: readonly number[], step: number | undefined) =>
-    `Election${step === undefined ? "" : ` in step ${step}`}${voters.length === 0 ? "" : ` among ${servers(voters)}`}:`,
+  election: (voters: readonly number[], step: number | undefined) => `Election${describePlace(voters, step)}:`,
   winners: (sids: readonly number[], complete: boolean): string => {
     if (!complete)
       return sids.length === 0
         ? "no winner was found."
         : `${anyServer(sids)} can win. Other servers may also be able to win.`;
-    if (sids.length === 0) return "no server can win, under the assumptions below.";
     return sids.length === 1 ? `only S${sids[0]} can win, under the assumptions below.` : `${anyServer(sids)} can win.`;
   },
+  noWinner: (voters: readonly number[], step: number | undefined) =>
+    `No server can win the election${describePlace(voters, step)}, under the assumptions below.`,
   searched: (states: number) => `Searched all ${count(states, "election state")}.`,
   stopped: (states: number, depth: number) =>
     `Incomplete: the search stopped after ${count(states, "state")}, at a depth of ${count(depth, "step")}.`,
   walked: (walks: number, seed: number) =>
     `Incomplete: the search tried only ${count(walks, "random message order")} (seed ${seed}).`,
   bounds: (bounds: CheckBounds) => `Assumptions: ${describeDelays(bounds)}; ${describeFaults(bounds)}.`,
-  ignoresNetwork: "The check ignores the scenario's latency and message loss. It uses these assumptions instead.",
+  scope: "This covers one election's vote, and not the synchronization after it.",
+  ignoresNetwork: "In this election, the assumptions replace the scenario's latency and message loss.",
+  ignoresOption: (option: string, step: number) =>
+    `note: ${option} has no effect on the election that check searches${step > 1 ? `, only on the steps before step ${step}` : ""}`,
 
   verdicts: { violated: "VIOLATED", holds: "holds under assumptions", unknown: "no violation found" },
   properties: {
     agreement: "all servers choose the same leader",
-    "one-leader": "at most one server is LEADING",
+    "one-leader": "at most one new leader exists at a time",
     "best-vote": "the leader has the newest data in a quorum",
   } satisfies Record<PropertyName, string>,
 
   run: (property: PropertyName, steps: number, isShortest: boolean) =>
-    `This ${steps}-step run violates ${property}${isShortest ? "" : " (a shorter example may exist)"}:`,
+    `${property} fails in ${count(steps, "step")}${isShortest ? "" : " (a shorter example may exist)"}:`,
   lost: (from: number, to: number) => `A vote from S${from} to S${to} is lost.`,
+  late: (from: readonly number[], to: number, better: number) =>
+    from.length === 1
+      ? `A vote for S${better} from S${from[0]} reaches S${to} too late.`
+      : `Votes for S${better} from ${servers(from)} reach S${to} too late.`,
   decidesEarly: (sid: number, better: number) => `S${sid} decides before it gets any vote for S${better}.`,
-  costsTime:
-    "Clients wait longer, but lose no data. A leader without a quorum of followers never commits a write, and gives up after initLimit ticks.",
+  /** `changed` is undefined if changed votes are bold. */
+  marks: (changed: string | undefined, quorum: string) =>
+    `${changed ?? "Bold"} marks a change, and ${quorum} a quorum.`,
   risksData: "Too many servers have newer data than the leader, so the leader may lack committed writes.",
   traceHint: (property: PropertyName) =>
     `For the full example, rerun with: --counterexample ${property} | zk-elect table`,

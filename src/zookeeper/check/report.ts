@@ -7,7 +7,9 @@ import { widthOf } from "../../render/text-width.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
 import { TraceView } from "../../trace/trace-view.ts";
-import { renderElectionTable } from "../views/election-table/render.ts";
+import { sameVote, type Vote } from "../election/vote.ts";
+import { describeExampleVote } from "../views/election-table/header.ts";
+import { chooseSlideNotation, type ElectionTableOptions, renderElectionTable } from "../views/election-table/render.ts";
 import type { CheckResult, Counterexample } from "./check-election.ts";
 import * as en from "./messages.en.ts";
 import * as zhCN from "./messages.zh-CN.ts";
@@ -21,8 +23,13 @@ export interface ScenarioTraits {
   readonly hasNetworkSettings: boolean;
 }
 
-export function renderCheckReport(result: CheckResult, scenario: ScenarioTraits, style: Style): Block[] {
-  const { complete, violations, walks } = result;
+export function renderCheckReport(
+  result: CheckResult,
+  scenario: ScenarioTraits,
+  style: Style,
+  isMarkdown: boolean,
+): Block[] {
+  const { complete, violations, voters, walks, winners } = result;
   const { language } = style.messages;
   const [words, { sentences }] = [checkMessagesOf(language), electionTableMessagesOf(language)];
   const isViolated = (name: PropertyName) => violations.some(({ property }) => property === name);
@@ -30,23 +37,29 @@ export function renderCheckReport(result: CheckResult, scenario: ScenarioTraits,
     words.verdicts[isViolated(name) ? "violated" : complete ? "holds" : "unknown"];
   const width = Math.max(...result.properties.map((name) => widthOf(words.properties[name])));
   const nameWidth = Math.max(...result.properties.map((name) => name.length));
-  const election = words.election(result.voters, scenario.hasSeveralSteps ? result.step : undefined);
+  const step = scenario.hasSeveralSteps ? result.step : undefined;
+  const headline =
+    complete && winners.length === 0
+      ? words.noWinner(voters, step)
+      : sentences([words.election(voters, step), words.winners(winners, complete)]);
   const network = scenario.hasNetworkSettings ? [words.ignoresNetwork] : [];
   const worst = violations.at(-1);
   const footer = [
-    ...(worst ? [isViolated("best-vote") ? words.risksData : words.costsTime, words.traceHint(worst.property)] : []),
+    ...(isViolated("best-vote") ? [words.risksData] : []),
+    ...(worst ? [words.traceHint(worst.property)] : []),
     ...(!worst && complete && result.bounds.slow !== undefined ? [words.slowHint] : []),
     ...(!worst && !complete && walks === undefined ? [words.incompleteHint] : []),
   ];
   return [
-    { kind: "line", text: sentences([election, words.winners(result.winners, complete)]), tone: "strong" },
+    { kind: "line", text: headline, tone: "strong" },
     { kind: "line", text: sentences([describeCoverage(result, style), ...network]) },
+    { kind: "line", text: words.scope },
     ...result.properties.map((name): Block => {
       const meaning = words.properties[name] + " ".repeat(width - widthOf(words.properties[name]));
       const text = `${name.padEnd(nameWidth)}  ${meaning}  ${verdictOf(name)}`;
       return { kind: "line", text, ...(isViolated(name) && { tone: "bad" }) };
     }),
-    ...violations.flatMap((violation) => renderViolation(violation, walks === undefined, style)),
+    ...renderViolations(result, style, isMarkdown),
     ...footer.map((text): Block => ({ kind: "line", text })),
   ];
 }
@@ -61,38 +74,71 @@ export function describeCoverage(result: CheckResult, { messages: { language } }
   ]);
 }
 
-/** The election table ends at the violation. */
-function renderViolation(violation: Counterexample, isShortest: boolean, style: Style): Block[] {
-  const { property, steps, actions, trace } = violation;
+/** Each violation gets an election table. One key follows them. */
+function renderViolations({ violations, walks }: CheckResult, style: Style, isMarkdown: boolean): Block[] {
+  const last = violations.at(-1);
+  if (!last) return [];
   const { language } = style.messages;
-  const [words, electionTable] = [checkMessagesOf(language), electionTableMessagesOf(language)];
-  const { step = 1, line = 0 } = trace.header.check ?? {};
-  const events = trace.events.slice(0, line - 1);
-  const early = findEarlyDecision(violation, events);
-  const note = electionTable.sentences([
-    ...actions.flatMap((action) => (action.kind === "loss" ? [words.lost(action.from, action.sid)] : [])),
-    ...(early ? [words.decidesEarly(early.sid, early.better)] : []),
+  const [words, tableWords] = [checkMessagesOf(language), electionTableMessagesOf(language)];
+  const view = viewUntilViolation(last);
+  const notation = chooseSlideNotation(view, view);
+  const options = { words: tableWords, signs: symbolsFor(style.ascii), title: undefined, full: true, notation };
+  const key = tableWords.sentences([
+    ...describeExampleVote(view.trace.events.findLast((event) => event.type === "decide")?.vote, options),
+    words.marks(isMarkdown ? undefined : "*", options.signs.check),
   ]);
-  const view = new TraceView({ header: trace.header, events, result: undefined });
-  const isOneStep = step > 1 && view.steps.length === step;
-  const options = { words: electionTable, signs: symbolsFor(style.ascii), title: undefined, full: true };
-  const blocks = renderElectionTable(view, { ...options, step: isOneStep ? step : undefined });
-  const isShown = (row: ElectionTableRow, at: number) => at > 0 || row.cells.some(({ text }) => text !== "LOOKING");
   return [
-    { kind: "subheading", text: words.run(property, steps, isShortest), note },
-    ...blocks.flatMap((block) =>
-      block.kind === "election-table"
-        ? [{ ...block, electionTable: { ...block.electionTable, rows: block.electionTable.rows.filter(isShown) } }]
-        : [],
-    ),
+    ...violations.flatMap((violation): Block[] => [
+      {
+        kind: "subheading",
+        text: words.run(violation.property, violation.steps, walks === undefined),
+        note: describeCause(violation, style),
+      },
+      ...renderRun(violation, options),
+    ]),
+    { kind: "line", text: key },
   ];
 }
 
-/**
- * For example, S1 chooses S2 before any vote for S3 reaches it, while another server chooses S3: `{ sid: 1, better: 3
- * }`.
- */
-function findEarlyDecision({ decisions }: Counterexample, events: readonly TraceEvent[]) {
+function viewUntilViolation({ trace: { header, events } }: Counterexample) {
+  return new TraceView({ header, events: events.slice(0, (header.check?.line ?? 0) - 1), result: undefined });
+}
+
+function describeCause(violation: Counterexample, { messages: { language } }: Style): string {
+  const [words, tableWords] = [checkMessagesOf(language), electionTableMessagesOf(language)];
+  const { header, events } = viewUntilViolation(violation).trace;
+  const early = findEarlyDecision(violation, events);
+  const describeEarly = ({ sid, better, lateFrom }: EarlyDecision) =>
+    lateFrom.length > 0 ? words.late(lateFrom, sid, better) : words.decidesEarly(sid, better);
+  return tableWords.sentences([
+    ...violation.actions.flatMap((action) => (action.kind === "loss" ? [words.lost(action.from, action.sid)] : [])),
+    ...(early ? [describeEarly(early)] : []),
+    ...(header.check?.lateTimers ?? []).map(tableWords.lateTimer),
+  ]);
+}
+
+function renderRun(violation: Counterexample, options: ElectionTableOptions): Block[] {
+  const view = viewUntilViolation(violation);
+  const step = view.trace.header.check?.step ?? 1;
+  const isOneStep = step > 1 && view.steps.length === step;
+  const blocks = renderElectionTable(view, { ...options, step: isOneStep ? step : undefined });
+  const isShown = (row: ElectionTableRow, at: number) => at > 0 || row.cells.some(({ text }) => text !== "LOOKING");
+  return blocks.flatMap((block) =>
+    block.kind === "election-table"
+      ? [{ ...block, electionTable: { ...block.electionTable, rows: block.electionTable.rows.filter(isShown) } }]
+      : [],
+  );
+}
+
+/** Server `sid` decides before any vote for `better` reaches it, while another server chooses `better`. */
+interface EarlyDecision {
+  readonly sid: number;
+  readonly better: number;
+  /** The senders of the votes for `better` that are on their way to `sid` when it decides. */
+  readonly lateFrom: readonly number[];
+}
+
+function findEarlyDecision({ decisions }: Counterexample, events: readonly TraceEvent[]): EarlyDecision | undefined {
   const decided = decisions.flatMap(({ sid }) =>
     events.flatMap((event) => (event.type === "decide" && event.sid === sid ? [event] : [])).slice(-1),
   );
@@ -106,7 +152,21 @@ function findEarlyDecision({ decisions }: Counterexample, events: readonly Trace
     const better = decided.find(
       ({ vote }) => isBetterVote(vote, decision.vote) && !heard.some((event) => event.vote.leader === vote.leader),
     );
-    if (better) return { sid, better: better.leader };
+    if (better) return { sid, better: better.leader, lateFrom: findSendersInFlight(before, sid, better.vote) };
   }
   return undefined;
+}
+
+function findSendersInFlight(events: readonly TraceEvent[], receiver: number, vote: Vote): number[] {
+  const senders = new Set<number>();
+  for (const event of events) {
+    if (event.type === "send" && event.to === receiver && !event.lost && sameVote(event.vote, vote))
+      senders.add(event.sid);
+    if (event.type === "receive" && event.sid === receiver && sameVote(event.vote, vote)) senders.delete(event.from);
+    // A crash drops the messages to and from the server.
+    if (event.type !== "state" || event.to !== "DOWN") continue;
+    if (event.sid === receiver) senders.clear();
+    else senders.delete(event.sid);
+  }
+  return [...senders].sort((a, b) => a - b);
 }

@@ -4,7 +4,8 @@ export const propertyNames = ["agreement", "one-leader", "best-vote"] as const;
 /**
  * A safety property of an election that `zk-elect check` tests:
  * - `agreement`: no two servers choose different leaders.
- * - `one-leader`: no two servers are LEADING at the same time.
+ * - `one-leader`: no two servers that win this election are LEADING at the same time. A leader of an earlier election
+ *   is not counted.
  * - `best-vote`: a new leader is at least as up to date (by epoch, then zxid) as a quorum of servers.
  */
 export type PropertyName = (typeof propertyNames)[number];
@@ -70,11 +71,14 @@ export interface CheckDocument {
   readonly bounds: CheckBounds;
   /** The safety properties of the election that `zk-elect check` tested, such as "one-leader". */
   readonly properties: readonly PropertyName[];
-  /** The number of distinct states that the search visited. Absent with `--walks`. */
+  /** The number of distinct states that the search visited. Absent if the result comes from random runs. */
   readonly states?: number;
-  /** The number of random runs that were tried instead of a full search. Present only with `--walks`. */
+  /**
+   * The number of random runs that were tried instead of a full search. Present with `--walks`, or if the random runs
+   * that come first with four or more voters found a violation.
+   */
   readonly walks?: number;
-  /** The seed of the random runs. Present only with `--walks`. */
+  /** The seed of the random runs. Present only with `walks`. */
   readonly seed?: number;
   /** The number of state transitions that the check tried. */
   readonly edges: number;

@@ -70,7 +70,12 @@ export function bench() {
     } else print("Spin on fle.pml", "skipped: install spin and gcc");
 
     compareWithNode("check, three servers", ["check"], 7, [1]);
-    for (const flags of ["--servers 5", "--servers 4 --wait own", "--servers 5 --wait own"]) {
+    const walked = runCheck(folder, "--servers 5");
+    print(
+      "check --servers 5",
+      `exit ${walked.code}, ${walked.seconds.toFixed(1)} s, peak ${(walked.bytes / 2 ** 20).toFixed(0)} MiB`,
+    );
+    for (const flags of ["--servers 5 --slow 2", "--servers 4 --wait own", "--servers 5 --wait own"]) {
       const run = runCheck(folder, flags);
       const memory = `peak ${(run.bytes / 2 ** 20).toFixed(0)} MiB, ${describe(run)}`;
       print(

@@ -29,7 +29,7 @@ test.each([
   [
     "five-server-restart --latency 1-20",
     0,
-    "The check ignores the scenario's latency and message loss. It uses these assumptions instead.",
+    "In this election, the assumptions replace the scenario's latency and message loss.",
   ],
   [
     "five-server-cold-start",
@@ -39,12 +39,48 @@ test.each([
   ["--states 50", 4, "Incomplete: the search stopped after 50 states"],
   ["--states 1000", 1, "Incomplete: the search stopped after 1,000 states"],
   ["--walks 50 --wait own --seed 7", 4, "Incomplete: the search tried only 50 random message orders (seed 7)."],
+  ["", 1, "This covers one election's vote, and not the synchronization after it."],
+  ["", 1, "agreement fails in 4 steps: Votes for S3 from S2 and S3 reach S1 too late."],
+  ["", 1, "one-leader fails in 9 steps: Votes for S3 from S1 and S3 reach S2 too late. S1 S2 S3"],
+  ["", 1, "(3, 0) is a vote for S3, whose zxid is 0. * marks a change, and ✔ a quorum."],
+  ["-f markdown", 1, "Bold marks a change"],
+  ["--wait own --faults loss=1", 1, "The timer of S1 fires late, as on a stalled server."],
+  ["--servers 5", 1, "S4 or S5 can win. Other servers may also be able to win."],
+  ["late-vote", 1, "S4 or S5 can win."],
   ["--walks 200", 1, " (a shorter example may exist):"],
 ])("check %s exits with %i and says %j", async (flags, expectedCode, text) => {
   const { code, out } = await runCheck(flags);
   expect(code).toBe(expectedCode);
   expect(joinLines(out)).toContain(text);
   if (out.includes("Incomplete")) expect(out).not.toMatch(/holds|only S/);
+});
+
+test("if no server can win, the output starts with that", async () => {
+  expect((await runCheck("no-quorum")).out).toMatch(/^No server can win the election/);
+});
+
+test("the output does not promise that writes survive the loss of most disks", async () => {
+  const stdin =
+    "{ servers: 3, leader: 3, epoch: 1, steps: [write: 5, fail: [1, 2, 3], wipe: [1, 2], restart: [1, 2, 3]] }";
+  const { out } = await run(["check", "-"], { stdin });
+  expect(out).toContain("S2 or S3 can win");
+  expect(joinLines(out)).not.toContain("lose no data");
+});
+
+test("one-leader is only about new leaders, because an old one that is cut off is still LEADING", async () => {
+  const { out } = await runCheck("--servers 5 --leader 1 --partition 1,2/3,4,5 --property one-leader");
+  expect(joinLines(out)).toContain("at most one new leader exists at a time holds");
+});
+
+test.each([
+  ["--latency 1-400", "--latency has no effect on the election that check searches"],
+  ["--loss 0.9", "--loss has no effect on the election that check searches"],
+  [
+    "five-server-cold-start --loss 0.1",
+    "--loss has no effect on the election that check searches, only on the steps before step 3",
+  ],
+])("check %s --json prints a note", async (flags, note) => {
+  expect((await runCheck(`${flags} --json`)).err).toBe(`zk-elect: note: ${note}\n`);
 });
 
 test("--json prints the library's result without the traces", async () => {
@@ -85,6 +121,12 @@ describe("--counterexample", async () => {
     const { out, err } = await run(command.split(" "), { stdin });
     expect({ code, err }).toEqual({ code: 1, err: "" });
     expect(joinLines(out)).toContain(text);
+  });
+
+  test.each(["table", "explain"])("%s says so if a timer fires late, and only then", async (command) => {
+    const late = await runCheck("--wait own --faults loss=1 --counterexample one-leader");
+    expect(joinLines((await run([command], { stdin: late.out })).out)).toContain("The timer of S1 fires late");
+    expect(joinLines((await run([command], { stdin })).out)).not.toContain("fires late");
   });
 
   test.each(["svg", "html"])("writes the same %s file as table", async (format) => {

@@ -138,8 +138,8 @@ const harmless: readonly RegExp[] = [
   /^\w+ --(ascii|no-color|lang) /,
   // The scenario has no randomness.
   /^\w+ --seed /,
-  // `check` tries every order of messages, whatever the timing. These steps do not change its election.
-  /^check --(latency|loss|set|heal|write) /,
+  // `check` tries every order of messages, however long the timers are. These steps do not change its election.
+  /^check --(set|heal|write) /,
   // The shortest counterexample needs no fault.
   /^check --faults \S+ with --counterexample/,
   // Either filter removes the only finding.

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { check } from "../../../src/library/check.ts";
+import { simulate } from "../../../src/library/simulate.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property } from "../../property-runs.ts";
 
@@ -30,6 +31,17 @@ test.each(["789", "798", "879", "897", "978", "987"])("with the zxids %s, the ol
   const { complete, violations, winners } = check({ servers }, { property: ["best-vote"] });
   expect({ complete, violations }).toEqual({ complete: true, violations: [] });
   expect(winners).toEqual(servers.flatMap(({ sid, zxid }) => (zxid === 7 ? [] : [sid])));
+});
+
+test("three servers disagree without a fault if S3 starts 201 ms late", () => {
+  const chosenIfLateBy = (ms: number) => {
+    const chosen = new Set<number>();
+    simulate({ servers: 3, steps: [{ start: [1, 2], for: ms }, { start: [3] }] }, (event) => {
+      if (event.type === "decide") chosen.add(event.leader);
+    });
+    return [...chosen].sort();
+  };
+  expect([200, 201, 202].map(chosenIfLateBy)).toEqual([[3], [2, 3], [2]]);
 });
 
 const hasTools = ["parallel", "jq"].every((tool) => !spawnSync(tool, ["--version"]).error);

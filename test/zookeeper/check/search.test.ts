@@ -1,9 +1,14 @@
 /** Compares the search with a naive one, and with the simulation. */
 import { expect, test } from "vitest";
-import { check } from "../../../src/library/check.ts";
+import { type CheckOptions, check } from "../../../src/library/check.ts";
+import type { Scenario } from "../../../src/library/scenario.ts";
 import { simulate } from "../../../src/library/simulate.ts";
 import { property } from "../../property-runs.ts";
 import { exploreNaively, type NaiveBounds } from "./naive-explorer.ts";
+
+function summarize({ violations, ...counts }: ReturnType<typeof check>) {
+  return { ...counts, violations: violations.map(({ property, actions }) => ({ property, actions })) };
+}
 
 test.each<[NaiveBounds, number]>([
   [{ wait: "any" }, 11_448],
@@ -81,9 +86,62 @@ test("an old leader behind a partition is neither a winner nor a second leader",
   expect(check({ servers: 3, leader: 3, steps })).toMatchObject({ winners: [2], violations: [], complete: true });
 });
 
-test("five running voters are searched with two slow connections, unless a wait rule is given", () => {
-  expect(check({ servers: 5 }, { states: 10 }).bounds.slow).toBe(2);
-  expect(check({ servers: 5 }, { states: 10, wait: "any" }).bounds.slow).toBeUndefined();
-  expect(check({ servers: 5 }, { walks: 1 }).bounds.slow).toBeUndefined();
-  expect(check({ servers: 4 }, { states: 10 }).bounds.slow).toBeUndefined();
+test.each<Scenario>([
+  { servers: 3, network: { latency: [1, 400], seed: 2 } },
+  { servers: 3, network: { loss: 0.9, seed: 5 } },
+  { servers: 3, network: { slow: [{ from: 3, latency: 30_000 }] } },
+])("the latency and loss of %j do not change the result", (scenario) => {
+  for (const options of [{}, { wait: "own" }] as const) {
+    expect(summarize(check(scenario, options))).toEqual(summarize(check({ servers: 3 }, options)));
+  }
+});
+
+test("the latency of an earlier step still decides which election is checked", () => {
+  const network = { slow: [{ from: 3, latency: 400 }] };
+  const steps = [{ start: [1, 2, 3] }, { fail: [2] }];
+  expect(check({ servers: 3, steps })).toMatchObject({ step: 1 });
+  expect(check({ servers: 3, steps, network })).toMatchObject({ step: 2, voters: [1, 3] });
+});
+
+test("an election that ends during a later wait is searched from its start", () => {
+  const steps = [{ start: [1, 2, 3], for: 100 }, { wait: 1000 }];
+  expect(summarize(check({ servers: 3, steps }))).toEqual(summarize(check({ servers: 3 })));
+});
+
+test("a server repeats a vote that arrived while its receiver still had a leader", () => {
+  // S2 enters the election first. S1 follows S3 until it is cut off too.
+  const steps = [
+    {
+      cut: [
+        { from: 3, to: 2 },
+        { from: 2, to: 3 },
+      ],
+    },
+    { fail: [3] },
+  ];
+  expect(check({ servers: 3, leader: 3, steps })).toMatchObject({ step: 2, winners: [2], complete: true });
+});
+
+test.each([4, 5])("by default, random walks find both violations among %i voters", (servers) => {
+  const { bounds, complete, walks, violations } = check({ servers });
+  expect({ slow: bounds.slow, complete, walks }).toEqual({ slow: undefined, complete: false, walks: 2000 });
+  expect(violations.map(({ property }) => property)).toEqual(["agreement", "one-leader"]);
+});
+
+test("if the default walks find no violation, the search is complete", () => {
+  const result = check("partition");
+  expect(result).toMatchObject({ voters: [1, 2, 3, 4, 5], complete: true, violations: [] });
+  expect([result.walks, result.bounds.slow]).toEqual([undefined, undefined]);
+});
+
+test.each<CheckOptions>([
+  { states: 10 },
+  { slow: 0 },
+  { wait: "any", states: 10 },
+])("with %j, no walks come first", (options) => {
+  expect(check({ servers: 5 }, options).walks).toBeUndefined();
+});
+
+test("the runs of random walks are shortened, for three servers to the shortest", () => {
+  expect(check({ servers: 3 }, { walks: 100 }).violations.map(({ steps }) => steps)).toEqual([4, 9]);
 });

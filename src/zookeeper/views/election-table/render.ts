@@ -22,6 +22,8 @@ export interface ElectionTableOptions {
   readonly step?: number | undefined;
   /** A slide has room for fewer rows. */
   readonly isSlide?: boolean;
+  /** Lets several tables share one key. */
+  readonly notation?: ElectionTableNotation;
 }
 
 export function renderElectionTable(whole: ZooKeeperView, options: ElectionTableOptions): Block[] {
@@ -35,7 +37,9 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
   const maxRows = full || step !== undefined ? Number.POSITIVE_INFINITY : limit;
   const chapters = collapseChapters(all, maxRows);
   const frames = splitFirstRounds(chapters, maxRows);
-  const notation = isSlide ? chooseSlideNotation(whole, view) : chooseElectionTableNotation(view, frames.map(votesIn));
+  const notation =
+    options.notation ??
+    (isSlide ? chooseSlideNotation(whole, view) : chooseElectionTableNotation(view, frames.map(votesIn)));
   const context = { words, signs, notation };
   // The title describes all steps, so one of several steps gets its own headline.
   const subject =

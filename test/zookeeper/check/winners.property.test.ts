@@ -1,0 +1,55 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { InputError } from "../../../src/errors/input-error.ts";
+import { resolveCluster } from "../../../src/library/scenario.ts";
+import type { Cluster } from "../../../src/scenario/model/cluster.ts";
+import type { TraceEvent } from "../../../src/trace/format/events.ts";
+import { type CheckResult, checkElection } from "../../../src/zookeeper/check/check-election.ts";
+import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
+import { property, runs } from "../../property-runs.ts";
+import { runOf } from "../simulation/arbitrary.ts";
+
+/** The limit only saves time: a search that ends below it is the same as the default search. */
+function checkIfPossible(cluster: Cluster): CheckResult | undefined {
+  try {
+    return checkElection(cluster, { states: 20_000 });
+  } catch (error) {
+    if (error instanceof InputError && error.faults[0]?.fault[0] === "nothingToCheck") return undefined;
+    throw error;
+  }
+}
+
+/** The first server that becomes LEADING in a step. The first step is 1. */
+function simulateWinner(cluster: Cluster, step: number): number | undefined {
+  const events: TraceEvent[] = [];
+  simulate(cluster, (event) => events.push(event));
+  const starts = events.flatMap(({ type }, at) => (type === "step" ? [at] : []));
+  const ofStep = events.slice(starts[step - 1], starts[step]);
+  return ofStep.flatMap((event) => (event.type === "state" && event.to === "LEADING" ? [event.sid] : []))[0];
+}
+
+/** Votes take about as long as the wait for a better one, so servers often give up a leader and vote again. */
+const withJitter = (seed: number) => resolveCluster({ servers: 3, network: { latency: [1, 400], seed } }, {});
+const anyCluster = runOf({ maxSteps: 5 }).map(({ cluster }) => cluster);
+const clusters = fc.oneof({ arbitrary: anyCluster, weight: 4 }, fc.nat(1000).map(withJitter));
+
+test("the winners of a complete search include the leader of every simulated run", property, () => {
+  let compared = 0;
+  fc.assert(
+    fc.property(clusters, (cluster) => {
+      if (cluster.servers.length > 6) return;
+      const result = checkIfPossible(cluster);
+      if (!result?.complete) return;
+      // Another seed would also change the steps before the election, and so lead to a different election.
+      const seeds = result.step === 1 ? [cluster.network.seed, 1, 2, 3, 4] : [cluster.network.seed];
+      for (const seed of seeds) {
+        const winner = simulateWinner({ ...cluster, network: { ...cluster.network, seed } }, result.step);
+        if (winner === undefined) continue;
+        compared++;
+        expect(result.winners).toContain(winner);
+      }
+    }),
+    { ...runs(200), seed: 1, examples: [[withJitter(2)]], endOnFailure: true },
+  );
+  expect(compared).toBeGreaterThan(100);
+});
