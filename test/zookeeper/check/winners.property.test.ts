@@ -30,6 +30,8 @@ function simulateWinner(cluster: Cluster, step: number): number | undefined {
 
 /** Votes take about as long as the wait for a better one, so servers often give up a leader and vote again. */
 const withJitter = (seed: number) => resolveCluster({ servers: 3, network: { latency: [1, 400], seed } }, {});
+/** With this seed, S2 wins in `withJitter`. */
+const seedOfRareWinner = 66;
 const anyCluster = runOf({ maxSteps: 5 }).map(({ cluster }) => cluster);
 const clusters = fc.oneof({ arbitrary: anyCluster, weight: 4 }, fc.nat(1000).map(withJitter));
 
@@ -41,7 +43,7 @@ test("the winners of a complete search include the leader of every simulated run
       const result = checkIfPossible(cluster);
       if (!result?.complete) return;
       // Another seed would also change the steps before the election, and so lead to a different election.
-      const seeds = result.step === 1 ? [cluster.network.seed, 1, 2, 3, 4] : [cluster.network.seed];
+      const seeds = result.step === 1 ? [cluster.network.seed, 1, 2, 3, seedOfRareWinner] : [cluster.network.seed];
       for (const seed of seeds) {
         const winner = simulateWinner({ ...cluster, network: { ...cluster.network, seed } }, result.step);
         if (winner === undefined) continue;
