@@ -17,6 +17,7 @@ import {
 } from "./grammar.en.ts";
 import { formatLinks, formatNetwork } from "./links.en.ts";
 import { texts as service } from "./outages.en.ts";
+import { describeStuck, describeWeights } from "./quorum.en.ts";
 import { extractNumbers, formatCrashPoint, parseLinkNames, parseWriteStep } from "./scenario-steps.ts";
 import { type CandidateCount, isOneVoteEach } from "./vote-counts.ts";
 
@@ -36,20 +37,11 @@ type ZxidMeaning = "writes" | "nothing" | "epoch";
 
 export type BetterBy = "peerEpoch" | "zxid" | "sid";
 
-/** The reason why a server did not become the leader, although it was the previous leader or had a better vote. */
+/** The reasons for a loss that the table can word. `LossReason` defines them. */
 export type PassedOverReason =
-  /**
-   * - `late`: it started only after the election.
-   * - `back`: it was down during the election, and came back later.
-   * - `led`: it was the previous leader, but was down during the election.
-   * - `early`: its vote arrived while the later winner was still FOLLOWING.
-   * - `leading`: it was still LEADING, so it did not vote.
-   * - `uncounted`: the winner did not count its vote, for some other reason.
-   */
-  | { readonly kind: "late" | "back" | "led" | "early" | "leading" | "uncounted" | "weightless" }
+  | { readonly kind: "late" | "back" | "early" | "led" | "uncounted" | "weight" | "pause" | "link" }
   | { readonly kind: "slow"; readonly latency: Span }
-  /** `side` counts the votes on its side of the partition. */
-  | { readonly kind: "cut-off"; readonly side: Support };
+  | { readonly kind: "side"; readonly side: Support };
 
 const staysLeader = "A leader stays until it fails or loses its majority.";
 
@@ -58,19 +50,22 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
     case "late":
       return `It started after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
     case "back":
-    case "led":
       return `It came back after S${leader} was elected, so its own vote changes nothing. ${staysLeader}`;
     case "early":
-      return `S${sid} voted too early: S${leader} was still FOLLOWING, and only LOOKING servers count votes. S${leader} was later elected without that vote.`;
-    case "leading":
-      return `S${sid} believed that it had won, so it had stopped voting. It was waiting for followers when S${leader} was elected.`;
+      return `S${sid} voted too early: S${leader} was not LOOKING yet, and only LOOKING servers count votes. S${leader} was later elected without that vote.`;
+    case "led":
+      return `S${sid} believed that it was the leader when S${leader} was elected, so it had stopped voting.`;
     case "uncounted":
       return `S${leader} already had a majority, and decided without counting the vote of S${sid}.`;
-    case "weightless":
+    case "weight":
       return "Its weight is 0, and a server with weight 0 cannot lead.";
+    case "pause":
+      return `It was paused when S${leader} was elected.`;
+    case "link":
+      return `Its messages to S${leader} did not arrive.`;
     case "slow":
       return `The vote of S${sid} takes ${formatSpan(why.latency, " to ")} ms to reach S${leader}, and S${leader} decided without it.`;
-    case "cut-off":
+    case "side":
       return `It was cut off: its side of the network has ${why.side.unit === "votes" ? `only ${formatSupport(why.side)} votes` : formatTooFewGroups(why.side)}.`;
   }
 }
@@ -342,11 +337,13 @@ export const texts = {
       : `${shortServers(sids)} are LEADING at the same time.`,
   overlapMeaning: (isLog: boolean) =>
     `${isLog ? "If all servers have the same member list, only" : "Only"} one leader can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
+  stuck: describeStuck,
+  weights: describeWeights,
   lateVotes: (sids: readonly number[], leader: number, isPast: boolean) =>
     `The ${pluralForm(sids, "vote", "votes")} of ${shortServers(sids)} ${isPast ? "changed" : pluralForm(sids, "changes", "change")} nothing, because S${leader} ${isPast ? "was" : "is"} already the leader.`,
   passedOver: (sid: number, leader: number, by: BetterBy | undefined, why: PassedOverReason) => {
     const question =
-      why.kind === "led" || by === undefined
+      by === undefined
         ? `Why does S${sid} not lead again?`
         : `Why not S${sid}, whose ${by === "peerEpoch" ? "epoch" : by} is higher?`;
     return `${question} ${passedOverText(sid, leader, why)}`;

@@ -5,6 +5,7 @@ import { serverLabel } from "./format-server-lists.ts";
 import { duration, explainUnknownQuorum, list, servers } from "./grammar.zh-CN.ts";
 import { linksText, networkText } from "./links.zh-CN.ts";
 import { texts as service } from "./outages.zh-CN.ts";
+import { describeStuck, describeWeights } from "./quorum.zh-CN.ts";
 import { extractNumbers, formatCrashPoint, parseLinkNames, parseWriteStep } from "./scenario-steps.ts";
 import { isOneVoteEach } from "./vote-counts.ts";
 
@@ -67,19 +68,22 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
     case "late":
       return `它启动时 S${leader} 已经当选，投给自己的票不起作用。${staysLeader}`;
     case "back":
-    case "led":
       return `它恢复时 S${leader} 已经当选，投给自己的票不起作用。${staysLeader}`;
     case "early":
-      return `S${sid} 的选票到得太早，当时 S${leader} 还处于 FOLLOWING 状态，之后 S${leader} 没有统计这张票就当选了。`;
-    case "leading":
-      return `S${leader} 当选时，S${sid} 已认为自己是 Leader，正在等待跟随者，所以没有参加投票。`;
+      return `S${sid} 的选票到得太早，当时 S${leader} 还没有进入 LOOKING，之后 S${leader} 没有统计这张票就当选了。`;
+    case "led":
+      return `S${leader} 当选时，S${sid} 已认为自己是 Leader，所以没有参加投票。`;
     case "uncounted":
       return `S${leader} 得票过半，在统计到 S${sid} 的选票之前就作出了决定。`;
-    case "weightless":
+    case "weight":
       return "它的权重为 0，不能当选。";
+    case "pause":
+      return `S${leader} 当选时，它处于暂停状态。`;
+    case "link":
+      return `它发给 S${leader} 的消息无法送达。`;
     case "slow":
       return `S${sid} 的选票要 ${formatSpan(why.latency, " 至 ")} ms 才能送到 S${leader}，S${leader} 没有等到就当选了。`;
-    case "cut-off":
+    case "side":
       return `它被网络分区隔开，所在一侧只有 ${why.side.have}/${why.side.of} ${why.side.unit === "votes" ? "票" : "组"}。`;
   }
 }
@@ -224,11 +228,13 @@ export const texts: ElectionTableMessages = {
       : `${servers(sids)} 同时处于 LEADING 状态。`,
   overlapMeaning: (isLog) =>
     `${isLog ? "如果它们的服务器列表相同，那么" : ""}只有一台能得到过半支持并提交事务；得不到过半支持的 Leader 会在 initLimit 或 syncLimit 超时后放弃。`,
+  stuck: describeStuck,
+  weights: describeWeights,
   lateVotes: (sids, leader, isPast) =>
     `${servers(sids)} 投给自己的票不起作用，因为 S${leader} ${isPast ? "当时" : ""}已经是 Leader。`,
   passedOver: (sid, leader, by, why) => {
     const question =
-      why.kind === "led" || by === undefined
+      by === undefined
         ? `S${sid} 为什么没有重新成为 Leader？`
         : `S${sid} 的 ${by === "peerEpoch" ? "epoch" : by} 更大，为什么没有当选？`;
     return `${question}${passedOverText(sid, leader, why)}`;

@@ -14,6 +14,7 @@ import {
   spellOutCount,
 } from "./grammar.en.ts";
 import { formatLinks } from "./links.en.ts";
+import { describeStuck, describeWeights } from "./quorum.en.ts";
 import {
   type CrashPointMessages,
   extractNumbers,
@@ -235,6 +236,8 @@ export const texts = {
   pending: (vote: NamedVote, support: Support, ms: number, waitMs: number) =>
     `No decision yet after ${ms} ms. ${capitalize(nameVote(vote))} has a quorum (${formatSupport(support)}), but the ${waitMs} ms wait for a better vote is not over.`,
   noLeader: (sids: readonly number[]) => `No leader: ${servers(sids)} ${pluralForm(sids, "is", "are")} LOOKING.`,
+  stuck: describeStuck,
+  weights: describeWeights,
   turnedAway: (sid: number, accepted: number, leader: number, epoch: number) =>
     `S${sid} has already accepted epoch ${accepted}, but leader S${leader} is in the older epoch ${epoch}. S${leader} will therefore keep rejecting S${sid}.`,
   end: (leader: number | null, byState: ServersByState) =>

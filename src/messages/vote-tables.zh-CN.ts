@@ -3,6 +3,7 @@ import type { ServerState, StateReason, StepAction } from "../trace/format/event
 import { formatSpan } from "./format-numbers.ts";
 import { formatNeededSupport, formatSupport, servers } from "./grammar.zh-CN.ts";
 import { linksText } from "./links.zh-CN.ts";
+import { describeStuck, describeWeights } from "./quorum.zh-CN.ts";
 import {
   extractNumbers,
   formatCrashPoint,
@@ -179,6 +180,8 @@ export const texts: TableCatalog = {
     `${sids ? `${servers(sids)} 找不到 Leader` : `${ms} ms 后仍无 Leader`}：${nameVote(vote)}得到 ${formatSupport(support)}，需要 ${formatNeededSupport(support)}。`,
   pending: (vote, support, ms, waitMs) =>
     `${ms} ms 后尚未决定：${nameVote(vote)}得到 ${formatSupport(support)}，已经过半，但等待更优选票的 ${waitMs} ms 还没有过去。`,
+  stuck: describeStuck,
+  weights: describeWeights,
   turnedAway: (sid, accepted, leader, epoch) =>
     `S${sid} 已接受 epoch ${accepted}，而 Leader S${leader} 在 epoch ${epoch} 中服务，这个 epoch 更旧，所以 S${sid} 会一再被拒绝。`,
   noLeader: (sids) => `没有 Leader：${servers(sids)} 仍在 LOOKING。`,

@@ -57,9 +57,9 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "a leader that is cut off by a partition",
     [...leader3, "steps: [{ partition: [[1, 2], [3]] }]"],
-    "S3  a network partition blocked its vote. Its vote would have won, because zxid 9 > 8",
-    "S3  没有收到它的选票：网络分区把它隔开了（如果收到，它会胜出，zxid 9 > 8）",
-    "S3  沒有收到它的選票：網路分割把它隔開了（如果收到，它會勝出，zxid 9 > 8）",
+    "S3  its side of the network has only 1 of 3 votes. Its vote would have won, because zxid 9 > 8",
+    "S3  所在一侧只有 1/3 票（如果收到它的选票，它会胜出，zxid 9 > 8）",
+    "S3  所在一側只有 1/3 票（如果收到它的選票，它會勝出，zxid 9 > 8）",
   ],
   [
     "the winner among the reachable servers",
@@ -85,9 +85,9 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "a quorum that has not waited long enough",
     [...starts3, "steps: [{ start: [1, 2], for: 50 }]"],
-    "S2  it is the best candidate, with 2 of 3 votes, but the wait for a better vote is not over",
-    "S2  选票最优，获得 3 票中的 2 票，但等待更优选票的时间还没有过去",
-    "S2  選票最優，獲得 3 票中的 2 票，但等待更優選票的時間還沒有過去",
+    "S2 (zxid 8) has a quorum (2 of 3 votes), but the wait for a better vote is not over",
+    "S2（zxid 8）获得 3 票中的 2 票，已过半，但等待更优选票的时间还没有过去",
+    "S2（zxid 8）獲得 3 票中的 2 票，已過半，但等待更優選票的時間還沒有過去",
   ],
   [
     "groups without a quorum",

@@ -1,4 +1,5 @@
 import type { TraceCluster } from "../format/events.ts";
+import { groupBy, sidsOf } from "../lists.ts";
 
 /** The number of votes in favour of a server, compared with the number that a quorum needs. */
 export interface Support {
@@ -90,4 +91,15 @@ export function groupSupportOf(cluster: TraceCluster, supporters: Iterable<numbe
     .map(([group, { of, have }]) => ({ group, have, need: majorityOf(of), of }))
     .filter(({ of }) => of > 0)
     .sort((a, b) => a.group - b.group);
+}
+
+/** The voters with a weight above 1, by weight. Weights count only in a hierarchical quorum. */
+export function listHeavyVoters(servers: TraceCluster["servers"]): { sids: number[]; weight: number }[] {
+  const heavy = servers.filter(
+    ({ role, group, weight = 1 }) => role === "participant" && group !== undefined && weight > 1,
+  );
+  return groupBy(heavy, ({ weight }) => String(weight)).map((same) => ({
+    sids: sidsOf(same),
+    weight: same[0].weight ?? 1,
+  }));
 }

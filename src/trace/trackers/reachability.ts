@@ -51,6 +51,11 @@ export function linkLatency(cluster: TraceCluster, from: number, to: number): re
   return typeof min === "number" && typeof max === "number" ? [min, max] : undefined;
 }
 
+/** The maximum in ms, for a link without its own latency. It is 0 for real logs. */
+export function defaultLatency(cluster: TraceCluster): number {
+  return Number([networkOf(cluster)["latency"] ?? 0].flat().at(-1));
+}
+
 function networkOf({ network }: TraceCluster): Readonly<Record<string, unknown>> {
   return objectsIn([network])[0] ?? {};
 }

@@ -5,6 +5,7 @@
 
 import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
 import type { LocalizedText, StepAction, TraceServer, Vote } from "../../trace/format/events.ts";
+import type { Stuck } from "../../trace/trackers/stuck-servers.ts";
 import type { Comparison, Fact, Fate, OfServer, Proven } from "./facts.ts";
 
 export type * from "./facts.ts";
@@ -27,6 +28,8 @@ export interface Part {
   readonly repeats?: number;
   /** The servers that are DOWN at the end of this scenario step or election, in sid order. */
   readonly down: readonly number[];
+  /** Why servers are still LOOKING at the end of this scenario step. Absent if none is, or if a "too-few" fact says why. */
+  readonly stuck?: readonly Stuck[];
   /**
    * What happened in this scenario step or election: why servers became LOOKING, how they voted, and what they decided,
    * followed by the results.
@@ -65,6 +68,8 @@ export type Answer =
       readonly supporters: readonly number[];
       /** How many votes the leader had when it decided, and how many a quorum needs. */
       readonly support: Support;
+      /** All servers that voted for the leader. Present only if the leader decided before it had counted them all. */
+      readonly voted?: { readonly sids: readonly number[]; readonly support: Support };
       /**
        * The vote field that made the leader win. It is "only" if no other electable server voted for the leader, and
        * null if the trace lacks votes.
@@ -112,7 +117,7 @@ export type Answer =
       readonly up: readonly number[];
       readonly support: Support;
       readonly groups?: readonly GroupSupport[];
-      /** The vote with the most supporters among the LOOKING servers. */
+      /** The vote with the most support among the LOOKING voters. An observer's vote does not count. */
       readonly best: { readonly vote: Vote; readonly supporters: readonly number[]; readonly support: Support } | null;
     });
 
@@ -170,7 +175,39 @@ export interface Loss extends OfServer {
    * `criterion` is "cut-off".
    */
   readonly how?: "partition" | "link" | "pause" | "loss" | "away";
+  /** A more precise reason than `criterion` and `how`, if there is one. */
+  readonly detail?: LossDetail;
+  /** The servers on this server's side of a partition, and their votes. Present only if `detail` is "side". */
+  readonly side?: { readonly sids: readonly number[]; readonly support: Support };
 }
+
+export type LossDetail =
+  /** The server never started. */
+  | "unstarted"
+  /** The server logged no shutdown, but the other servers' logs show that it was down. */
+  | "down"
+  /** The server was down during the election, but is running at the end. */
+  | "back"
+  /** The server's vote reached the winner before the winner was LOOKING. */
+  | "early"
+  /** The server voted before the winner decided, but over a link that has its own `latency`. */
+  | "slow"
+  /** The server voted before the winner decided, but the winner did not count the vote. */
+  | "uncounted"
+  /** The server's side of a partition has no quorum. */
+  | "side"
+  /** The server is paused. */
+  | "pause"
+  /** According to the logs, the other servers heard nothing from the server. */
+  | "silent"
+  /** The server took no part, because it still considered itself the leader. */
+  | "led"
+  /** The server is one of several that are LEADING at the end. */
+  | "leading"
+  /** The server is FOLLOWING at the end, but the trace does not show how it voted. */
+  | "follower"
+  /** The server is still LOOKING at the end. */
+  | "looking";
 
 /** Something that cannot be explained, because the trace does not show it. */
 export type Unknown =

@@ -9,7 +9,7 @@ import type {
   VoteEvent,
 } from "../../trace/format/events.ts";
 import { groupBy, minOf, sidsOf, sortUnique } from "../../trace/lists.ts";
-import type { Proposal, ReceivedVote, Row, Section } from "../rounds/round-log.ts";
+import { findStuckAfter, type Proposal, type ReceivedVote, type Row, type Section } from "../rounds/round-log.ts";
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { observersOf } from "../timeline/history.ts";
 import { countBeforeLine, type EventIndex, lastBeforeLine } from "./event-index.ts";
@@ -52,6 +52,8 @@ export function buildPart(section: Section, index: number, traceContext: PartCon
   const down = [...states].flatMap(([sid, state]) =>
     state === "DOWN" && !traceContext.elections.isUnknownAt(sid, endLine - 1) ? [sid] : [],
   );
+  const isExplained = repeats !== undefined || facts.some(({ kind }) => kind === "too-few");
+  const stuck = isExplained ? [] : findStuckAfter(section, sections, header);
   return {
     number: index + 1,
     step: step ? { index: step.index, action: step.action, events: [eventIndex.lineOf(step)] } : null,
@@ -60,6 +62,7 @@ export function buildPart(section: Section, index: number, traceContext: PartCon
     ...(at !== undefined && { at }),
     ...(repeats !== undefined && { repeats }),
     down: sortUnique(down),
+    ...(stuck.length > 0 && { stuck }),
     facts,
   };
 }

@@ -12,3 +12,11 @@ export function comparisonOf(vote: Vote | null, against: Vote | null, rule?: Rul
     sid: [vote.leader, against.leader],
   };
 }
+
+/** A field that was higher in the worse vote, but was never compared. */
+export function findUncomparedField(comparison: Comparison): "zxid" | "sid" | undefined {
+  const { rule } = comparison;
+  if (rule !== "peerEpoch" && rule !== "zxid") return undefined;
+  const [worse, better] = comparison[rule][0] < comparison[rule][1] ? ([0, 1] as const) : ([1, 0] as const);
+  return (["zxid", "sid"] as const).find((field) => comparison[field][worse] > comparison[field][better]);
+}

@@ -1,9 +1,10 @@
 import { isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
 import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
-import type { TraceServer, Vote } from "../../trace/format/events.ts";
+import type { TraceServer } from "../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ElectionTracker, WonElection } from "../timeline/election-tracker.ts";
 import { ownVote, type VoteTracker } from "../timeline/election-tracker.ts";
+import { votersOf } from "../timeline/history.ts";
 import { endsMidElection, findFinalLeader, isFollowedByQuorum, mayHaveQuorum } from "../timeline/outcome.ts";
 import type { Answer, Field } from "./explanation.ts";
 
@@ -40,6 +41,8 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     field,
     candidates.filter((sid) => !hasChangedVote(sid)),
   );
+  const voters = sortUnique([...event.supporters, ...findAgreeingVoters(won)]);
+  const voted = { sids: voters, support: supportOf(won.cluster, voters) };
   return {
     kind: "elected",
     leader,
@@ -48,6 +51,7 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     vote: event.vote,
     supporters: event.supporters,
     support: supportOf(won.cluster, event.supporters),
+    ...(voters.length > event.supporters.length && { voted }),
     // Every electable server first votes for itself, so any other electable supporter was a rival. The reason is then
     // unknown.
     by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
@@ -55,6 +59,18 @@ export function buildAnswer(elections: ElectionTracker): Answer {
     inOffice: result?.event.leader === leader || isFollowedByQuorum(elections, leader),
     events: sortUnique([...cast, ...events]),
   };
+}
+
+/** The leader stops counting at a quorum, but more servers may have voted for it. */
+export function findWinnerVoters({ voted, supporters, support }: Extract<Answer, { kind: "elected" }>) {
+  return voted ?? { sids: supporters, support };
+}
+
+function findAgreeingVoters({ cluster, standings, decide: { event } }: WonElection): number[] {
+  return [...votersOf(cluster)].filter((sid) => {
+    const cast = standings.get(sid)?.vote?.event;
+    return cast?.electionEpoch === event.electionEpoch && sameVote(cast.vote, event.vote);
+  });
 }
 
 export function canWin({ role, weight }: TraceServer): boolean {
@@ -136,24 +152,28 @@ function buildNoLeaderAnswer(elections: ElectionTracker): Answer {
     up,
     support: supportOf(header.cluster, up),
     ...(groups && { groups }),
-    best: best && {
-      vote: best.vote,
-      supporters: best.supporters,
-      support: supportOf(header.cluster, best.supporters),
-    },
+    best: best && { vote: best.vote, supporters: best.supporters, support: best.support },
     events: [...(best ? [best.line] : []), ...(result ? [result.line] : [])],
   };
 }
 
-/** Considers only LOOKING servers. On a tie, the better vote wins. */
-export function findBestSupportedVote({ standings }: ElectionTracker) {
-  let best: { vote: Vote; supporters: readonly number[]; line: number } | null = null;
-  for (const { state, tally } of standings.values()) {
-    if (state !== "LOOKING" || !tally) continue;
+/**
+ * Considers only LOOKING voters. On a tie, the better vote wins. As in totalOrderPredicate, a vote for a server with
+ * weight 0 is never the better one.
+ */
+export function findBestSupportedVote({ header: { cluster }, standings }: ElectionTracker) {
+  const weightless = new Set<number | null>(sidsOf(cluster.servers.filter(({ weight }) => weight === 0)));
+  const counts = [...standings.values()].flatMap(({ sid, state, tally }) => {
+    if (state !== "LOOKING" || !tally || !votersOf(cluster).has(sid)) return [];
     const { vote, supporters } = tally.event;
-    const more = supporters.length - (best?.supporters.length ?? 0);
-    if (!best || more > 0 || (more === 0 && isBetterVote(vote, best.vote)))
-      best = { vote, supporters, line: tally.line };
-  }
-  return best;
+    return [{ vote, supporters, support: supportOf(cluster, supporters), line: tally.line }];
+  });
+  const [best] = counts.sort(
+    (a, b) =>
+      b.support.have - a.support.have ||
+      Number(weightless.has(a.vote.leader)) - Number(weightless.has(b.vote.leader)) ||
+      b.supporters.length - a.supporters.length ||
+      Number(isBetterVote(b.vote, a.vote)) - Number(isBetterVote(a.vote, b.vote)),
+  );
+  return best ?? null;
 }

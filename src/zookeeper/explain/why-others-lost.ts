@@ -1,30 +1,150 @@
+/** The one answer to "why not this server?". The table, the short and the full explanation only word it. */
+
 import { firstDifference, isBetterVote } from "../../trace/cluster/compare-votes.ts";
+import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { Header, TraceServer, Vote } from "../../trace/format/events.ts";
-import { linkLatency } from "../../trace/trackers/reachability.ts";
+import { groupBy, sortUnique } from "../../trace/lists.ts";
+import { defaultLatency, linkLatency } from "../../trace/trackers/reachability.ts";
+import { epochOf } from "../../zxid.ts";
 import type { ElectionTracker, NetworkReach, WonElection } from "../timeline/election-tracker.ts";
 import { ownVote, type VoteTracker } from "../timeline/election-tracker.ts";
-import type { Answer, Criterion, Loss } from "./explanation.ts";
-import { comparisonOf } from "./vote-comparison.ts";
+import type { Timeline } from "../timeline/timeline.ts";
+import type { Answer, Criterion, Loss, LossDetail, Proven } from "./explanation.ts";
+import { comparisonOf, findUncomparedField } from "./vote-comparison.ts";
 import { findBestSupportedVote } from "./why-leader-won.ts";
 
-export function explainLosses(elections: ElectionTracker, answer: Answer): Loss[] {
+export type LossReason = Exclude<Criterion, "cut-off"> | NonNullable<Loss["how"]> | LossDetail;
+
+/** Servers that lost for the same reason. */
+export interface LossStatement extends Proven, Pick<Loss, "winner" | "latency" | "side"> {
+  readonly sids: readonly number[];
+  readonly reason: LossReason;
+  /** The initial votes, as far as the trace shows them. */
+  readonly own: readonly Vote[];
+  /** A field in which the losers were higher, but that was not compared. */
+  readonly ahead: "zxid" | "sid" | undefined;
+  /** What made a late vote better than the winner's. */
+  readonly better: "peerEpoch" | "zxid" | "sid" | undefined;
+}
+
+export function reasonOf({ criterion, how, detail }: Loss): LossReason {
+  return detail ?? (criterion === "cut-off" ? (how ?? "unknown") : criterion);
+}
+
+export function toLossStatement(loss: Loss): LossStatement {
+  const { sid, criterion, own, winner, comparison, latency, side, events } = loss;
+  const reason = reasonOf(loss);
+  return {
+    ...{
+      sids: [sid],
+      reason,
+      own: own ? [own] : [],
+      winner,
+      events,
+      ...(latency && { latency }),
+      ...(side && { side }),
+    },
+    ahead: comparison && reason === comparison.rule ? findUncomparedField(comparison) : undefined,
+    better: criterion === "late" && own && winner ? findBetterField(own, winner) : undefined,
+  };
+}
+
+export function groupLosses(losses: readonly Loss[]): LossStatement[] {
+  const keyOf = ({ reason, ahead, better, latency, side }: LossStatement) =>
+    [reason, ahead, better, latency, side?.sids].join(" ");
+  return groupBy(losses.map(toLossStatement), keyOf).map((same) => ({
+    ...same[0],
+    sids: sortUnique(same.flatMap(({ sids }) => sids)),
+    own: same.flatMap(({ own }) => own),
+    events: sortUnique(same.flatMap(({ events }) => events)),
+  }));
+}
+
+export function findBetterField(own: Vote, winner: Vote): LossStatement["better"] {
+  const field = firstDifference(own, winner);
+  // Writes from a later epoch came from the winner after the election, so they did not make the loser a better
+  // candidate.
+  const isFromLaterEpoch = field === "zxid" && epochOf(winner.zxid) < epochOf(own.zxid);
+  return field === "equal" || isFromLaterEpoch || !isBetterVote(own, winner) ? undefined : field;
+}
+
+/** `silent` are the servers whose logs are missing. */
+export function explainLosses(
+  elections: ElectionTracker,
+  answer: Answer,
+  silent: readonly number[],
+  timeline: Timeline,
+): Loss[] {
   const leader = answer.kind === "none" ? undefined : answer.leader;
   const won = leader === undefined ? undefined : elections.electionOf(leader);
   // Use the members at the time of the election, including any that were removed later.
   const { servers } = won?.cluster ?? elections.header.cluster;
   const others = servers.filter(({ sid }) => sid !== leader);
-  return others
-    .map((server) =>
-      won
-        ? explainLossToLeader(server, won, isLookingAtEnd(server, elections), elections.header)
-        : lossWithoutWinner(server, elections, answer),
-    )
+  const losses = others.map((server): Loss => {
+    const { sid } = server;
+    const loss = won
+      ? explainLossToLeader(server, won, isLookingAtEnd(server, elections), elections.header)
+      : lossWithoutWinner(server, elections, answer);
+    if (silent.includes(sid))
+      return { sid, criterion: "unknown", own: null, winner: loss.winner, comparison: undefined, events: [] };
+    // A server is recorded as DOWN until it first appears in the logs, although it may be running.
+    const isUnknown = elections.isUnknownAt(sid, won?.decide.line ?? Number.POSITIVE_INFINITY);
+    return isUnknown && loss.criterion === "down" ? { ...loss, criterion: "unknown" } : loss;
+  });
+  const moment =
+    timeline.view.ofType("decide").findLast(({ line }) => line === won?.decide.line)?.index ?? timeline.end;
+  const isSplit = answer.kind === "none" && losses.some(({ how }) => how === "partition");
+  return losses
     .map((loss): Loss => {
-      // A server is recorded as DOWN until it first appears in the logs, although it may be running.
-      const isUnknown = elections.isUnknownAt(loss.sid, won?.decide.line ?? Number.POSITIVE_INFINITY);
-      return isUnknown && loss.criterion === "down" ? { ...loss, criterion: "unknown" } : loss;
+      const detail = findDetail(loss, answer, moment, timeline);
+      // The other side of a partition never saw the server's vote, so its content does not matter.
+      const isCutOff = isSplit ? !disqualifying.includes(loss.criterion) : loss.how === "partition";
+      const side = isCutOff && detail !== "leading" && findMinoritySide(loss.sid, moment, timeline);
+      return side ? { ...loss, detail: "side", side } : { ...loss, ...(detail && { detail }) };
     })
     .sort((a, b) => a.sid - b.sid);
+}
+
+const disqualifying: readonly Criterion[] = ["member", "down", "observer", "weight"];
+
+function findMinoritySide(sid: number, moment: number, { view }: Timeline): Loss["side"] {
+  const { presence, reaches } = view.servers.of(sid, moment) ?? {};
+  if (presence !== "up" || !reaches) return undefined;
+  const support = supportOf(view.clusterAt(moment), reaches);
+  return isQuorum(support) ? undefined : { sids: reaches, support };
+}
+
+/** `moment` is the index of the event that elected the leader, or else the end of the trace. */
+function findDetail(
+  { sid, criterion, how, own }: Loss,
+  answer: Answer,
+  moment: number,
+  timeline: Timeline,
+): LossDetail | undefined {
+  if (timeline.overlaps.some(({ sids, ended }) => !ended && sids.includes(sid))) return "leading";
+  const then = timeline.serverAt(sid, moment).kind;
+  const { presence } = timeline.view.servers.of(sid, timeline.end) ?? {};
+  const isBack = presence === "up" || presence === "paused";
+  switch (criterion) {
+    case "down":
+      if (isBack) return "back";
+      return presence === "off" && timeline.view.trace.header.source !== "log" ? "unstarted" : undefined;
+    case "cut-off":
+      if (then === "down") return isBack ? "back" : "down";
+      if (how !== "away") return undefined;
+      if (then === "silent") return then;
+      return then === "leads" || then === "elected" ? "led" : undefined;
+    case "short":
+      if (then === "paused") return "pause";
+      return answer.kind === "none" && answer.best && isQuorum(answer.best.support) ? "looking" : undefined;
+    case "unknown": {
+      const last = timeline.stateAt(sid, timeline.end);
+      if (last === "FOLLOWING") return "follower";
+      return last === "LOOKING" && own ? "looking" : undefined;
+    }
+    default:
+      return undefined;
+  }
 }
 
 function isLookingAtEnd({ sid }: TraceServer, { header, standings }: ElectionTracker): boolean {
@@ -79,16 +199,15 @@ function explainLossToLeader(
   if (!initial || !own) return { ...partialLoss, criterion: "unknown" };
   const latency = linkLatency(cluster, sid, leader);
   const began = initial.event.t;
-  const leaderBegan = standings.get(leader)?.initial?.event.t;
-  const isEarly = !latency && leaderBegan !== undefined && began < leaderBegan;
-  return {
-    ...partialLoss,
-    criterion: "late",
-    began,
-    decided: t,
-    ...(latency && { latency }),
-    ...(isEarly && { leaderBegan }),
-  };
+  const late = { ...partialLoss, criterion: "late", began, decided: t, ...(latency && { latency }) } as const;
+  if (initial.line > decide.line) return late;
+  if (latency) return { ...late, detail: "slow" };
+  const { initial: leaderVote, changed } = standings.get(leader) ?? {};
+  const leaderBegan = leaderVote?.event.t;
+  // A vote for a server that is down waits in the sender's queue, so it cannot come too early.
+  const wasUp = changed?.event.from !== "DOWN";
+  const isEarly = wasUp && leaderBegan !== undefined && began + defaultLatency(cluster) < leaderBegan;
+  return isEarly ? { ...late, leaderBegan, detail: "early" } : { ...late, detail: "uncounted" };
 }
 
 function lostBy(own: Vote, winner: Vote): Criterion {
@@ -195,5 +314,5 @@ function explainLateJoin(standing: VoteTracker | undefined, leader: number): Los
 
 /** Drops 0, which means "no line". */
 function sortLines(...lines: number[]): number[] {
-  return [...new Set(lines)].filter((line) => line > 0).sort((a, b) => a - b);
+  return sortUnique(lines.filter((line) => line > 0));
 }

@@ -17,6 +17,7 @@ import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { type Outage, OutageTracker } from "../../trace/trackers/outages.ts";
 import { findSilentServers } from "../../trace/trackers/silent-servers.ts";
+import { findStuckServers, type Stuck } from "../../trace/trackers/stuck-servers.ts";
 import { ElectionTracker } from "./election-tracker.ts";
 import { type ServerActivity, ServerHistories, votersOf } from "./history.ts";
 import { findFinalLeader, isElectionUnfinished, mayHaveQuorum } from "./outcome.ts";
@@ -106,6 +107,14 @@ export class Timeline {
       return cast?.electionEpoch === event.electionEpoch && sameVote(cast.vote, event.vote);
     });
     return sortUnique([...event.supporters, ...others]);
+  }
+
+  stuckAt(moment: number): Stuck[] {
+    const { view } = this;
+    const states = new Map([...view.servers.at(moment)].map(([sid, { state }]) => [sid, state]));
+    if (![...states.values()].includes("LOOKING")) return [];
+    const actions = view.ofType("step", { from: 0, to: moment }).map(({ event }) => event.action);
+    return findStuckServers(view.trace.header, actions, states);
   }
 
   get terms(): readonly LeaderTerm[] {

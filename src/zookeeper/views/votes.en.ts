@@ -36,6 +36,11 @@ export function supportText(support: Support): string {
   return unit === "groups" ? `a majority in ${have} of ${plural(total, "server group")}` : formatSupport(support);
 }
 
+/** "3 of 5 votes", "a majority in 2 of 3 server groups", or "3 votes" if the total is unknown. */
+export function votesOf(support: Support): string {
+  return `${supportText(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
+}
+
 /** "3", or "2 groups" */
 export function quorumText({ need, unit }: Support): string {
   return unit === "groups" ? plural(need, "group") : String(need);

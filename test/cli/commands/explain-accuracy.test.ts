@@ -37,8 +37,8 @@ describe("votes", () => {
     expect(text).toMatch(
       /^There is no leader: S2 \(zxid 0\) and S4 \(zxid 0\) each have 2 of 4 votes, but a quorum is 3\./,
     );
-    expect(text).toContain("S2 a network partition blocked its vote");
-    expect(text).not.toContain("lower server id (sid 2 < 4)");
+    expect(text).toContain("S2 its side of the network has only 2 of 4 votes");
+    expect(text).not.toContain("lower sid (2 < 4)");
   });
 
   test("are reported for each side of a partition in which no side has a quorum", async () => {
@@ -81,7 +81,7 @@ steps: [{ partition: [[1, 3], [2, 3]] }, { start: [1, 2, 3], for: 1 }, { partiti
 
   test("that failed and restarted are not called down", async () => {
     const text = await runAndJoinLines(full, "servers: 3\nleader: 3\nsteps: [{ fail: [3] }, { restart: [3] }]\n");
-    expect(text).toContain("S3 down during the election; it restarted later");
+    expect(text).toContain("S3 down during the election, and came back later");
   });
 
   test("that have not started are not called crashed", async () => {

@@ -13,7 +13,8 @@ type Fields = Readonly<Record<string, unknown>>;
 /** Yields copies of a claim in which one field is changed, each with the name of that field. */
 function* mutateFields(claims: Fields): Generator<[string, Fields]> {
   for (const [key, value] of Object.entries(claims)) {
-    if (key === "kind" || key === "criterion") continue;
+    // The referee checks `detail`, in reasons.test.ts.
+    if (key === "kind" || key === "criterion" || key === "detail") continue;
     for (const other of mutateValue(value)) yield [key, { ...claims, [key]: other }];
   }
 }

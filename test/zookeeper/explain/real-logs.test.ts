@@ -104,9 +104,7 @@ describe("a server that starts when there is already a leader", () => {
 
   test("is compared with the vote that the other servers report", async () => {
     const log = begins("0x100000005", "0x1") + joins;
-    expect(await explained(log, "--why-not", "3")).toContain(
-      "Its vote was better than the winner's (zxid 1:5 > 1:3), but came too late",
-    );
+    expect(await explained(log, "--why-not", "3")).toContain("Higher zxid (1:5 > 1:3), but too late for the election");
     // The initial vote of S1 is unknown, so the explanation must not state it.
     expect(await explained(log, "--why-not", "1")).not.toMatch(/S1 (?:started with|first voted)/);
   });

@@ -1,12 +1,12 @@
 /**
- * Checks the short explanation's main answer, its section "Why not the others" and its final text against the raw trace
+ * Checks the short explanation's main answer and its final text against the raw trace
  * events.
  */
+
 import type { AnswerStatement } from "../../../src/zookeeper/explain/short/who-leads.ts";
-import type { LossStatement } from "../../../src/zookeeper/explain/short/why-others-lost.ts";
 import { checkElection, checkTwoLeaders, findCertainOverlaps } from "./check-steps.ts";
 import { type Conditions, isCountTrue, listFaults } from "./conditions.ts";
-import { isSameVote, type RawTrace, winningField } from "./raw-trace.ts";
+import { type RawTrace, winningField } from "./raw-trace.ts";
 
 export function checkAnswer(statements: readonly AnswerStatement[], raw: RawTrace): string[] {
   const isOmitted = findCertainOverlaps(raw).length > 0 && !statements.some(({ kind }) => kind === "two-leaders");
@@ -86,47 +86,6 @@ export function checkAnswerClaim(statement: AnswerStatement, raw: RawTrace): Con
     case "last-seen":
       return { "they end in this state": statement.sids.every((sid) => raw.stateAt(sid, end) === statement.state) };
   }
-}
-
-/**
- * Checks the explanation's reasons why the other servers lost.
- *
- * @param line the trace line on which the final leader was elected, or the last line
- */
-export function checkLosses(statements: readonly LossStatement[], line: number, raw: RawTrace): string[] {
-  return statements.flatMap((statement) => {
-    const { sids, criterion, own, winner, better } = statement;
-    const all = (holds: (sid: number) => boolean) => sids.every(holds);
-    // In logs, a crash shows only later, so a server also counts as down if a crash is reported afterwards.
-    const wasDown = (sid: number) =>
-      raw.stateAt(sid, line) === "DOWN" ||
-      (raw.isLog && raw.all("state", sid).find((one) => one.line > line)?.reason === "crash");
-    const checks: Partial<Record<LossStatement["criterion"], () => boolean>> = {
-      down: () => all(wasDown),
-      back: () => all((sid) => wasDown(sid) && raw.stateAt(sid, raw.lastLine) !== "DOWN"),
-      observer: () => all((sid) => !raw.votersAt(line).includes(sid)),
-      pause: () => all((sid) => raw.isPausedAt(sid, line)),
-      led: () => all((sid) => raw.stateAt(sid, line) === "LEADING"),
-      leading: () => all((sid) => raw.stateAt(sid, raw.lastLine) === "LEADING"),
-      away: () => all((sid) => raw.stateAt(sid, line) === "FOLLOWING"),
-      follower: () => all((sid) => raw.stateAt(sid, raw.lastLine) === "FOLLOWING"),
-      looking: () => all((sid) => raw.stateAt(sid, raw.lastLine) === "LOOKING"),
-    };
-    const isCompared = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
-    return listFaults(
-      { ...statement, kind: `loss of ${sids}` },
-      {
-        [`the reason is "${criterion}"`]: checks[criterion]?.() ?? true,
-        "they cast these votes": own.every((vote) =>
-          raw.all("vote").some((one) => sids.includes(one.sid) && isSameVote(one.vote, vote)),
-        ),
-        "this field decided":
-          !isCompared || own.every((vote) => winner !== null && winningField(winner, vote) === criterion),
-        "their votes were better":
-          !better || own.every((vote) => winner !== null && winningField(vote, winner) === better),
-      },
-    );
-  });
 }
 
 /**

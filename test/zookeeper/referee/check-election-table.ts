@@ -6,6 +6,8 @@ import type { ElectionTableRow } from "../../../src/render/election-table/table.
 import type { Header, ResultEvent, ServerState, TraceEvent, Vote } from "../../../src/trace/format/events.ts";
 import type { FooterStatement, OutcomeStatement } from "../../../src/zookeeper/views/election-table/summary.ts";
 import type { VoteChangeReason } from "../../../src/zookeeper/views/election-table/vote-change-reasons.ts";
+import { checkStuck, Moment } from "./check-reasons.ts";
+import { RawTrace as TraceReader } from "./raw-trace.ts";
 
 export interface RawTrace {
   readonly header: Header;
@@ -87,6 +89,7 @@ function serversAfter({ header, events }: RawTrace, line: number): Map<number, S
   return servers;
 }
 
+const read = ({ header, events, result }: RawTrace) => new TraceReader([header, ...events, result]);
 const endOf = (trace: RawTrace) => serversAfter(trace, trace.events.length + 1);
 const eventOn = (trace: RawTrace, line: number) => trace.events[line - 2];
 const isLog = ({ header }: RawTrace) => header.source === "log";
@@ -297,22 +300,27 @@ function checkStatement(trace: RawTrace, statement: FooterStatement): string[] {
         const [own] = votes;
         const won = cited.find(({ event }) => event?.type === "decide");
         if (!own || won?.event?.type !== "decide" || won.event.sid !== statement.leader) return false;
-        if (own.vote.leader !== statement.sid || winningField(own.vote, won.event.vote) !== statement.by) return false;
+        const isFormerLeader = statement.by === undefined && statement.why.kind === "back";
+        if (own.vote.leader !== statement.sid) return false;
+        if (!isFormerLeader && winningField(own.vote, won.event.vote) !== (statement.by ?? "none")) return false;
         const then = serversAfter(trace, won.line).get(statement.sid);
         switch (statement.why.kind) {
           case "late":
             return then?.hasRun === false && own.line > won.line;
           case "back":
-          case "led":
             return (then?.state === "DOWN" || isLog(trace)) && own.line > won.line;
-          case "leading":
-            return then?.state === "LEADING" && !then.serves;
-          case "weightless":
+          case "led":
+            return then?.state === "LEADING";
+          case "weight":
             return trace.header.cluster.servers.some(({ sid, weight }) => sid === statement.sid && weight === 0);
-          case "cut-off":
+          case "side":
             return statement.why.side.have < statement.why.side.need;
+          case "pause":
+            return then?.paused === true;
+          case "link":
+            return new Moment(read(trace), won.line).isCut(statement.sid, statement.leader);
           case "early":
-            return serversAfter(trace, own.line).get(statement.leader)?.state === "FOLLOWING" && own.line < won.line;
+            return serversAfter(trace, own.line).get(statement.leader)?.state !== "LOOKING" && own.line < won.line;
           default:
             return own.line < won.line && then?.state === "LOOKING";
         }
@@ -327,6 +335,8 @@ function checkStatement(trace: RawTrace, statement: FooterStatement): string[] {
           sids.every((sid) => moved.some((one) => one.sid === sid)) && (there === undefined || before.some(isThere))
         );
       }
+      case "stuck":
+        return Object.values(checkStuck(statement, trace.events.length + 1, read(trace))).every(Boolean);
       case "repeats":
         return cited.some(({ event }) => event?.type === "settled" && event.repeats === statement.ms);
       case "no-service":

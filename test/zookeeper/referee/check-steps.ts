@@ -1,5 +1,7 @@
 /** Checks the items in the explanation's list "What happened" against the raw trace events. */
+
 import type { StepStatement } from "../../../src/zookeeper/explain/short/statements.ts";
+import { checkStuck, checkVotesAreNeeded } from "./check-reasons.ts";
 import { checkWrite } from "./check-writes.ts";
 import { type Conditions, checkStepAndTime, haveSameServers, isCountTrue, listFaults } from "./conditions.ts";
 import { isSameVote, type RawTrace, winningField } from "./raw-trace.ts";
@@ -73,7 +75,7 @@ function checkPlace(statement: StepStatement, raw: RawTrace): Conditions {
 
 function checkOrder(statement: StepStatement, before: readonly StepStatement[], raw: RawTrace): Conditions {
   const changesIn = ({ kind, events }: StepStatement) => {
-    const isSummary = kind === "two-leaders" || kind === "outage" || kind === "serves" || kind === "no-quorum";
+    const isSummary = ["two-leaders", "outage", "serves", "no-quorum", "stuck"].includes(kind);
     const looksBack = kind === "wait-broken" || kind === "snapshot-zxid" || kind === "cannot-start";
     return isSummary || looksBack ? [] : [...raw.on("vote", events), ...raw.on("state", events)];
   };
@@ -200,6 +202,8 @@ export function checkStepClaim(statement: StepStatement, before: readonly StepSt
     }
     case "two-leaders":
       return checkTwoLeaders(statement, raw);
+    case "stuck":
+      return checkStuck(statement, last, raw);
     case "no-quorum": {
       const tallies = statement.sids.flatMap((sid) => raw.last("tally", sid, last) ?? []);
       const most = tallies
@@ -207,6 +211,7 @@ export function checkStepClaim(statement: StepStatement, before: readonly StepSt
         .reduce((best, one) => (raw.count(one, last).have > raw.count(best, last).have ? one : best), []);
       return {
         "they are LOOKING": statement.sids.every((sid) => raw.stateAt(sid, last) === "LOOKING"),
+        ...checkVotesAreNeeded(last, raw),
         "none has a quorum": tallies.length === statement.sids.length && tallies.every(({ quorum }) => !quorum),
         "the count is right": isCountTrue(statement.support, most, last, raw),
       };

@@ -1,6 +1,7 @@
 /**
  * Builds the short explanation and the web page's captions for a trace, and passes them to the checks in this folder.
  */
+
 import { electionTableMessagesOf } from "../../../src/messages/translations.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
@@ -8,7 +9,7 @@ import type { ZooKeeperView } from "../../../src/trace/trace-view.ts";
 import { ConclusionTracker } from "../../../src/zookeeper/explain/conclusion.ts";
 import { describeWhatHappened } from "../../../src/zookeeper/explain/short/main-events.ts";
 import { describeAnswer } from "../../../src/zookeeper/explain/short/who-leads.ts";
-import { describeLosses } from "../../../src/zookeeper/explain/short/why-others-lost.ts";
+import { groupLosses } from "../../../src/zookeeper/explain/why-others-lost.ts";
 import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
 import { buildElectionAnimation, planScenes } from "../../../src/zookeeper/views/animation/animation.ts";
 import { animationMessagesOf } from "../../../src/zookeeper/views/animation/print.ts";
@@ -18,8 +19,9 @@ import {
   renderShortExplanation,
   shortExplanationMessagesOf,
 } from "../../../src/zookeeper/views/explain-short/render.ts";
-import { checkAnswer, checkLosses, checkText } from "./check-answer.ts";
+import { checkAnswer, checkText } from "./check-answer.ts";
 import type { Caption } from "./check-captions.ts";
+import { checkLosses } from "./check-reasons.ts";
 import { checkSteps } from "./check-steps.ts";
 import { checkPrintedPlaces, type Printed, readItems } from "./check-text.ts";
 import { RawTrace } from "./raw-trace.ts";
@@ -41,7 +43,7 @@ export function explainLines(lines: readonly TraceLine[]) {
     raw,
     answer: describeAnswer(conclusion.answer, timeline),
     steps: describeWhatHappened(timeline),
-    losses: describeLosses(conclusion, timeline),
+    losses: groupLosses(conclusion.others),
     text: blocks.map((block) => ("text" in block ? block.text : "")).join(" "),
     printed: [...readItems(entries, raw), ...readNotes(view)],
   };
@@ -77,11 +79,13 @@ export function captionsOf(lines: readonly TraceLine[]): Caption[] {
 }
 
 export function findExplanationFaults({ raw, answer, steps, losses, text, printed }: Explained): string[] {
-  const decided = raw.on("decide", answer.find(({ kind }) => kind.startsWith("leads"))?.events ?? [])[0]?.line;
+  const leads = answer.find(({ kind }) => kind.startsWith("leads"))?.events ?? [];
+  const decisions = raw.on("decide", [...losses.flatMap(({ events }) => events), ...leads]);
+  const decided = decisions.find(({ sid, leader }) => sid === leader) ?? decisions.find(({ via }) => via === "quorum");
   return [
     ...checkAnswer(answer, raw),
     ...checkSteps(steps, raw),
-    ...checkLosses(losses, decided ?? raw.lastLine, raw),
+    ...checkLosses(losses, decided, raw),
     ...checkText(text, raw),
     ...checkPrintedPlaces(printed, raw),
   ];

@@ -19,6 +19,7 @@ type EventOf<T extends TraceEvent["type"]> = Extract<TraceEvent, { type: T }>;
 export type Numbered<T extends TraceEvent["type"] = TraceEvent["type"]> = EventOf<T> & { readonly line: number };
 
 export class RawTrace {
+  readonly lines: readonly TraceLine[];
   readonly header: Header;
   readonly result: ResultEvent;
   /** All events except notifications and timeouts. */
@@ -30,6 +31,7 @@ export class RawTrace {
   readonly #found = new Map<string, Numbered[]>();
 
   constructor(lines: readonly TraceLine[]) {
+    this.lines = lines;
     this.header = lines[0] as Header;
     this.result = lines.at(-1) as ResultEvent;
     this.lastLine = lines.length;

@@ -46,9 +46,7 @@ describe("a removed server", () => {
 
   test("is explained as not leading because it is not a member", async () => {
     const { out } = await run(["explain", ...Object.keys(logs), "--why-not", "3"], { files: logs });
-    expect(out.replace(/\s+/g, " ")).toContain(
-      "It is not a member of the ensemble, so it has no vote and cannot lead.",
-    );
+    expect(out.replace(/\s+/g, " ")).toContain("Not a member.");
   });
 
   test.each([

@@ -347,7 +347,10 @@ class StepNarrator {
 
   #addNoQuorumItem(moment: number): void {
     if (moment === this.#timeline.end && this.#timeline.outcome.kind === "open") return;
+    const stuck = this.#timeline.stuckAt(moment);
+    for (const one of stuck) this.#addItem({ kind: "stuck", ...one }, this.#view.occurrence(moment - 1));
     const tallies = [...this.#tallies.values()].filter(({ event }) => {
+      if (stuck.some(({ sids }) => sids.includes(event.sid))) return false;
       return this.#timeline.serverAt(event.sid, moment).kind === "vote";
     });
     if (tallies.length === 0 || tallies.some(({ event }) => event.quorum)) return;

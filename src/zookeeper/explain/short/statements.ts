@@ -6,6 +6,7 @@ import type { Occurrence } from "../../../trace/leaderships.ts";
 import { sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
+import type { Stuck } from "../../../trace/trackers/stuck-servers.ts";
 import type { Proven } from "../facts.ts";
 
 /**
@@ -74,7 +75,8 @@ export type StepClaim =
   /** `isResumed` is true if the outage ended because the paused leader resumed. */
   | { readonly kind: "outage"; readonly outage: Outage; readonly isResumed: boolean }
   | TwoLeadersClaim
-  /** Still LOOKING at the end of a step. `support` is the highest count that any of them has. */
+  | ({ readonly kind: "stuck" } & Stuck)
+  /** Still LOOKING at the end of a step, without a known obstacle. `support` is the highest count that any of them has. */
   | { readonly kind: "no-quorum"; readonly sids: readonly number[]; readonly support: Support }
   /** Servers go down for a reason other than a `fail` step of the scenario. */
   | {

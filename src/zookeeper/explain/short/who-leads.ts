@@ -1,8 +1,9 @@
-import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
+import { isQuorum, type Support } from "../../../trace/cluster/quorum.ts";
 import type { ServerState, Vote } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import type { Answer, Proven } from "../explanation.ts";
+import { findWinnerVoters } from "../why-leader-won.ts";
 import { describeOverlap } from "./main-events.ts";
 import type { TwoLeadersClaim } from "./statements.ts";
 
@@ -73,19 +74,12 @@ function summarizeEndedOverlaps({ overlaps }: Timeline): AnswerStatement[] {
   return [...totals.values()].sort((a, b) => b.ms - a.ms).slice(0, 1);
 }
 
-export function findWinningDecision(answer: Answer, { view }: Timeline) {
-  return answer.kind === "elected" ? view.ofType("decide").find(({ line }) => answer.events.includes(line)) : undefined;
-}
-
 function describeLeader(answer: Exclude<Answer, { kind: "none" }>, timeline: Timeline): AnswerClaim[] {
   const { leader } = answer;
   const { outcome, view } = timeline;
   const hasQuorum = outcome.kind !== "leader" || outcome.quorum !== "missing" || !view.trace.result;
-  const decision = findWinningDecision(answer, timeline);
-  if (answer.kind !== "elected" || !decision)
-    return [{ kind: "leads-unelected", leader, how: howOf(answer), hasQuorum }];
-  const voters = timeline.votersFor(decision);
-  const support = supportOf(view.clusterAt(decision.index), voters);
+  if (answer.kind !== "elected") return [{ kind: "leads-unelected", leader, how: howOf(answer), hasQuorum }];
+  const { sids: voters, support } = findWinnerVoters(answer);
   const { by, vote, field } = answer;
   const isShown = outcome.kind === "leader" && outcome.quorum === "shown";
   const isContested = !isShown && timeline.overlaps.some(({ ended }) => !ended);

@@ -132,6 +132,8 @@ function describeStatement(statement: FooterStatement, words: ElectionTableMessa
       return words.passedOver(statement.sid, statement.leader, statement.by, statement.why);
     case "newer-election":
       return words.newerElection(statement.sids, statement.epoch, statement.alreadyInElection);
+    case "stuck":
+      return words.stuck(statement);
     case "repeats":
       return words.repeats(statement.ms, statement.choices);
     case "outages":

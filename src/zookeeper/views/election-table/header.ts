@@ -75,6 +75,7 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
   const needed = words.needed(voters.length, { observers, weightless }, supportOf(cluster, []), groups);
   return words.sentences([
     needed,
+    ...[words.weights(cluster.servers)].filter((text) => text !== ""),
     ...memberSentences(view, words),
     ...describeExampleVote(example, { words, notation }),
     // The example's zxid 0 cannot show the epoch:counter format, so use the highest zxid.

@@ -1,12 +1,12 @@
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
+import type { Stuck } from "../../../trace/trackers/stuck-servers.ts";
 import type { Proven } from "../../explain/facts.ts";
 import { type Placed, place } from "../../explain/short/statements.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import type { Chapter } from "./build-rows.ts";
-import type { Repetition } from "./elections.ts";
-import { findElectedLeader, isJoinOnly } from "./elections.ts";
+import { findElectedLeader, isJoinOnly, type Repetition } from "./elections.ts";
 import { findPassedOverServer, type PassedOver } from "./passed-over.ts";
 
 export type OutcomeStatement = Proven &
@@ -54,6 +54,8 @@ export type FooterStatement = Proven &
     | ({ readonly kind: "repeats" } & Repetition & Placed)
     | { readonly kind: "outages"; readonly outages: readonly Outage[] }
     | { readonly kind: "no-service" }
+    /** At the end of the trace. */
+    | ({ readonly kind: "stuck" } & Stuck)
   );
 
 export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Chapter[]): OutcomeStatement {
@@ -93,6 +95,7 @@ export function findElectionStatements(view: ZooKeeperView, chapters: readonly C
     ...findIdleCluster(view),
     ...findOverlaps(timeline, chapters[0]?.segment.from ?? 0),
     ...findUnsuccessfulVotes(timeline, chapters),
+    ...findStuck(timeline, chapters),
     ...findNewerElections(view, chapters),
     ...findRepetitions(view, chapters),
   ];
@@ -118,6 +121,13 @@ export function findOverlaps({ overlaps }: Timeline, from: number): FooterStatem
     isOver: same.every(({ ended }) => ended),
     events: sortUnique(same.flatMap(({ events }) => events)),
   }));
+}
+
+/** The note on a step that repeats forever gives its own reason. */
+function findStuck(timeline: Timeline, chapters: readonly Chapter[]): FooterStatement[] {
+  const { view, end } = timeline;
+  const stuck = chapters.at(-1)?.repetition ? [] : timeline.stuckAt(end);
+  return stuck.map((one) => ({ kind: "stuck", ...one, events: [view.lineBefore(end)] }));
 }
 
 function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[]): FooterStatement[] {

@@ -54,12 +54,6 @@ export function toComparedVote(vote: Vote, comparison: Comparison | undefined, c
   return { vote: formatVote(vote, context), by: comparison?.rule, sign: formatComparison(comparison, context) };
 }
 
-/** A field that was higher in the losing vote, but was never compared. */
-export function findUncomparedField({ rule, zxid, sid }: Comparison): "zxid" | "sid" | undefined {
-  if (rule === "peerEpoch" && zxid[1] > zxid[0]) return "zxid";
-  return (rule === "peerEpoch" || rule === "zxid") && sid[1] > sid[0] ? "sid" : undefined;
-}
-
 export function factsOfKind<Kind extends Fact["kind"]>(
   facts: readonly Fact[],
   kind: Kind,

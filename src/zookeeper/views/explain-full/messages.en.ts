@@ -1,4 +1,4 @@
-import { formatSpan, type Span } from "../../../messages/format-numbers.ts";
+import type { Span } from "../../../messages/format-numbers.ts";
 import {
   capitalize,
   explainUnknownQuorum,
@@ -12,11 +12,13 @@ import {
   spellOutCount,
 } from "../../../messages/grammar.en.ts";
 import { texts as frame } from "../../../messages/headings.en.ts";
+import { describeGroups } from "../../../messages/quorum.en.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
 import type { Rule, ServerState, StateReason } from "../../../trace/format/events.ts";
 import { maxOf } from "../../../trace/lists.ts";
-import type { Criterion, Field, Loss, ReportedFact } from "../../explain/explanation.ts";
-import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText } from "../votes.en.ts";
+import type { Field, Loss, ReportedFact } from "../../explain/explanation.ts";
+import { describeLoss } from "../losses.en.ts";
+import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText, votesOf } from "../votes.en.ts";
 import { zab } from "./zab.en.ts";
 
 /** `sign` is the deciding comparison, such as "zxid 8 > 7", or "" if it is unknown. */
@@ -51,41 +53,13 @@ export interface WinnerNumbers {
   readonly isSplit: boolean;
 }
 
-export interface LossNumbers {
-  readonly loss: Loss;
-  /** The loser's and the winner's value, such as "7 < 8". */
-  readonly sign: string;
-  /** A field in which the loser was higher, but that was not compared. */
-  readonly ahead: "zxid" | "sid" | undefined;
-  readonly votes: Support | undefined;
-  /** What became of a server that was down during the election. */
-  readonly since: "restarted" | "unstarted" | undefined;
-  readonly better: boolean;
-}
-
 const pausedText = (paused: number) => (paused === 0 ? "" : ` and ${paused} ${pluralForm(paused, "is", "are")} paused`);
 
-function votes(support: Support): string {
-  return `${supportText(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
-}
-
 function candidatesHave(tied: readonly VoteText[], support: Support): string {
-  return `${list(tied.map((vote) => formatCandidate(vote)))} ${pluralForm(tied, "has", "each have")} ${votes(support)}`;
+  return `${list(tied.map((vote) => formatCandidate(vote)))} ${pluralForm(tied, "has", "each have")} ${votesOf(support)}`;
 }
 
 const whyNoQuorumIsSeen = "The trace may be incomplete, or the servers may use a different member list than zk-elect.";
-
-/** Returns a sentence with a leading space, or "". `holder` is text such as "the running servers". */
-function groupsText(groups: readonly GroupSupport[] | undefined, holder: string): string {
-  if (!groups?.length) return "";
-  const texts = groups.map(
-    ({ group, have, need, of: total }) =>
-      `${have} of ${total} in group ${group} (${have >= need ? "a majority" : `${need} needed`})`,
-  );
-  return ` The voting weight of ${holder} is ${list(texts)}.`;
-}
-
-const ahead = { zxid: "its higher zxid", sid: "its higher server id" };
 
 function describeLosingVote({ vote, by, sign, to }: ComparedVote): string {
   const loses = `The vote for ${formatCandidate(vote)} loses${to ? ` to ${formatCandidate(to)}` : ""}`;
@@ -154,66 +128,6 @@ const lookingBecause: Partial<
     `The ${pluralForm(sids, "log", "logs")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} missing. According to another server's log, ${servers(sids)} ${pluralForm(sids, "is", "are")} up`,
 };
 
-const cutOff: Record<NonNullable<Loss["how"]>, string> = {
-  partition: "a network partition blocked its vote",
-  link: "its messages to the leader did not arrive",
-  pause: "it was paused, so the other servers did not hear from it",
-  loss: "its vote was lost in the network",
-  away: "it was unreachable during the election, and was not LOOKING",
-};
-
-function lossText({ loss, sign, ahead: number, votes: best, since, better }: LossNumbers): string {
-  const aside = number ? `, which matters more than ${ahead[number]}` : "";
-  const texts: Record<Criterion, () => string> = {
-    down: () =>
-      since === undefined
-        ? "down"
-        : since === "unstarted"
-          ? "not started"
-          : "down during the election; it restarted later",
-    member: () => "it is not a member of the ensemble, so it has no vote and cannot lead",
-    observer: () => "it is an observer, so it has no vote and cannot lead",
-    weight: () => "it has weight 0, so it cannot lead, regardless of its epoch, zxid and sid",
-    peerEpoch: () => `lower epoch (${sign})${aside}`,
-    zxid: () => `lower zxid (${sign})${aside}`,
-    sid: () => `same epoch and zxid, but lower server id (sid ${sign})`,
-    late: () =>
-      !better
-        ? "it went LOOKING too late, when the leader was already elected"
-        : loss.leaderBegan === undefined
-          ? `its vote was better than the winner's (${sign}), but came too late. ${capitalize(lateText(loss))}`
-          : `its vote was better than the winner's (${sign}), but the winner missed it. S${loss.sid} voted at ${loss.began} ms, when the winner was not yet LOOKING`,
-    "cut-off": () =>
-      `${loss.how ? cutOff[loss.how] : "it was cut off from the other servers"}${sign ? `. Its vote would have ${better ? "won" : "lost anyway"}, because ${sign}` : ""}`,
-    short: () => (best ? shortText(best) : "no server votes for it"),
-    "no-election": () => "no new leader was elected: the initial leader still leads",
-    unknown: () =>
-      loss.own
-        ? "the trace does not show how the leader was elected"
-        : "the reason is unknown, because the trace does not show its first vote",
-  };
-  return texts[loss.criterion]();
-}
-
-function shortText(best: Support): string {
-  if (best.guessed) return `it is the best candidate, with ${votes(best)} as far as the logs show`;
-  if (best.have >= best.need)
-    return `it is the best candidate, with ${votes(best)}, but the wait for a better vote is not over`;
-  return best.unit === "groups"
-    ? `it is the best candidate, but it has ${formatTooFewGroups(best)}`
-    : `it is the best candidate, but it has only ${votes(best)}, and a quorum is ${quorumText(best)}`;
-}
-
-function lateText({ sid, began = 0, decided, latency }: Loss): string {
-  if (decided === undefined) return `the leader had already decided when S${sid} went LOOKING`;
-  if (latency && began < decided) {
-    return `the vote took ${formatSpan(latency, " to ")} ms to reach the leader, and the leader had already decided at ${decided} ms`;
-  }
-  return began >= decided
-    ? `S${sid} went LOOKING only at ${began} ms, when the leader had already decided`
-    : `S${sid} went LOOKING only at ${began} ms. The leader decided at ${decided} ms, before the vote arrived`;
-}
-
 function describeDecisionWithoutQuorum(
   sids: readonly number[],
   vote: VoteText,
@@ -222,7 +136,7 @@ function describeDecisionWithoutQuorum(
 ): string {
   const decides = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on ${formatCandidate(vote, sids)} as the leader`;
   if (supporters.length === 0) return `${decides}. The trace does not show which servers formed the quorum.`;
-  const treats = `${servers(sids)} ${pluralForm(sids, "treats", "treat")} ${votes(support)} for ${formatCandidate(vote, sids)} as a quorum`;
+  const treats = `${servers(sids)} ${pluralForm(sids, "treats", "treat")} ${votesOf(support)} for ${formatCandidate(vote, sids)} as a quorum`;
   const isOwn = sids.length === 1 && supporters.length === 1 && sids[0] === supporters[0];
   const source = isOwn
     ? "That vote is its own."
@@ -284,13 +198,13 @@ export const texts = {
   tooFewUp: (up: readonly number[], support: Support, groups: readonly GroupSupport[] | undefined) =>
     support.unit === "votes"
       ? `There is no leader: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
-      : `There is no leader: the running servers (${servers(up)}) have ${formatTooFewGroups(support)}.${groupsText(groups, "the running servers")}`,
+      : `There is no leader: the running servers (${servers(up)}) have ${formatTooFewGroups(support)}.${describeGroups(groups, "the running servers")}`,
   nobodyShort: (tied: readonly VoteText[], support: Support) =>
     `There is no leader: ${candidatesHave(tied, support)}, but a quorum is ${quorumText(support)}.`,
   nobodyKnown: (votesFor: readonly VoteText[], support: Support) =>
     `There is no leader: ${candidatesHave(votesFor, support)}. The logs do not show how many votes are needed.`,
   nobodyYet: (vote: VoteText, support: Support) =>
-    `There is no leader yet. ${formatCandidate(vote)} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
+    `There is no leader yet. ${formatCandidate(vote)} has a quorum (${votesOf(support)}), but the wait for a better vote is not over.`,
   nobody: (looking: readonly number[]) =>
     looking.length === 0
       ? "There is no leader, and no server is LOOKING."
@@ -425,7 +339,7 @@ export const texts = {
     return reason === "leader" ? "The leader itself has not reported LEADING." : "";
   },
   reached: (sids: readonly number[], vote: VoteText, support: Support) =>
-    `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votes(support)} for ${formatCandidate(vote, sids)}${support.guessed ? "" : ", which is a quorum"}.`,
+    `${servers(sids)} ${pluralForm(sids, "counts", "count")} ${votesOf(support)} for ${formatCandidate(vote, sids)}${support.guessed ? "" : ", which is a quorum"}.`,
   waitBroken: (sids: readonly number[], vote: VoteText, better: VoteText, waited: number) =>
     `${servers(sids)} had a quorum for ${formatCandidate(vote, sids)}, but had not decided yet. A better vote, for ${formatCandidate(better)}, arrived ${waited} ms later. This is why servers wait before they decide.`,
 
@@ -449,7 +363,7 @@ export const texts = {
     return `${servers(sids)} ${pluralForm(sids, "sees", "see")} that ${servers(supporters)} ${pluralForm(supporters, "votes", "vote")} for ${formatCandidate(vote, supporters)}. That is a quorum (${supportText(support)}).`;
   },
   voted: (voters: readonly number[], vote: VoteText, voted: Support) =>
-    `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for ${formatCandidate(vote, voters)}. That is ${votes(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
+    `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for ${formatCandidate(vote, voters)}. That is ${votesOf(voted)}${voted.guessed ? "" : `, and a quorum is ${voted.need}`}.`,
   stopped: (counts: readonly { readonly sids: readonly number[]; readonly supporters: readonly number[] }[]) => {
     if (counts.length === 0) return "";
     const each = counts.map(
@@ -459,7 +373,7 @@ export const texts = {
     return `A server stops counting once it has a quorum. ${each.join(" ")}`;
   },
   countedEach: (sids: readonly number[], vote: VoteText, least: Support) =>
-    `${servers(sids)} each count at least ${votes(least)} for ${formatCandidate(vote, sids)}. That is a quorum.`,
+    `${servers(sids)} each count at least ${votesOf(least)} for ${formatCandidate(vote, sids)}. That is a quorum.`,
   toldObserver:
     "An observer may receive a different vote than the voters do. A LOOKING server sends the voters its latest vote. But it sends an observer the vote that it last saved (currentVote), which may be older.",
   inElection: (epoch: number, text: string) => `Election epoch ${epoch}: ${text}`,
@@ -480,17 +394,22 @@ export const texts = {
     return `S${sid}'s vote for ${formatCandidate(vote, [sid])} is better than the winning vote for ${formatCandidate(elected)}${isTie ? ", because the higher server id wins a tie" : ""}. But S${sid}'s vote was not counted in time.`;
   },
   short: (sids: readonly number[], vote: VoteText, support: Support, groups: readonly GroupSupport[] | undefined) =>
-    `${formatCandidate(vote)} has ${support.unit === "groups" ? formatTooFewGroups(support) : `${votes(support)}, but a quorum is ${quorumText(support)}`}.${groupsText(groups, "its voters")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
+    `${formatCandidate(vote)} has ${support.unit === "groups" ? formatTooFewGroups(support) : `${votesOf(support)}, but a quorum is ${quorumText(support)}`}.${describeGroups(groups, "its voters")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
   pending: (vote: VoteText, support: Support) =>
     support.guessed
-      ? `${formatCandidate(vote)} has ${votes(support)}. The logs do not show how many votes are needed.`
-      : `${formatCandidate(vote)} has a quorum (${votes(support)}), but the wait for a better vote is not over.`,
+      ? `${formatCandidate(vote)} has ${votesOf(support)}. The logs do not show how many votes are needed.`
+      : `${formatCandidate(vote)} has a quorum (${votesOf(support)}), but the wait for a better vote is not over.`,
   tooFew: ({ have, need, unit }: Support) =>
     unit === "votes"
       ? `With ${have} voting ${pluralForm(have, "server", "servers")} up, no candidate can get the ${need} votes that it needs.`
       : `The servers that are up have a majority in ${have} ${pluralForm(have, "group", "groups")}, but a quorum needs a majority in ${need} groups.`,
 
-  loss: lossText,
+  loss: describeLoss,
+  /** Follows the reason for a loss. */
+  lossTimes: (text: string, { sid, began, decided }: Loss) =>
+    `${text}. S${sid} voted at ${began} ms${decided === undefined ? "" : `, and the winner decided at ${decided} ms`}`,
+  lossAnyway: (text: string, isBetter: boolean, sign: string) =>
+    `${text}. Its vote would have ${isBetter ? "won" : "lost anyway"}, because ${sign}`,
   zab,
 
   unknown: {

@@ -1,13 +1,14 @@
 import { formatSpan } from "../../../messages/format-numbers.ts";
 import { explainUnknownQuorum, formatSupport, list, servers } from "../../../messages/grammar.zh-CN.ts";
 import { texts as frame } from "../../../messages/headings.zh-CN.ts";
-import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
+import { describeGroups } from "../../../messages/quorum.zh-CN.ts";
+import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { ServerState, StateReason } from "../../../trace/format/events.ts";
 import { maxOf } from "../../../trace/lists.ts";
-import type { Criterion, Loss } from "../../explain/explanation.ts";
+import { describeLoss } from "../losses.zh-CN.ts";
 import type { VoteText } from "../votes.en.ts";
 import { formatCandidate, formatLabelledPairs, votedFor } from "../votes.zh-CN.ts";
-import type { ComparedVote, ExplainMessages, LossNumbers, WinnerNumbers } from "./messages.en.ts";
+import type { ComparedVote, ExplainMessages, WinnerNumbers } from "./messages.en.ts";
 import { zab } from "./zab.zh-CN.ts";
 
 const whyNoQuorumIsSeen = "可能是 trace 不完整，也可能是服务器使用的成员列表与 zk-elect 所知的不同。";
@@ -24,12 +25,6 @@ function missing(support: Support): string {
   const { have, need } = support;
   const unit = unitOf(support);
   return `需要 ${need} ${unit}，还差 ${need - have} ${unit}`;
-}
-
-function groupsText(groups: readonly GroupSupport[] | undefined): string {
-  if (!groups) return "";
-  const texts = groups.map(({ group, have, need, of }) => `组 ${group} 的权重为 ${have}/${of}，需要 ${need}`);
-  return `（${texts.join("；")}）`;
 }
 
 function judged({ vote, by, sign, to }: ComparedVote): string {
@@ -96,56 +91,6 @@ const lookingBecause: Partial<Record<StateReason, (lost: number | null, from: Se
   heard: () => "的日志缺失；从其他服务器的日志可知其在线",
 };
 
-const cutOff: Record<NonNullable<Loss["how"]>, string> = {
-  partition: "网络分区把它隔开了",
-  link: "它发给 Leader 的消息无法送达",
-  pause: "它处于暂停",
-  loss: "选票在途中丢失",
-  away: "当时它没有在找 Leader，也联系不上",
-};
-
-function lossText({ loss, sign, ahead, votes: best, since, better }: LossNumbers): string {
-  const aside = ahead ? `；${undecisive[ahead]}` : "";
-  const texts: Record<Criterion, () => string> = {
-    down: () => (since === undefined ? "已宕机" : since === "unstarted" ? "未启动" : "选举时已宕机，后来重新启动"),
-    member: () => "不是集群成员：没有投票权，也不能当选",
-    observer: () => "观察者：没有投票权，也不能当选",
-    weight: () => "权重为 0：无论如何都不能当选",
-    peerEpoch: () => `epoch 更小（${sign}）${aside}`,
-    zxid: () => `zxid 更小（${sign}）${aside}`,
-    sid: () => `epoch、zxid 都相同，sid 更小（${sign}）`,
-    late: () =>
-      !better
-        ? "来得太晚：它开始寻找 Leader 时，Leader 已经选定"
-        : loss.leaderBegan === undefined
-          ? `来得太晚：它的选票胜过当选的那张（${sign}），但${lateText(loss)}`
-          : `投得太早：它的选票胜过当选的那张（${sign}），但在 ${loss.began} ms 发出时，当选者还没有进入 LOOKING，而只有 LOOKING 的服务器才统计选票`,
-    "cut-off": () =>
-      `没有收到它的选票${loss.how ? `：${cutOff[loss.how]}` : ""}${sign ? `（如果收到，它会${better ? "胜出" : "落败"}，${sign}）` : ""}`,
-    short: () => (best ? shortText(best) : "没有服务器投它"),
-    "no-election": () => "没有选出新的 Leader：开始时的 Leader 一直是 Leader",
-    unknown: () => (loss.own ? "trace 中没有 Leader 当选的经过" : "原因不明：trace 中没有它最初的选票"),
-  };
-  return texts[loss.criterion]();
-}
-
-function shortText(best: Support): string {
-  if (best.guessed) return `选票最优，日志中获得 ${votes(best)}`;
-  return best.have >= best.need
-    ? `选票最优，获得 ${votes(best)}，但等待更优选票的时间还没有过去`
-    : `选票最优，但只获得 ${votes(best)}：${missing(best)}`;
-}
-
-function lateText({ began = 0, decided, latency }: Loss): string {
-  if (decided === undefined) return "它开始寻找 Leader 时，Leader 已经选定";
-  if (latency && began < decided) {
-    return `送到 Leader 需要 ${formatSpan(latency, " 至 ")} ms，而 Leader 已在 ${decided} ms 选定`;
-  }
-  return began >= decided
-    ? `它在 ${began} ms 开始寻找 Leader 时，Leader 已经选定`
-    : `它在 ${began} ms 才开始寻找 Leader，选票送到之前，Leader 已在 ${decided} ms 选定`;
-}
-
 function describeDecisionWithoutQuorum(
   sids: readonly number[],
   vote: VoteText,
@@ -201,7 +146,7 @@ export const texts: ExplainMessages = {
   tooFewUp: (up, support, groups) =>
     support.unit === "votes"
       ? `没有 Leader：${support.of} 台有投票权的服务器中，只有 ${support.have} 台在线（${servers(up)}），需要 ${support.need} 台。`
-      : `没有 Leader：在线的服务器（${servers(up)}）只能凑成 ${formatSupport(support)}，需要 ${support.need} 组${groupsText(groups)}。`,
+      : `没有 Leader：在线的服务器（${servers(up)}）只能凑成 ${formatSupport(support)}，需要 ${support.need} 组${describeGroups(groups)}。`,
   nobodyShort: (tied, support) =>
     `没有 Leader：${list(tied.map(formatCandidate))}${tied.length === 1 ? "只" : "各"}获得 ${votes(support)}，${missing(support)}。`,
   nobodyKnown: (tied, support) =>
@@ -341,7 +286,7 @@ export const texts: ExplainMessages = {
     return `S${sid} 投给${votedFor(vote, [sid])}的选票${isTie ? "因 sid 更大而" : ""}胜过当选的 ${formatCandidate(elected)}，但没有及时计入。`;
   },
   short: (sids, vote, support, groups) =>
-    `${formatCandidate(vote)}获得 ${votes(support)}${groupsText(groups)}，${missing(support)}：${servers(sids)} 仍在 LOOKING。`,
+    `${formatCandidate(vote)}获得 ${votes(support)}${describeGroups(groups)}，${missing(support)}：${servers(sids)} 仍在 LOOKING。`,
   pending: (vote, support) =>
     support.guessed
       ? `${formatCandidate(vote)}获得 ${votes(support)}；需要多少票，日志没有说明。`
@@ -351,7 +296,10 @@ export const texts: ExplainMessages = {
       ? `有投票权的只有 ${have} 台在线，哪个候选者都得不到 ${need} 票。`
       : `在线的服务器只能凑成 ${have} 组，需要 ${need} 组。`,
 
-  loss: lossText,
+  loss: describeLoss,
+  lossTimes: (text, { sid, began, decided }) =>
+    `${text}。S${sid} 在 ${began} ms 投票${decided === undefined ? "" : `，当选者在 ${decided} ms 作出决定`}`,
+  lossAnyway: (text, isBetter, sign) => `${text}（如果收到它的选票，它会${isBetter ? "胜出" : "落败"}，${sign}）`,
   zab,
 
   unknown: {

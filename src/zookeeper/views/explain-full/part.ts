@@ -96,7 +96,7 @@ function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Par
     ...describePhases(part, facts, before, context),
     ...describeCommits(part, context),
     ...describeTransactions(facts, before, context),
-    ...describeMissingQuorum(facts, context),
+    ...describeMissingQuorum(part, facts, context),
     ...(part.repeats === undefined ? [] : [{ text: context.messages.repeats(part.repeats), kinds: [] }]),
   ];
   const blocks = entries(items, part, context);
@@ -227,13 +227,15 @@ function describeCommits({ step, facts }: Part, { messages, notation, selection 
   });
 }
 
-function describeMissingQuorum(facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
-  const { words } = context;
+function describeMissingQuorum(part: Part, facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
+  const { words, messages, selection } = context;
+  const stuck = (part.stuck ?? []).filter(({ sids }) => includesSelectedServer(sids, selection));
+  const short = factsOfKind(facts, "short").flatMap(({ sids, vote, support, groups, pending }) => {
+    if (pending) return words.pending(formatVote(vote, context), support);
+    const others = sids.filter((sid) => !stuck.some((one) => one.sids.includes(sid)));
+    return others.length > 0 ? words.short(others, formatVote(vote, context), support, groups) : [];
+  });
   const few = factsOfKind(facts, "too-few").map(({ support }) => words.tooFew(support));
-  const short = factsOfKind(facts, "short").map(({ sids, vote, support, groups, pending }) =>
-    pending
-      ? words.pending(formatVote(vote, context), support)
-      : words.short(sids, formatVote(vote, context), support, groups),
-  );
-  return short.length + few.length === 0 ? [] : [{ text: words.paragraph([...short, ...few]), kinds: ["short"] }];
+  const texts = [...short, ...stuck.map(messages.stuck), ...few];
+  return texts.length === 0 ? [] : [{ text: words.paragraph(texts), kinds: ["short"] }];
 }

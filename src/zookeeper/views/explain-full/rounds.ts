@@ -6,15 +6,9 @@ import { groupBy, maxOf, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Fact, InitialVoteFact, Part, VoteChangedFact, VoteLostFact } from "../../explain/explanation.ts";
 import { roundOf } from "../../explain/filter.ts";
 import { formatJavaReferences } from "../../explain/java-references.ts";
+import { findUncomparedField } from "../../explain/vote-comparison.ts";
 import type { ExplanationEntry } from "./context.ts";
-import {
-  type ExplainContext,
-  factsOfKind,
-  findUncomparedField,
-  formatVote,
-  toComparedVote,
-  voteKeyOf,
-} from "./context.ts";
+import { type ExplainContext, factsOfKind, formatVote, toComparedVote, voteKeyOf } from "./context.ts";
 import type { ComparedVote } from "./messages.en.ts";
 
 export function hasOnlyJoins({ facts }: Part): boolean {

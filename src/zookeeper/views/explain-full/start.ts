@@ -1,7 +1,7 @@
-import { extractNumbers } from "../../../messages/scenario-steps.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import { groupBy, minOf, sidsOf } from "../../../trace/lists.ts";
+import { isPaused } from "../../../trace/trackers/stuck-servers.ts";
 import type { CrashedFact, Fact, LookingFact, Part } from "../../explain/explanation.ts";
 import { spanOf } from "../decisions.ts";
 import { type ExplainContext, factsOfKind, formatVote } from "./context.ts";
@@ -28,21 +28,14 @@ export function describePartStart(
     const later = findCrashesAfterDecision(part).map(({ sid }) => sid);
     const running = voters.filter(({ sid }) => later.includes(sid) || !part.down.includes(sid)).length;
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
-    const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, [...before, part])).length;
+    const actions = [...before, part].flatMap(({ step }) => (step ? [step.action] : []));
+    const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, actions)).length;
     const upCountText = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
-    // The text is empty if the quorum size is unknown, for example.
-    texts.push(...(upCountText === "" ? [] : [upCountText]), ...epochTexts(part, before, context));
+    const weights = isFirst ? context.messages.weights(explanation.servers) : "";
+    // A text is empty if the quorum size is unknown, for example.
+    texts.push(...[upCountText, weights].filter((text) => text !== ""), ...epochTexts(part, before, context));
   }
   return texts;
-}
-
-function isPaused(sid: number, parts: readonly Part[]): boolean {
-  const names = (value: unknown) => extractNumbers(value).includes(sid);
-  const last = parts.findLast(({ step }) => {
-    const { pause, resume, fail, restart } = step?.action ?? {};
-    return [pause, resume, fail, restart].some(names);
-  });
-  return names(last?.step?.action["pause"]);
 }
 
 function lookingTexts(

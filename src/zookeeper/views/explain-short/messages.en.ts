@@ -1,4 +1,4 @@
-import { formatSpan, formatThousands } from "../../../messages/format-numbers.ts";
+import { formatThousands } from "../../../messages/format-numbers.ts";
 import {
   capitalize,
   duration,
@@ -17,17 +17,13 @@ import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { StepClaim, VoteRule } from "../../explain/short/statements.ts";
 import type { AnswerClaim } from "../../explain/short/who-leads.ts";
-import type { LossStatement } from "../../explain/short/why-others-lost.ts";
-import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText } from "../votes.en.ts";
+import { describeLoss } from "../losses.en.ts";
+import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText, votesOf } from "../votes.en.ts";
 
 type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
 
 const withVerb = (sids: readonly number[], one: string, many: string) =>
   `${shortServers(sids)} ${pluralForm(sids, one, many)}`;
-
-/** "3 of 5 votes", "a majority in 2 of 3 server groups", or "3 votes" if the total is unknown. */
-const votesOf = (support: Support) =>
-  `${supportText(support)}${support.unit === "votes" && !support.guessed ? " votes" : ""}`;
 
 function supportInBrackets(support: Support): string {
   const isOnlyGroup = support.unit === "groups" && support.of === 1 && support.have === 1;
@@ -62,70 +58,6 @@ function describeLooking({ sids, from, reason, leader }: Claim<"looking">): stri
       if (from === "DOWN" || reason === "heard") return `${withVerb(sids, "is", "are")} LOOKING.`;
       if (from === "LEADING") return `${withVerb(sids, "stops", "stop")} leading and ${become}.`;
       return `${withVerb(sids, "stops", "stop")} following ${whom} and ${become}.`;
-  }
-}
-
-/** `numbers` is the deciding comparison, such as "7 < 8". */
-function describeLoss(
-  { criterion, sids, ahead, better, latency, isEarly, side }: LossStatement,
-  numbers: string | undefined,
-): string {
-  const [them, their] = sids.length === 1 ? ["it", "its"] : ["them", "their"];
-  const compared = numbers === undefined ? "" : ` (${numbers})`;
-  const aside = ahead ? `, which matters more than ${their} higher ${ahead === "sid" ? "server id" : ahead}` : "";
-  switch (criterion) {
-    case "down":
-      return "down";
-    case "observer":
-      return "an observer has no vote and cannot lead";
-    case "member":
-      return pluralForm(sids, "not a member", "not members");
-    case "weight":
-      return "a server with weight 0 cannot lead";
-    case "peerEpoch":
-      return `lower epoch${compared}${aside}`;
-    case "zxid":
-      return `lower zxid${compared}${aside}`;
-    case "sid":
-      return `same zxid, lower sid${compared}`;
-    case "late": {
-      if (isEarly) return "voted too early: the winner was not LOOKING yet, so it missed the vote";
-      if (latency)
-        return `had a better vote, but the vote took ${formatSpan(latency, " to ")} ms and arrived after the election`;
-      const field = better && { peerEpoch: "higher epoch", zxid: "higher zxid", sid: "same zxid, higher sid" }[better];
-      return field ? `${field}${compared}, but too late for the election` : "too late for the election";
-    }
-    case "back":
-      return "down during the election, and came back later";
-    case "partition":
-      return `cut off: ${their} votes could not reach the other servers`;
-    case "side":
-      if (side?.unit === "groups") return `${their} side of the network has ${formatTooFewGroups(side)}`;
-      return `${their} side of the network has only ${side ? votesOf(side) : "a minority"}`;
-    case "link":
-      return `${their} messages to the leader did not arrive`;
-    case "pause":
-      return `paused: the other servers got no votes from ${them}`;
-    case "loss":
-      return `${their} votes were lost in the network`;
-    case "away":
-      return "already following a leader during the election, so not LOOKING";
-    case "silent":
-      return `silent: the other servers received nothing from ${them}`;
-    case "led":
-      return "still LEADING at that time, so not part of this election";
-    case "leading":
-      return "also LEADING";
-    case "short":
-      return "not enough votes";
-    case "unknown":
-      return `the trace does not show ${their} vote`;
-    case "looking":
-      return "still LOOKING when the trace ends";
-    case "follower":
-      return `FOLLOWING; the trace does not show ${their} vote`;
-    case "no-election":
-      return "there was no election";
   }
 }
 

@@ -1,4 +1,4 @@
-import { formatSpan, formatThousands } from "../../../messages/format-numbers.ts";
+import { formatThousands } from "../../../messages/format-numbers.ts";
 import {
   duration,
   explainUnknownQuorum,
@@ -9,12 +9,9 @@ import {
 import { texts as frame } from "../../../messages/headings.zh-CN.ts";
 import { texts as service } from "../../../messages/outages.zh-CN.ts";
 import { parseWriteStep } from "../../../messages/scenario-steps.ts";
-import type { Support } from "../../../trace/cluster/quorum.ts";
-import { formatLabelledPairs, votedFor } from "../votes.zh-CN.ts";
+import { describeLoss } from "../losses.zh-CN.ts";
+import { formatLabelledPairs, votedFor, votesOf } from "../votes.zh-CN.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
-
-const votesOf = (support: Support) =>
-  `${formatSupport(support)}${support.unit === "votes" && !support.guessed ? " 票" : ""}`;
 
 const describeLooking: ShortExplanationMessages["looking"] = ({ sids, from, reason, leader }) => {
   const who = servers(sids);
@@ -43,66 +40,6 @@ const describeLooking: ShortExplanationMessages["looking"] = ({ sids, from, reas
     default:
       if (from === "DOWN" || reason === "heard") return `${who} 处于 LOOKING。`;
       return from === "LEADING" ? `${who} 不再担任 Leader，进入 LOOKING。` : `${who} 不再跟随 ${whom}，进入 LOOKING。`;
-  }
-};
-
-const describeLoss: ShortExplanationMessages["loss"] = (
-  { criterion, ahead, better, latency, isEarly, side },
-  numbers,
-) => {
-  const compared = numbers === undefined ? "" : `（${numbers}）`;
-  const aside = ahead ? `；${ahead} 再大也不比较` : "";
-  switch (criterion) {
-    case "down":
-      return "已宕机";
-    case "observer":
-      return "观察者，没有投票权，也不能当选";
-    case "member":
-      return "不是成员";
-    case "weight":
-      return "权重为 0，不能当选";
-    case "peerEpoch":
-      return `epoch 较小${compared}${aside}`;
-    case "zxid":
-      return `zxid 较小${compared}${aside}`;
-    case "sid":
-      return `zxid 相同，sid 较小${compared}`;
-    case "late": {
-      if (isEarly) return "投票时当选者还没有进入 LOOKING，而只有 LOOKING 的服务器才统计选票";
-      if (latency) return `选票更优，但途中用了 ${formatSpan(latency, " 至 ")} ms，到达时选举已结束`;
-      const field = better && { peerEpoch: "epoch 更大", zxid: "zxid 更大", sid: "zxid 相同，sid 更大" }[better];
-      return field ? `${field}${compared}，但没有赶上选举` : "没有赶上选举";
-    }
-    case "back":
-      return "选举时已宕机，之后才恢复";
-    case "partition":
-      return "网络不通，其他服务器收不到选票";
-    case "side":
-      return side ? `所在一侧只有 ${votesOf(side)}` : "所在一侧票数不够";
-    case "link":
-      return "发给 Leader 的消息无法送达";
-    case "pause":
-      return "暂停中，其他服务器收不到选票";
-    case "loss":
-      return "选票在途中丢失";
-    case "away":
-      return "当时已在跟随某个 Leader，不处于 LOOKING";
-    case "silent":
-      return "无响应，其他服务器收不到它的消息";
-    case "led":
-      return "当时仍处于 LEADING，没有参加这次选举";
-    case "leading":
-      return "也处于 LEADING";
-    case "short":
-      return "票数不够";
-    case "unknown":
-      return "trace 中没有它的选票";
-    case "looking":
-      return "trace 结束时仍处于 LOOKING";
-    case "follower":
-      return "处于 FOLLOWING；trace 中没有它的选票";
-    case "no-election":
-      return "没有选举";
   }
 };
 

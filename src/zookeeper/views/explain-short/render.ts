@@ -7,7 +7,7 @@ import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Conclusion } from "../../explain/conclusion.ts";
 import { describeWhatHappened, shortenEarlierSteps } from "../../explain/short/main-events.ts";
 import { type AnswerStatement, describeAnswer } from "../../explain/short/who-leads.ts";
-import { describeLosses, type LossStatement } from "../../explain/short/why-others-lost.ts";
+import { groupLosses, type LossStatement } from "../../explain/why-others-lost.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import { buildChapters, votesIn } from "../election-table/build-rows.ts";
 import { describeIdleCluster } from "../election-table/footer.ts";
@@ -53,7 +53,7 @@ export function renderShortExplanation(
   const { expect } = conclusion;
   // If the trace does not show how the election ends, no server is known to have lost.
   const isOpen = why !== undefined || (conclusion.answer.kind === "none" && conclusion.answer.open);
-  const losses = step === undefined && !isOpen ? describeLosses(conclusion, timeline) : [];
+  const losses = step === undefined && !isOpen ? groupLosses(conclusion.others) : [];
   return [
     ...heading,
     ...(expect?.met === false
@@ -92,7 +92,11 @@ function renderWhatHappened(timeline: Timeline, step: number | undefined, contex
   );
   const network = describeNetwork(view.trace.header, electionTable);
   const toNote = (text: string): Block => ({ kind: "entry", label: "", text });
-  const notes = [network, step === undefined && statements.length < all.length ? words.shortened : ""];
+  const notes = [
+    network,
+    electionTable.weights(view.trace.header.cluster.servers),
+    step === undefined && statements.length < all.length ? words.shortened : "",
+  ];
   return [...notes.filter((note) => note !== "").map(toNote), ...items];
 }
 
@@ -138,8 +142,8 @@ function renderAnswerStatement(statement: AnswerStatement, { words, notation }: 
 }
 
 function renderLossStatement(statement: LossStatement, { words, notation }: SentenceContext): string {
-  const { criterion, better, own, winner } = statement;
-  const field = better ?? criterion;
+  const { reason, better, own, winner } = statement;
+  const field = better ?? reason;
   const isCompared = winner && (field === "peerEpoch" || field === "zxid" || field === "sid");
   const numbers = isCompared ? formatFieldComparison(field, own, better ? ">" : "<", [winner], notation) : undefined;
   return words.loss(statement, numbers);

@@ -88,6 +88,7 @@ function continues(statement: StepStatement, before: StepStatement): boolean {
       return before.kind === "waited";
     case "outage":
       return before.kind === "serves" || before.t === statement.t;
+    case "stuck":
     case "no-quorum":
       return before.kind === "looking" || before.kind === "quorum-size" || before.kind === "vote-changed";
     default:
@@ -185,6 +186,8 @@ class StepRenderer {
           words.twoLeaders(statement),
           ...this.#once("two", words.whyTwoLeaders(view.trace.header.source === "log")),
         ];
+      case "stuck":
+        return [this.#context.electionTable.stuck(statement)];
       case "no-quorum":
         return [words.noQuorum(statement)];
       case "down":

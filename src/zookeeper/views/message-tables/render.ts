@@ -48,6 +48,8 @@ export function renderMessageTables(
   const { header, sections, result } = roundLog;
   const isWholeRun = selection.step === undefined;
   const blocks: Block[] = [buildTitleBlock(header, messages, signs)];
+  const weights = messages.weights(header.cluster.servers);
+  if (weights !== "") blocks.push({ kind: "line", text: weights });
   const zab = phaseMessagesOf(messages.language);
   let notation = "";
   let isSplitLegendShown = false;
@@ -80,7 +82,7 @@ export function renderMessageTables(
     for (const round of joinsOnly(section) ? mergeReplyRounds(rounds) : rounds) {
       blocks.push(...roundBlocks(round, section, selection, roundContext));
     }
-    blocks.push(...renderSectionOutcome(section, header, context));
+    blocks.push(...renderSectionOutcome(section, roundLog, context));
     if (!selection.phases) return;
     const inPhases = createZabContext(section, header, selection.servers, context);
     const phases = renderPhases(inPhases);

@@ -3,7 +3,7 @@ import type { Block } from "../../../render/document.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { DecideEvent, Header } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
-import type { Proposal, Section } from "../../rounds/round-log.ts";
+import { findStuckAfter, type Proposal, type RoundLog, type Section } from "../../rounds/round-log.ts";
 import { observersOf } from "../../timeline/history.ts";
 import { describeDecidedRoles, electionEpochsOf, votersAmong } from "../decisions.ts";
 import { formatRoundVote, formatRoundZxid } from "../notation.ts";
@@ -11,10 +11,19 @@ import { batchNotation, countTransactions } from "../zab-phases/context.ts";
 import { describeSynchronization } from "../zab-phases/writes.ts";
 import type { SectionContext } from "./vote-table.ts";
 
-export function renderSectionOutcome(section: Section, header: Header, context: SectionContext): Block[] {
+export function renderSectionOutcome(
+  section: Section,
+  { header, sections }: RoundLog,
+  context: SectionContext,
+): Block[] {
   const elected = section.decisions.filter((decision) => decision.via === "quorum");
   const joined = section.decisions.filter((decision) => decision.via === "joined");
   const leads = elected.filter(({ sid, leader }) => sid === leader);
+  // If a leader exists, the count of votes is not what keeps a server LOOKING.
+  const stuck = findStuckAfter(section, sections, header).filter(
+    ({ sids, obstacle }) => "leader" in obstacle && sids.every((sid) => findOutdatedLeader(sid, section) === undefined),
+  );
+  const proposals = section.proposals.filter(({ sid }) => !stuck.some(({ sids }) => sids.includes(sid)));
   const texts = [
     ...waitTexts(section, context.messages),
     ...electedTexts(elected, section, header, context),
@@ -24,7 +33,8 @@ export function renderSectionOutcome(section: Section, header: Header, context: 
   const closing = [
     ...leads.map((decision) => leadsText(decision, section, context)),
     ...(leads.length > 0 ? [] : joinedTexts(joined, context.messages.follows)),
-    ...undecidedTexts(section, header, context),
+    ...undecidedTexts({ ...section, proposals }, header, context),
+    ...stuck.map(context.messages.stuck),
     ...(section.repeats === undefined ? [] : [context.messages.repeats(section.repeats)]),
   ];
   if (texts.length + closing.length === 0) closing.push(context.messages.nothingHappens);
@@ -131,7 +141,7 @@ function undecidedTexts(section: Section, header: Header, context: SectionContex
   const { messages } = context;
   const aheadOfLeader = section.proposals.filter(({ sid }) => findOutdatedLeader(sid, section) !== undefined);
   const proposals = section.proposals.filter((proposal) => !aheadOfLeader.includes(proposal));
-  const counted = proposals.filter(({ tally }) => tally !== undefined);
+  const counted = proposals.filter(({ sid, tally }) => tally !== undefined && !observersOf(context.cluster).has(sid));
   if (aheadOfLeader.length > 0) {
     const texts = aheadOfLeader.flatMap(({ sid }) => rejectionText(sid, section, messages));
     const others = { ...section, proposals };

@@ -4,11 +4,11 @@ import { groupByState } from "../../../render/servers-by-state.ts";
 import { condenseThreshold } from "../../../trace/cluster/servers.ts";
 import { groupBy } from "../../../trace/lists.ts";
 import type { Explanation } from "../../explain/explanation.ts";
+import { findWinnerVoters } from "../../explain/why-leader-won.ts";
 import type { FirstDivergence, ServerAction } from "../../what-if/first-difference.ts";
 import { finalLeaderOf } from "../../what-if/first-difference.ts";
 import type { ExplainedRun, WhatIf } from "../../what-if/results.ts";
 import { formatComparison } from "../explain-full/context.ts";
-import { findWinnerSupporters } from "../explain-full/result.ts";
 import { describeTransactionFates } from "../explain-full/zab.ts";
 import { chooseVoteNotation, type RoundNotation, toRoundVoteText } from "../notation.ts";
 import type { ActionText, FirstDifferenceText } from "./messages.en.ts";
@@ -124,8 +124,8 @@ function byText(
 
 function votesText(answer: Explanation["answer"], { tables }: WhyNotMessages): string {
   if (answer.kind === "elected") {
-    const { voters, voted } = findWinnerSupporters(answer);
-    return tables.counted(tables.amount(voted), serverCell(voters));
+    const { sids, support } = findWinnerVoters(answer);
+    return tables.counted(tables.amount(support), serverCell(sids));
   }
   const found = answer.kind === "none" ? answer.best : null;
   if (!found) return none;

@@ -191,17 +191,18 @@ function checkNone(answer: Extract<Answer, { kind: "none" }>, reading: Reference
   }
   const { vote, supporters, support } = answer.best;
   assertEqual(support, supportOf(cluster, supporters), "support of the best");
-  const most = Math.max(...counts.map((count) => count.supporters.length));
-  assertEqual(supporters.length, most, "most supporters");
+  const most = Math.max(...counts.map((count) => supportOf(cluster, count.supporters).have));
+  assertEqual(support.have, most, "most support");
   const found = counts.some((count) => sameVote(count.vote, vote) && count.supporters.join() === supporters.join());
   assertTrue(found, "a LOOKING server counted these supporters");
 }
 
 /**
- * Returns the vote of each server that is LOOKING at the end, with the supporters that it has counted for that vote.
+ * Returns the vote of each voter that is LOOKING at the end, with the supporters that it has counted for that vote.
  */
 function listLookingVotes(reading: ReferenceModel): { vote: Vote; supporters: readonly number[] }[] {
-  return [...reading.after(reading.lastLine).values()].flatMap(({ state, vote, tally }) =>
+  const voters = participants(reading.cluster).map(({ sid }) => reading.server(sid, reading.lastLine));
+  return voters.flatMap(({ state, vote, tally }) =>
     state === "LOOKING" && vote !== null && vote.leader !== null ? [{ vote, supporters: tally?.supporters ?? [] }] : [],
   );
 }

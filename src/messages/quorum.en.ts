@@ -1,0 +1,47 @@
+import { type GroupSupport, listHeavyVoters } from "../trace/cluster/quorum.ts";
+import type { TraceServer } from "../trace/format/events.ts";
+import type { Stuck } from "../trace/trackers/stuck-servers.ts";
+import { formatTooFewGroups, list, pluralForm, shortServers } from "./grammar.en.ts";
+
+/** Returns "" if no voter has a weight above 1. */
+export function describeWeights(servers: readonly TraceServer[]): string {
+  const texts = listHeavyVoters(servers).map(
+    ({ sids, weight }) => `${shortServers(sids)} ${pluralForm(sids, "has", "have")} weight ${weight}`,
+  );
+  return texts.length === 0 ? "" : `${list(texts)}; the default weight is 1.`;
+}
+
+/** Returns a sentence with a leading space, or "". `holder` is text such as "the running servers". */
+export function describeGroups(groups: readonly GroupSupport[] | undefined, holder: string): string {
+  if (!groups?.length) return "";
+  const texts = groups.map(
+    ({ group, have, need, of: total }) =>
+      `${have} of ${total} in group ${group} (${have >= need ? "a majority" : `${need} needed`})`,
+  );
+  return ` The voting weight of ${holder} is ${list(texts)}.`;
+}
+
+export function describeStuck({ sids, obstacle }: Stuck): string {
+  const stays = `${shortServers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING`;
+  const they = pluralForm(sids, "it", "they");
+  switch (obstacle.kind) {
+    case "unreachable":
+      return `${stays}: ${they} cannot reach the leader, S${obstacle.leader}.`;
+    case "unconfirmed":
+      return `${stays}: a quorum of other servers must confirm that S${obstacle.leader} leads, and ${they} can reach too few.`;
+    case "not-joined":
+      return `${stays}: ${they} ${pluralForm(sids, "has", "have")} not joined the leader, S${obstacle.leader}, yet.`;
+    case "too-few": {
+      const { support, groups } = obstacle;
+      if (groups)
+        return `${stays}: the running servers have ${formatTooFewGroups(support)}.${describeGroups(groups, "these servers")}`;
+      return `${stays}: too few voters are running (${support.have} of ${support.of}).`;
+    }
+    case "side": {
+      const { support, groups } = obstacle;
+      const side = `${stays}: the running servers on ${pluralForm(sids, "its", "their")} side of the network have`;
+      if (groups) return `${side} ${formatTooFewGroups(support)}.${describeGroups(groups, "these servers")}`;
+      return `${side} only ${support.have} of ${support.of} votes.`;
+    }
+  }
+}

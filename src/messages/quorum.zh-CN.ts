@@ -1,0 +1,35 @@
+import { type GroupSupport, listHeavyVoters } from "../trace/cluster/quorum.ts";
+import type { TraceServer } from "../trace/format/events.ts";
+import type { Stuck } from "../trace/trackers/stuck-servers.ts";
+import { servers } from "./grammar.zh-CN.ts";
+
+export function describeWeights(all: readonly TraceServer[]): string {
+  const texts = listHeavyVoters(all).map(({ sids, weight }) => `${servers(sids)} 的权重为 ${weight}`);
+  return texts.length === 0 ? "" : `${texts.join("，")}；默认权重为 1。`;
+}
+
+export function describeGroups(groups: readonly GroupSupport[] | undefined): string {
+  if (!groups) return "";
+  const texts = groups.map(({ group, have, need, of }) => `组 ${group} 的权重为 ${have}/${of}，需要 ${need}`);
+  return `（${texts.join("；")}）`;
+}
+
+export function describeStuck({ sids, obstacle }: Stuck): string {
+  const stays = `${servers(sids)} 仍处于 LOOKING：`;
+  switch (obstacle.kind) {
+    case "unreachable":
+      return `${stays}连不上 Leader S${obstacle.leader}。`;
+    case "unconfirmed":
+      return `${stays}须有过半的其他服务器确认 S${obstacle.leader} 是 Leader，而能连上的服务器不够。`;
+    case "not-joined":
+      return `${stays}还没有加入 Leader S${obstacle.leader}。`;
+    case "too-few":
+    case "side": {
+      const { have, need, of } = obstacle.support;
+      const who = `${obstacle.kind === "side" ? "所在一侧" : ""}正在运行的服务器`;
+      return obstacle.groups
+        ? `${stays}${who}只在 ${have}/${of} 组中权重过半，需要 ${need} 组${describeGroups(obstacle.groups)}。`
+        : `${stays}${who}只有 ${have}/${of} 票，需要 ${need} 票。`;
+    }
+  }
+}
