@@ -4,9 +4,9 @@ import { InputError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote-value.ts";
 import { parseServerAddress } from "../formats/containers/server-line.ts";
 import { type Property, readProperties } from "../formats/java-properties.ts";
-import { readZooCfg } from "../scenario/importers/config/zoo-cfg.ts";
+import { propertiesToDescription } from "../scenario/importers/config/zoo-cfg.ts";
 import { defaultClientPort, parseHostPort, type Target } from "../status/addresses.ts";
-import type { Membership } from "../status/members.ts";
+import { type Membership, splitSecurePort, wildcardHost } from "../status/members.ts";
 import type { Io } from "./files/io.ts";
 import { readInputText } from "./input/load-scenario.ts";
 import { normalize } from "./protocols/parse-scenario.ts";
@@ -17,12 +17,16 @@ export async function readStatusConfig(
   io: Io,
 ): Promise<{ readonly targets: readonly Target[]; readonly membership: Membership }> {
   const text = await readInputText(file, io);
-  const { servers, timing } = normalize(readZooCfg(text, file));
+  const properties = readProperties(text).map((property) =>
+    property.key.startsWith("server.") ? { ...property, value: splitSecurePort(property.value).plain } : property,
+  );
+  const { servers, timing } = normalize(propertiesToDescription(properties, file));
+  const lineOf = (sid: number) => properties.find(({ key }) => key === `server.${sid}`)?.value ?? "";
   const { tickTime, initLimit, syncLimit } = timing;
   return {
     targets: readZooCfgTargets(text, file, tls),
     membership: {
-      members: servers,
+      members: servers.map((server) => ({ ...server, endpoints: parseServerAddress(lineOf(server.sid))?.endpoints })),
       votersOnly: false,
       // Without timing settings, as in zoo.cfg.dynamic, the parser's defaults may not be what the servers use.
       ...(hasTiming(text) && { timing: { tickTime, initLimit, syncLimit } }),
@@ -30,7 +34,6 @@ export async function readStatusConfig(
   };
 }
 
-const wildcard = /^(?:0\.0\.0\.0|\[[0:]+\])$/;
 const loopback = /^(?:localhost|127\.[\d.]+|\[::1\])$/i;
 
 /**
@@ -43,11 +46,14 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
   const setting = (name: string) => properties.findLast(({ key }) => key === name)?.value;
   const securePort = tls ? setting("secureClientPort") : undefined;
   const toTarget = ({ key, value, line }: Property): Target[] => {
-    const server = key.startsWith("server.") ? parseServerAddress(value) : undefined;
+    const { plain, secure } = splitSecurePort(value);
+    const secureLine = tls ? secure : undefined;
+    const server = key.startsWith("server.") ? parseServerAddress(secureLine ?? plain) : undefined;
     const { clientHost = "0.0.0.0", clientPort, endpoints = [] } = server ?? {};
-    const host = wildcard.test(clientHost) || loopback.test(clientHost) ? endpoints[0]?.host : clientHost;
-    if (host === undefined || wildcard.test(host)) return [];
-    const address = `${host}:${securePort ?? clientPort ?? setting("clientPort") ?? defaultClientPort}`;
+    const host = wildcardHost.test(clientHost) || loopback.test(clientHost) ? endpoints[0]?.host : clientHost;
+    if (host === undefined || wildcardHost.test(host)) return [];
+    const port = secureLine ? clientPort : (securePort ?? clientPort ?? setting("clientPort") ?? defaultClientPort);
+    const address = `${host}:${port}`;
     const target = parseHostPort(address, tls);
     if (target) return [{ ...target, sid: Number(key.slice("server.".length)) }];
     throw new InputError([

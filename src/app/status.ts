@@ -2,6 +2,7 @@ import { InputError, type LocatedError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote-value.ts";
 import type { Language } from "../messages/languages.ts";
 import { parseTargets, type Target } from "../status/addresses.ts";
+import { expandTarget } from "../status/aliases.ts";
 import { ChangeTracker } from "../status/changes.ts";
 import { buildEnsembleView, type EnsembleView } from "../status/ensemble.ts";
 import { assessEnsemble } from "../status/health.ts";
@@ -11,6 +12,7 @@ import type { ClientOptions, Network, Send } from "../status/network.ts";
 import { queryDetails, queryStates } from "../status/query-servers.ts";
 import { renderScenario, takeSnapshot } from "../status/snapshot.ts";
 import { statusMessagesOf } from "../status/translations.ts";
+import { assessStop, type ServerName } from "../status/without.ts";
 import type { Io } from "./files/io.ts";
 import { readInputText } from "./input/load-scenario.ts";
 
@@ -29,6 +31,7 @@ export interface StatusInput {
   readonly configured: Membership | undefined;
   readonly send: Send;
   readonly network: Network;
+  readonly timeoutMs: number;
 }
 
 /** Each address needs up to five file descriptors. */
@@ -63,12 +66,23 @@ export async function openStatusInput(
   }
   if (faults.length > 0) throw new InputError(faults);
   if (targets.length === 0) throw new InputError([{ fault: ["noAddress"] }]);
-  if (targets.length > maxTargets) throw new InputError([{ fault: ["tooManyAddresses", targets.length, maxTargets] }]);
+  checkCount(targets);
 
   const network = await io.openNetwork();
   const send = await network.createClient({ timeoutMs: options.timeout, pem: await readPemFiles(options, io) });
   if (typeof send === "string") throw new InputError([{ fault: ["unusableKey", send] }]);
-  return { targets, configured, send, network };
+  return { targets, configured, send, network, timeoutMs: options.timeout };
+}
+
+function checkCount({ length }: readonly Target[]): void {
+  if (length > maxTargets) throw new InputError([{ fault: ["tooManyAddresses", length, maxTargets] }]);
+}
+
+async function resolveTargets({ targets, network, timeoutMs }: StatusInput): Promise<Target[]> {
+  const expand = async (target: Target) => expandTarget(target, await network.resolve(target.host, timeoutMs));
+  const resolved = (await Promise.all(targets.map(expand))).flat();
+  checkCount(resolved);
+  return resolved;
 }
 
 /** A name such as `zoo.cfg` counts as a file even if it is missing, so it is never looked up in DNS. */
@@ -103,9 +117,13 @@ export interface StatusResult {
   readonly view: EnsembleView;
 }
 
-export async function queryStatus({ targets, configured, send }: StatusInput): Promise<StatusResult> {
-  const view = buildEnsembleView(await queryDetails(await queryStates(targets, send), send), configured);
-  return { status: assessEnsemble(view), view };
+/** @param without the servers that the user wants to stop */
+export async function queryStatus(input: StatusInput, without?: readonly ServerName[]): Promise<StatusResult> {
+  const { configured, send } = input;
+  const states = await queryStates(await resolveTargets(input), send);
+  const view = buildEnsembleView(await queryDetails(states, send), configured);
+  const status = assessEnsemble(view);
+  return { status: without ? { ...status, without: assessStop(without, view, status) } : status, view };
 }
 
 /** Returns undefined if the servers reported too little. */
@@ -131,7 +149,7 @@ export function formatStatusScenario(
 export async function* watchStatus(input: StatusInput, intervalMs: number, io: Io): AsyncGenerator<StatusDocument> {
   const { configured, send, network } = input;
   const tracker = new ChangeTracker();
-  let { targets } = input;
+  let targets = await resolveTargets(input);
   for (let isFirst = true; ; isFirst = false) {
     const startMs = io.elapsedMs();
     const states = await queryStates(targets, send);
@@ -140,7 +158,7 @@ export async function* watchStatus(input: StatusInput, intervalMs: number, io: I
       const at = network.timestamp();
       const reports = await queryDetails(states, send);
       // Remember the sids, because a server does not report its sid once it stops serving clients.
-      targets = reports.map(({ target, sid }) => (sid === undefined ? target : { ...target, sid }));
+      targets = reports.map(({ target, sid }) => ({ ...target, lastSid: sid }));
       yield { ...assessEnsemble(buildEnsembleView(reports, configured)), at, changes };
     }
     await network.sleep(Math.max(0, startMs + intervalMs - io.elapsedMs()));

@@ -421,6 +421,7 @@ export type MessagePart = Readonly<
   | ["zone"]
   | ["fileName"]
   | ["serverAddress"]
+  | ["queriedServer"]
   | ["seconds", min: number, max: number]
   | ["hexZxid"]
   | ["fromZero"]

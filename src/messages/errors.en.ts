@@ -71,6 +71,7 @@ export const phrases: MessagePartCatalog = {
   rounds: "a round number (1 or higher), or a range such as 1-2",
   zone: "a time zone such as Asia/Shanghai or +08:00",
   serverAddress: "an address such as zk1:2181, [::1]:2181 or http://zk1:8080",
+  queriedServer: "a sid, or one of the addresses that status asks",
   seconds: (min, max) => `a number of seconds from ${min} to ${max}`,
   fileName: "a file name",
 

@@ -81,6 +81,7 @@ export const phrases: MessagePartCatalog = {
   rounds: "从 1 开始的轮次或范围（例如 1-2）",
   zone: "时区（如 Asia/Shanghai 或 +08:00）",
   serverAddress: "地址，例如 zk1:2181、[::1]:2181 或 http://zk1:8080",
+  queriedServer: "sid，或 status 查询的地址之一",
   seconds: (min, max) => `秒数（${min} 到 ${max}）`,
   fileName: "文件名",
 

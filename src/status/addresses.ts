@@ -12,6 +12,12 @@ export interface Target {
   readonly admin?: { readonly path: string; readonly credentials: string | undefined };
   /** The sid, if a zoo.cfg gives it. */
   readonly sid?: number;
+  /** The sid that the server reported in an earlier poll. */
+  readonly lastSid?: number | undefined;
+  /** The IP addresses of `host`, once it is resolved. */
+  readonly ips?: readonly string[];
+  /** The given address, if it stands for several servers. This target is then the one in `ips`. */
+  readonly sharedAddress?: string;
 }
 
 export const defaultClientPort = 2181;

@@ -1,8 +1,16 @@
+import { mergeAliases } from "./aliases.ts";
+import type { Doubt } from "./json-types.ts";
+import { areSameLists, type OwnedList } from "./member-lists.ts";
 import { isVoter, type Member, type Membership } from "./members.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
 export interface EnsembleView {
+  /** One for each server, also if it was given under several names. */
   readonly reports: readonly ServerReport[];
+  /** Some server is a ClickHouse Keeper. */
+  readonly isKeeper: boolean;
+  /** The user's zoo.cfg. If an answer contradicts it, it supplies only the addresses. */
+  readonly file: "none" | "trusted" | "contradicted";
   /** Undefined unless exactly one server claims to be the leader. */
   readonly leader: ServerReport | undefined;
   readonly followers: readonly ServerReport[];
@@ -22,16 +30,23 @@ export interface EnsembleView {
   readonly votersNotAsked: number;
 }
 
-export function buildEnsembleView(reports: readonly ServerReport[], configured: Membership | undefined): EnsembleView {
+export function buildEnsembleView(answers: readonly ServerReport[], configured: Membership | undefined): EnsembleView {
+  const isFileTrusted = configured !== undefined && !contradictFile(answers, configured);
+  const reports = mergeAliases(
+    answers.map((report) => ({ ...report, sid: report.sid ?? (isFileTrusted ? report.target.sid : undefined) })),
+  );
+  const isKeeper = reports.some((report) => report.isKeeper);
   const leaders = reports.filter(({ state }) => state === "LEADING");
   const leader = leaders.length === 1 ? leaders[0] : undefined;
   const followers = reports.filter(({ state }) => state === "FOLLOWING");
-  const lists = [...reports.map((report) => report.membership), configured].filter((list) => list !== undefined);
+  const lists = [...listsOf(reports).map((list) => list.membership), ...(isFileTrusted ? [configured] : [])];
   const membership = lists.find(({ votersOnly }) => !votersOnly) ?? lists[0];
   const givenVoters = reports.filter(({ state }) => state !== "OBSERVING").length;
   const knownVoters = membership?.members.filter(isVoter).length ?? leader?.voters;
   const voters = knownVoters ?? givenVoters;
-  const view = { reports, leader, followers, membership, voters, areVotersAssumed: knownVoters === undefined };
+  const areVotersAssumed = knownVoters === undefined;
+  const file: EnsembleView["file"] = isFileTrusted ? "trusted" : configured ? "contradicted" : "none";
+  const view = { reports, isKeeper, file, leader, followers, membership, voters, areVotersAssumed };
 
   const withoutSid = reports.filter(({ sid }) => sid === undefined);
   if (!membership || withoutSid.some(isServing)) {
@@ -41,6 +56,44 @@ export function buildEnsembleView(reports: readonly ServerReport[], configured: 
   const unmatched = membership.members.filter((member) => !reports.some(({ sid }) => sid === member.sid));
   const notAsked = Math.max(0, unmatched.length - withoutSid.length);
   return { ...view, unmatched, notAsked, votersNotAsked: Math.min(notAsked, unmatched.filter(isVoter).length) };
+}
+
+function contradictFile(reports: readonly ServerReport[], membership: Membership): boolean {
+  return (
+    reports.some(({ sid, target }) => sid !== undefined && sid !== (target.sid ?? sid)) ||
+    listsOf(reports).some((list) => !areSameLists(list, { membership }))
+  );
+}
+
+export function listsOf(reports: readonly ServerReport[]): (ServerReport & OwnedList)[] {
+  return reports.flatMap(({ membership, ...report }) => (membership ? { ...report, membership } : []));
+}
+
+export function pairLists(reports: readonly ServerReport[]) {
+  const lists = listsOf(reports);
+  return lists.flatMap((one, index) => lists.slice(index + 1).map((other) => [one, other] as const));
+}
+
+/** Returns what is assumed about the member lists of these servers. */
+export function findListDoubts(reports: readonly ServerReport[], view: EnsembleView): Doubt[] {
+  if (reports.every(({ membership }) => membership?.votersOnly === false)) return [];
+  if (view.file === "trusted") return ["zoo-cfg"];
+  if (isWeightKnown(view)) return ["lists"];
+  return view.membership && reports.some(({ membership }) => !membership) ? ["majority", "lists"] : ["majority"];
+}
+
+export function isWeightKnown({ membership }: EnsembleView): boolean {
+  return membership?.votersOnly === false;
+}
+
+/** A voter that serves no clients may still be running, and could then vote. */
+export function areAbsentVotersDown({ reports, leader, followers, votersNotAsked }: EnsembleView): boolean {
+  const isDown = ({ error }: ServerReport) => error?.kind === "connect" || error?.kind === "silent";
+  return (
+    leader?.synced === followers.length &&
+    votersNotAsked === 0 &&
+    reports.every((report) => isServing(report) || isDown(report))
+  );
 }
 
 /** The leader should count every server that answered as a follower, plus every voter that was not queried. */

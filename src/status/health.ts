@@ -1,7 +1,8 @@
 import { majorityOf } from "../trace/cluster/quorum.ts";
 import { epochOf, hexZxid, isEpochStart } from "../zxid.ts";
-import { type EnsembleView, hasUnsyncedFollowers, isHierarchical } from "./ensemble.ts";
+import { type EnsembleView, hasUnsyncedFollowers, isHierarchical, isWeightKnown, pairLists } from "./ensemble.ts";
 import type { QuorumStatus, StatusDocument, StatusNote } from "./json-types.ts";
+import { areDifferentEnsembles, findDifferingLines, formatLine, haveSameQuorums } from "./member-lists.ts";
 import { isVoter, type Member } from "./members.ts";
 import { predictNextLeader } from "./predict.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
@@ -11,6 +12,7 @@ const verdictByNote: Partial<Record<StatusNote["kind"], "problems" | "undecided"
   "several-leaders": "problems",
   standalone: "problems",
   "other-leader": "problems",
+  "different-ensembles": "problems",
   "members-differ": "problems",
   "followers-missing": "problems",
   "members-mismatch": "undecided",
@@ -21,15 +23,20 @@ const verdictByNote: Partial<Record<StatusNote["kind"], "problems" | "undecided"
 export function assessEnsemble(view: EnsembleView): StatusDocument {
   const { reports, leader } = view;
   const conflicts = findConflicts(view);
-  const notes = [...conflicts, ...findProblems(view, conflicts.length > 0), ...findHints(view)];
+  const notes = [
+    ...conflicts,
+    ...(conflicts.length === 0 ? findLineDifference(reports) : []),
+    ...findProblems(view, conflicts.length > 0),
+    ...findHints(view),
+  ];
   const isLoneAddress = view.areVotersAssumed && view.voters === 1;
-  const canCount = leader !== undefined && conflicts.length === 0 && !isLoneAddress;
+  const canCount = leader !== undefined && conflicts.length === 0 && !isLoneAddress && !view.isKeeper;
   return {
     type: "status",
     version: 1,
     verdict: chooseVerdict(reports, notes),
     leader: leader?.target.address ?? null,
-    epoch: leader?.zxid === undefined ? null : epochOf(leader.zxid),
+    epoch: leader?.zxid === undefined || leader.isKeeper ? null : epochOf(leader.zxid),
     servers: reports.map(({ target, sid, state, zxid, error }) => ({
       address: target.address,
       sid: sid ?? null,
@@ -60,7 +67,10 @@ function findConflicts(view: EnsembleView): StatusNote[] {
   const leaders = reports.filter(({ state }) => state === "LEADING");
   const standalone = reports.filter(({ state }) => state === "STANDALONE");
   const duplicates = serving.filter((one) => serving.some((other) => other !== one && isSameSid(one, other)));
-  const followersOfOtherLeader = leader ? serving.filter((report) => followsAnotherLeader(report, leader)) : [];
+  const strangers = findStrangers(reports);
+  if (strangers) return [{ kind: "different-ensembles", addresses: addressesOf(strangers) }];
+  const followersOfOtherLeader =
+    leader && !view.isKeeper ? serving.filter((report) => followsAnotherLeader(report, leader)) : [];
   const notes: StatusNote[] = [];
   if (leaders.some((one) => leaders.some((other) => other !== one && !isSameSid(one, other)))) {
     notes.push({ kind: "several-leaders", addresses: addressesOf(leaders) });
@@ -71,7 +81,8 @@ function findConflicts(view: EnsembleView): StatusNote[] {
   if (followersOfOtherLeader.length > 0)
     notes.push({ kind: "other-leader", addresses: addressesOf(followersOfOtherLeader) });
   if (duplicates.length > 0) notes.push({ kind: "duplicate-sid", addresses: addressesOf(duplicates) });
-  if (doMembersDiffer(reports)) notes.push({ kind: "members-differ" });
+  if (pairLists(reports).some(([a, b]) => !haveSameQuorums(a.membership, b.membership)))
+    notes.push({ kind: "members-differ" });
   else if (duplicates.length === 0 && !fitsMembership(view)) notes.push({ kind: "members-mismatch" });
   return notes;
 }
@@ -85,15 +96,29 @@ function followsAnotherLeader({ zxid = 0n, leaderSid }: ServerReport, leader: Se
   return namesAnother || epochOf(zxid) > epochOf(leader.zxid ?? 0n);
 }
 
-/** Addresses are ignored, because a server may list itself as 0.0.0.0. */
-function doMembersDiffer(reports: readonly ServerReport[]): boolean {
-  const voterSids = (members: readonly Member[]) => members.flatMap((member) => (isVoter(member) ? member.sid : []));
-  return (
-    new Set(reports.flatMap(({ membership }) => (membership ? voterSids(membership.members).join() : []))).size > 1
-  );
+/** Returns two servers that cannot be in the same ensemble. */
+function findStrangers(reports: readonly ServerReport[]): readonly ServerReport[] | undefined {
+  const keeper = reports.find(({ isKeeper }) => isKeeper);
+  const other = reports.find((report) => isServing(report) && !report.isKeeper);
+  return keeper && other ? [keeper, other] : pairLists(reports).find(([a, b]) => areDifferentEnsembles(a, b));
 }
 
-function fitsMembership({ reports, leader, followers, membership, voters }: EnsembleView): boolean {
+/** This is no conflict, because two addresses can reach the same port, for example through a proxy. */
+function findLineDifference(reports: readonly ServerReport[]): StatusNote[] {
+  for (const pair of pairLists(reports)) {
+    const [sid] = findDifferingLines(...pair);
+    if (sid === undefined) continue;
+    return [
+      { kind: "lines-differ", sid, addresses: addressesOf(pair), lines: pair.map((one) => formatLine(one, sid)) },
+    ];
+  }
+  return [];
+}
+
+function fitsMembership(view: EnsembleView): boolean {
+  const { reports, leader, followers, membership, voters } = view;
+  // Only an answer to `conf` can replace a wrong zoo.cfg.
+  if (view.file === "contradicted" && !isWeightKnown(view)) return false;
   const hasListedRole = ({ sid, state }: ServerReport) =>
     !membership ||
     sid === undefined ||
@@ -112,12 +137,16 @@ function findProblems(view: EnsembleView, hasConflicts: boolean): StatusNote[] {
   return [{ kind: "leader-not-seen", sid: others.length === 0 ? sid : null }];
 }
 
-function findHints({ reports, leader, followers, membership, notAsked }: EnsembleView): StatusNote[] {
+function findHints({ reports, leader, followers, membership, notAsked, isKeeper }: EnsembleView): StatusNote[] {
   const notes: StatusNote[] = [];
   const withoutSid = reports.filter((report) => isServing(report) && report.sid === undefined);
   const leaderZxid = leader?.zxid ?? 0n;
   if (reports.every(({ state, target }) => state === "NO_ANSWER" && !target.tls)) notes.push({ kind: "maybe-tls" });
   if (notAsked > 0) notes.push({ kind: "not-asked", count: notAsked });
+  for (const { target, aliases } of reports) {
+    if (aliases) notes.push({ kind: "same-server", addresses: [target, ...aliases].map(({ address }) => address) });
+  }
+  if (isKeeper) return [...notes, { kind: "keeper" }];
   if (withoutSid.length > 0) notes.push({ kind: "no-sids", refused: withoutSid.some((one) => one.isConfRefused) });
   if (isEpochStart(leaderZxid) && followers.some(({ zxid = 0n }) => zxid < leaderZxid))
     notes.push({ kind: "new-epoch" });

@@ -59,8 +59,38 @@ export interface QuorumStatus {
  * - "not-asked": some voters were not queried.
  * - "not-serving": a voter that serves no clients is treated as down, but may be running and able to vote.
  * - "unsynced": the leader counts fewer synchronized followers than expected.
+ * - "majority": groups and weights are not visible, so a simple majority is taken as a quorum.
+ * - "silent-voter": a server that did not report its role is counted as a voter, but may be an observer.
+ * - "aliases": two addresses may reach the same server.
+ * - "lines-differ": the servers have different `server.N` lines, so they may not reach a new leader.
+ * - "lists": some voters did not show their member list, which is taken to be that of the others.
+ * - "zoo-cfg": the given zoo.cfg is taken to be that of every server that did not answer `conf`.
  */
-export type Doubt = "writes" | "sids" | "members" | "not-asked" | "not-serving" | "unsynced";
+export type Doubt =
+  | ("writes" | "sids" | "members" | "not-asked" | "not-serving" | "unsynced")
+  | ("majority" | "silent-voter" | "aliases" | "lines-differ" | "lists" | "zoo-cfg");
+
+/**
+ * A reason why the answer to `--without` is unknown or may be wrong. It is a doubt of the prediction, or one of these:
+ * - "no-leader": no queried server is the leader.
+ * - "conflict": the responses contradict each other, as the notes say.
+ * - "keeper": the servers are ClickHouse Keeper.
+ */
+export type StopDoubt = Doubt | "no-leader" | "conflict" | "keeper";
+
+/** What happens if the servers of `--without` stop now. */
+export interface StopAnswer {
+  /** The servers that stop. */
+  readonly sids: readonly number[];
+  /** The servers that stop and whose sid is unknown. */
+  readonly addresses: readonly string[];
+  /** Whether the other servers keep serving, after an election if one is needed. The exit code is 0, 1, or 4 for null. */
+  readonly keepsServing: boolean | null;
+  /** Whether the other servers would start an election. Null if that is not known. */
+  readonly election: boolean | null;
+  /** The doubts that could change the answer. Each of them, except "zoo-cfg", makes `keepsServing` null. */
+  readonly doubts: readonly StopDoubt[];
+}
 
 /** The simulated result of a crash of the leader. Timing can change the result of a real election. */
 export interface Prediction {
@@ -93,13 +123,29 @@ export type StatusNote =
    * or a different leader id.
    */
   | { readonly kind: "other-leader"; readonly addresses: readonly string[] }
-  /** The servers disagree about which members are voters. */
+  /** The member lists of these two servers have no host in common, or only one of them is a ClickHouse Keeper. */
+  | { readonly kind: "different-ensembles"; readonly addresses: readonly string[] }
+  /** The servers disagree about which members are voters, or about their groups or weights. */
   | { readonly kind: "members-differ" }
+  /**
+   * The first difference between the servers' `server.N` lines. `lines` has the value for `sid` on each of the two
+   * servers at `addresses`, or null if that server has no such line.
+   */
+  | {
+      readonly kind: "lines-differ";
+      readonly sid: number;
+      readonly addresses: readonly string[];
+      readonly lines: readonly (string | null)[];
+    }
+  /** These addresses reach the same server. It is listed and counted once, under the first address. */
+  | { readonly kind: "same-server"; readonly addresses: readonly string[] }
+  /** The servers are ClickHouse Keeper, which uses Raft. Nothing is predicted. */
+  | { readonly kind: "keeper" }
   /** Some followers are not synchronized. `synced` is the leader's count, and `followers` is the expected count. */
   | { readonly kind: "followers-missing"; readonly synced: number; readonly followers: number }
   /** A server's role, or the number of voters, differs from what the ensemble's member list says. */
   | { readonly kind: "members-mismatch" }
-  /** Several addresses report the same sid. */
+  /** Several addresses report the same sid, and may be different servers. */
   | { readonly kind: "duplicate-sid"; readonly addresses: readonly string[] }
   /**
    * The servers follow a leader that was not queried or did not answer. `sid` is that leader's sid, if they report it.
@@ -149,7 +195,7 @@ export interface StatusDocument {
   readonly type: "status";
   readonly version: 1;
   /**
-   * The overall health of the ensemble.
+   * The overall health of the ensemble. With --without, `without` decides the exit code instead.
    * - "healthy" (exit code 0): all queried servers serve under one leader, or a single server runs standalone.
    * - "problems" (exit code 1): something is wrong.
    * - "undecided" (exit code 4): the responses are not enough to tell.
@@ -157,7 +203,7 @@ export interface StatusDocument {
   readonly verdict: "healthy" | "problems" | "undecided";
   /** The address of the leader. Null unless exactly one address answers as the leader. */
   readonly leader: string | null;
-  /** The leader's epoch. */
+  /** The leader's epoch. Null for ClickHouse Keeper. */
   readonly epoch: number | null;
   /** The servers in the order in which they were given. */
   readonly servers: readonly ServerStatus[];
@@ -169,6 +215,8 @@ export interface StatusDocument {
   /** Predicts which server would be elected if the leader crashed now. Null whenever `quorum` is null. */
   readonly next: Prediction | null;
   readonly notes: readonly StatusNote[];
+  /** Only with --without. */
+  readonly without?: StopAnswer;
   /** With --watch: the local time of this update, such as 2026-11-22T09:54:13+08:00. */
   readonly at?: string;
   /** With --watch: the changes since the previous update. Empty in the first update. */

@@ -1,7 +1,11 @@
+import { type Endpoint, parseServerAddress } from "../formats/containers/server-line.ts";
 import { isMapping } from "../formats/object-type-guards.ts";
 import type { Server, Timing } from "../scenario/model/cluster.ts";
 
-export type Member = Pick<Server, "sid" | "role" | "group" | "weight">;
+export interface Member extends Pick<Server, "sid" | "role" | "group" | "weight"> {
+  /** Undefined if the server's line could not be read. */
+  readonly endpoints?: readonly Endpoint[] | undefined;
+}
 
 export interface Membership {
   /** Sorted by sid. */
@@ -13,6 +17,18 @@ export interface Membership {
 
 /** A longer list is ignored, so that a faulty response cannot start a very long simulation. */
 const maxMembers = 255;
+
+export const wildcardHost = /^(?:0\.0\.0\.0|\[[0:]+\])$/;
+
+/**
+ * Splits `host:2888:3888;2181;2281` (ZOOKEEPER-4276) into two lines that ZooKeeper 3.8 accepts: one with the client
+ * port, and one with the secure client port. The client port can be empty.
+ */
+export function splitSecurePort(line: string): { readonly plain: string; readonly secure?: string } {
+  const [, server, client, secure] = /^([^;]*);([^;]*);((?:[^;]+:)?\d+)\s*$/.exec(line) ?? [];
+  if (secure === undefined || !parseServerAddress(`${server};${secure}`)) return { plain: line };
+  return { plain: `${server};${client}`, secure: `${server};${secure}` };
+}
 
 /** `text` is the response to `conf` or `/commands/configuration`. */
 export function parseOwnSid(text: string): number | undefined {
@@ -38,9 +54,10 @@ export function parseConfMembership(text: string): Membership | undefined {
   );
   const weights = new Map(entries("weight"));
   const members = Array.from(servers, ([sid, address]): Member => {
-    if (/:observer(?:;|$)/.test(address)) return { sid, role: "observer" };
+    const endpoints = parseServerAddress(address.replace(/;.*/, ""))?.endpoints;
+    if (/:observer(?:;|$)/.test(address)) return { sid, role: "observer", endpoints };
     const [group, weight] = [groups.get(sid), Number(weights.get(sid) ?? 1)];
-    return { sid, role: "participant", ...(group !== undefined && { group, weight }) };
+    return { sid, role: "participant", endpoints, ...(group !== undefined && { group, weight }) };
   });
   const [tickTime, initLimit, syncLimit] = ["tickTime", "initLimit", "syncLimit"].map((name) =>
     Number(new RegExp(`^${name}=(\\d{1,6})$`, "m").exec(text)?.[1]),
@@ -54,15 +71,24 @@ export function parseConfMembership(text: string): Membership | undefined {
 export function parseVotingView(text: string): Membership | undefined {
   try {
     const view: unknown = JSON.parse(text).current_config;
-    const sids = isMapping(view) ? Object.keys(view) : [];
-    if (sids.length > maxMembers || !sids.every((sid) => /^\d{1,15}$/.test(sid))) return undefined;
+    const entries = isMapping(view) ? Object.entries(view) : [];
+    if (entries.length > maxMembers || !entries.every(([sid]) => /^\d{1,15}$/.test(sid))) return undefined;
     return toMembership(
-      sids.map((sid) => ({ sid: Number(sid), role: "participant" })),
+      entries.map(([sid, voter]) => ({ sid: Number(sid), role: "participant", endpoints: readEndpoints(voter) })),
       true,
     );
   } catch {
     return undefined;
   }
+}
+
+function readEndpoints(voter: unknown): Member["endpoints"] {
+  const [quorum = [], election = []] = ["server_addresses", "election_addresses"].map((name) => {
+    const addresses = isMapping(voter) ? voter[name] : undefined;
+    return Array.isArray(addresses) ? addresses.map(String).sort() : [];
+  });
+  const parts = quorum.map((address, index) => `${address}:${election[index]?.split(":").at(-1)}`);
+  return parseServerAddress(parts.join("|"))?.endpoints;
 }
 
 function toMembership(members: Member[], votersOnly: boolean): Membership | undefined {

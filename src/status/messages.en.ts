@@ -1,6 +1,6 @@
 /** A `name` is a server name such as "S3", or an address if the sid is unknown. */
 import { duration, list, plural, pluralForm } from "../messages/grammar.en.ts";
-import type { Doubt, QuorumStatus, ResponseError } from "./json-types.ts";
+import type { Doubt, QuorumStatus, ResponseError, StopDoubt } from "./json-types.ts";
 
 type Names = readonly string[];
 
@@ -14,7 +14,8 @@ const connectErrors: Readonly<Record<string, string>> = {
 const errors: Record<ResponseError["kind"], (detail: string) => string> = {
   connect: (code) => `${connectErrors[code] ?? `cannot connect (${code})`}.`,
   silent: () => "connected, but no answer within the timeout. The process may be paused or overloaded.",
-  closed: () => "the connection was closed without an answer.",
+  closed: () =>
+    "the connection was closed without an answer. This machine may have reached the server's maxClientCnxns limit.",
   incomplete: () => "only a part of the server's answer arrived.",
   "too-long": () => "the server's answer is longer than the limit of 1 MiB.",
   tls: (code) => `the TLS handshake failed (${code}). Check the port, --ca, --cert and --key.`,
@@ -33,7 +34,30 @@ const doubts: Record<Doubt, string> = {
   "not-serving":
     "Some voters were not seen serving clients. The prediction of the next leader leaves them out, but they may still vote.",
   unsynced: "Not every follower is synchronized with the leader.",
+  majority: "Weights are not visible, so a simple majority is assumed.",
+  "silent-voter": "A server that did not report its role is counted as a voter.",
+  aliases: "Two addresses may be the same server.",
+  "lines-differ": "The servers' server.N lines differ, so some servers may not reach a new leader.",
+  lists: "Some voters did not show their member list, which may differ from the others.",
+  "zoo-cfg": "This assumes that every server uses the zoo.cfg that you passed.",
 };
+
+const showMembers = "Pass the servers' zoo.cfg, or allow conf in 4lw.commands.whitelist and pass the client ports.";
+
+const remedies: Partial<Record<StopDoubt, string>> = {
+  sids: "Name the servers by their sids, and allow conf in 4lw.commands.whitelist on every server.",
+  members: showMembers,
+  majority: showMembers,
+  lists: showMembers,
+  "not-asked": "Pass the address of every member.",
+  "not-serving": "Wait until they serve. If they are down, allow mntr so that the leader can confirm it.",
+  unsynced: "Wait until the leader counts every follower.",
+  "lines-differ": "Give every server the same lines; zk-elect diagnose compares their zoo.cfg files.",
+  "no-leader": "Pass the address of every member, or wait until the election is over.",
+  conflict: "Solve the problem above first.",
+};
+
+const ifStopped = (names: Names) => `${list(names)} ${pluralForm(names, "stops", "stop")} now`;
 
 const assumptions = {
   members: "If you listed all members, ",
@@ -44,7 +68,7 @@ export const texts = {
   columns: { sid: "sid", state: "state", zxid: "zxid", address: "address" },
   space: " ",
 
-  leader: (name: string, epoch: number) => `${name} is the leader (epoch ${epoch}).`,
+  leader: (name: string, epoch: number | null) => `${name} is the leader${epoch === null ? "" : ` (epoch ${epoch})`}.`,
   noLeader: "No server reports that it is the leader.",
   severalLeaders: (names: Names) => `${list(names)} each claim to be the leader.`,
   standalone: (name: string) => `${name} runs standalone, so there is no election.`,
@@ -57,6 +81,12 @@ export const texts = {
   },
 
   error: (names: Names, { kind, detail }: ResponseError) => `${list(names)}: ${errors[kind](detail ?? "")}`,
+  tls: {
+    unknownCa: (names: Names, code: string) =>
+      `${list(names)}: the CA of the server's certificate is unknown (${code}). Pass the CA's certificate with --ca.`,
+    clientCertificate: (names: Names, code: string) =>
+      `${list(names)}: the server wants a client certificate that it trusts (${code}). Pass one with --cert and --key.`,
+  },
   notServing: (names: Names) =>
     `${list(names)}: running, but not serving. This happens during an election or without a quorum.`,
   readOnly: (names: Names) => `${list(names)}: not part of a quorum, and serving only read-only clients.`,
@@ -80,13 +110,39 @@ export const texts = {
   uncertain: "This is uncertain.",
   doubts,
 
+  stop: {
+    noElection: (names: Names) => `If ${ifStopped(names)}, the ensemble keeps serving, without an election.`,
+    election: (names: Names) =>
+      `If ${ifStopped(names)}, the ensemble keeps serving after an election. Clients must reconnect.`,
+    outage: (names: Names) => `If ${ifStopped(names)}, the ensemble stops serving: no quorum is left.`,
+    notServing: "The ensemble is not serving now, so do not stop a server.",
+    unknown: (names: Names) => `zk-elect cannot tell whether the ensemble keeps serving if ${ifStopped(names)}.`,
+    doubts: {
+      "not-serving": "Some voters were not seen serving clients, but they may still vote.",
+      "no-leader": "No leader was found.",
+      conflict: "The servers' answers contradict each other.",
+      keeper: "--without supports only ZooKeeper.",
+    },
+    remedies,
+  },
+  waiting: (seconds: number, obstacle: string) => `Waiting for up to ${seconds} s. ${obstacle}`,
+
   severalLeadersHint:
     "An old leader steps down within the syncLimit timeout. If there are still several leaders after that, you listed servers of different ensembles, or listed one server twice.",
   notInEnsemble: (names: Names) =>
     `${list(names)}: standalone, so not part of an ensemble. Check the server.N lines in zoo.cfg.`,
   otherLeader: (names: Names) =>
     `${list(names)}: following a different leader than the one in this report, or already in a later epoch. Either the leader has just changed, or the servers belong to different ensembles.`,
-  membersDiffer: "The servers list different voters. Compare their configurations with zk-elect diagnose.",
+  membersDiffer:
+    "The servers list different voters, groups or weights. Compare their configurations with zk-elect diagnose.",
+  differentEnsembles: (addresses: Names) =>
+    `${list(addresses)} belong to different ensembles: their members have no host in common. Pass the servers of one ensemble.`,
+  keeperAndZooKeeper: (addresses: Names) =>
+    `${list(addresses)} belong to different ensembles: only the first is a ClickHouse Keeper.`,
+  linesDiffer: (sid: number, names: Names, lines: readonly (string | null)[]) =>
+    `The servers disagree about server.${sid}: ${list(names.map((name, index) => `${name} has ${lines[index] ?? "no such line"}`))}.`,
+  sameServer: (addresses: Names) => `${list(addresses)} are the same server, which is counted once.`,
+  keeper: "ClickHouse Keeper elects its leader with Raft, so zk-elect predicts nothing.",
   membersMismatch:
     "The servers' answers do not match the member list. Check that the addresses and zoo.cfg belong to one ensemble.",
   duplicateSid: (addresses: Names) =>

@@ -12,7 +12,7 @@ const connectErrors: Readonly<Record<string, string>> = {
 const errors: Record<ResponseError["kind"], (detail: string) => string> = {
   connect: (code) => `${connectErrors[code] ?? `无法连接（${code}）`}。`,
   silent: () => "已连接，但超时前没有应答。进程可能已暂停或负载过高。",
-  closed: () => "连接被关闭，没有应答。",
+  closed: () => "连接被关闭，没有应答。本机的连接数可能已达到该服务器的 maxClientCnxns 上限。",
   incomplete: () => "只收到一部分应答。",
   "too-long": () => "应答超过 1 MiB 的上限。",
   tls: (code) => `TLS 握手失败（${code}）。请检查端口以及 --ca、--cert 和 --key。`,
@@ -23,11 +23,13 @@ const errors: Record<ResponseError["kind"], (detail: string) => string> = {
 
 const assumptions = { members: "如果给出的就是全部成员，", majority: "按简单过半计算，" };
 
+const showMembers = "请给出这些服务器的 zoo.cfg，或把 conf 加入 4lw.commands.whitelist 并给出客户端端口。";
+
 export const texts: StatusMessages = {
   columns: { sid: "sid", state: "状态", zxid: "zxid", address: "地址" },
   space: "",
 
-  leader: (name, epoch) => `${name} 是 Leader（epoch ${epoch}）。`,
+  leader: (name, epoch) => `${name} 是 Leader${epoch === null ? "" : `（epoch ${epoch}）`}。`,
   noLeader: "没有服务器报告自己是 Leader。",
   severalLeaders: (names) => `${list(names)} 都报告自己是 Leader。`,
   standalone: (name) => `${name} 以单机模式运行，没有选举。`,
@@ -40,6 +42,11 @@ export const texts: StatusMessages = {
   },
 
   error: (names, { kind, detail }) => `${list(names)}：${errors[kind](detail ?? "")}`,
+  tls: {
+    unknownCa: (names, code) => `${list(names)}：签发服务器证书的 CA 未知（${code}）。请用 --ca 给出该 CA 的证书。`,
+    clientCertificate: (names, code) =>
+      `${list(names)}：服务器要求出示它信任的客户端证书（${code}）。请用 --cert 和 --key 给出。`,
+  },
   notServing: (names) => `${list(names)}：正在运行，但不提供服务。选举期间或无法过半时会这样。`,
   readOnly: (names) => `${list(names)}：没有加入多数派，只为只读客户端提供服务。`,
 
@@ -62,14 +69,54 @@ export const texts: StatusMessages = {
     "not-asked": "有的投票成员未给出地址，因此没有查询；它们可能已宕机或数据落后。",
     "not-serving": "有的投票成员未见提供服务；预测时没有计入它们，但它们仍可能参与投票。",
     unsynced: "有的 Follower 没有与 Leader 同步。",
+    majority: "看不到权重，因此按简单过半计算。",
+    "silent-voter": "没有报告角色的服务器按投票成员计算。",
+    aliases: "两个地址可能指向同一台服务器。",
+    "lines-differ": "各台服务器的 server.N 不一致，有的服务器可能连不上新 Leader。",
+    lists: "有的投票成员没有给出自己的成员列表，它可能与其他服务器的不同。",
+    "zoo-cfg": "这里假定每台服务器都使用你给出的 zoo.cfg。",
   },
+
+  stop: {
+    noElection: (names) => `如果现在停止 ${list(names)}，集群会继续提供服务，不需要选举。`,
+    election: (names) => `如果现在停止 ${list(names)}，集群会在选举后继续提供服务。客户端需要重新连接。`,
+    outage: (names) => `如果现在停止 ${list(names)}，剩下的服务器无法过半，集群会停止服务。`,
+    notServing: "集群现在没有提供服务，请不要停止任何服务器。",
+    unknown: (names) => `无法判断现在停止 ${list(names)} 后集群能否继续提供服务。`,
+    doubts: {
+      "not-serving": "有的投票成员未见提供服务，但它们仍可能参与投票。",
+      "no-leader": "没有找到 Leader。",
+      conflict: "各台服务器的应答互相矛盾。",
+      keeper: "--without 只支持 ZooKeeper。",
+    },
+    remedies: {
+      sids: "请用 sid 指定服务器，并在每台服务器上把 conf 加入 4lw.commands.whitelist。",
+      members: showMembers,
+      majority: showMembers,
+      lists: showMembers,
+      "not-asked": "请给出每个成员的地址。",
+      "not-serving": "请等它们恢复服务。如果它们已宕机，请允许 mntr，以便由 Leader 确认。",
+      unsynced: "请等到所有 Follower 都已同步。",
+      "lines-differ": "请让每台服务器使用相同的 server.N；可以用 zk-elect diagnose 比较它们的 zoo.cfg。",
+      "no-leader": "请给出每个成员的地址，或等选举结束。",
+      conflict: "请先解决上面的问题。",
+    },
+  },
+  waiting: (seconds, obstacle) => `最多再等 ${seconds} 秒。${obstacle}`,
 
   severalLeadersHint:
     "旧 Leader 会在 syncLimit 个 tick 内退位。如果之后仍有多个 Leader，说明给出的地址属于不同的集群，或其中几个指向同一台服务器。",
   notInEnsemble: (names) => `${list(names)}：以单机模式运行，不属于任何集群。请检查 zoo.cfg 中的 server.N。`,
   otherLeader: (names) =>
     `${list(names)}：跟随另一个 Leader，或 epoch 更大。可能刚换了 Leader，或者它们属于不同的集群。`,
-  membersDiffer: "各台服务器列出的投票成员不一致。请用 zk-elect diagnose 比较它们的配置。",
+  membersDiffer: "各台服务器列出的投票成员、分组或权重不一致。请用 zk-elect diagnose 比较它们的配置。",
+  differentEnsembles: (addresses) =>
+    `${list(addresses)} 属于不同的集群：它们的成员没有共同的主机。请只给出一个集群的服务器。`,
+  keeperAndZooKeeper: (addresses) => `${list(addresses)} 属于不同的集群：只有前者是 ClickHouse Keeper。`,
+  linesDiffer: (sid, names, lines) =>
+    `各台服务器的 server.${sid} 不一致：${names.map((name, index) => `${name} ${lines[index] ? `是 ${lines[index]}` : "没有这一行"}`).join("，")}。`,
+  sameServer: (addresses) => `${list(addresses)} 是同一台服务器，只计算一次。`,
+  keeper: "ClickHouse Keeper 用 Raft 选举 Leader，所以不做预测。",
   membersMismatch: "应答与成员列表不符。请确认这些地址和 zoo.cfg 属于同一个集群。",
   duplicateSid: (addresses) =>
     `${list(addresses)} 的 sid 有重复。可能是同一台服务器给了两次，或两台服务器的 myid 相同。`,

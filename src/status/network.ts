@@ -4,6 +4,8 @@
 export type Request = {
   /** A name or an IP address. An IPv6 address has no brackets. */
   readonly host: string;
+  /** The address to connect to. `host` is then only the name for TLS and HTTP. */
+  readonly ip?: string | undefined;
   readonly port: number;
   readonly tls: boolean;
 } & ({ readonly word: string } | { readonly path: string; readonly credentials: string | undefined });
@@ -34,6 +36,8 @@ export interface ClientOptions {
 export interface Network {
   /** Returns a function that sends requests, or an OpenSSL error code if the certificate or the key is unusable. */
   createClient(options: ClientOptions): Promise<Send | string>;
+  /** Returns the IP addresses of a host, or none if the lookup fails or takes too long. */
+  resolve(host: string, timeoutMs: number): Promise<string[]>;
   sleep(ms: number): Promise<void>;
   /** Returns the local time with its offset, such as 2026-11-22T09:54:13+08:00. */
   timestamp(): string;

@@ -2,9 +2,19 @@ import { InputError } from "../errors/input-error.ts";
 import { normalize } from "../scenario/normalize/normalize.ts";
 import { simulate } from "../zookeeper/simulation/simulate.ts";
 import { isEpochStart } from "../zxid.ts";
-import { areSidsKnown, type EnsembleView, hasUnsyncedFollowers } from "./ensemble.ts";
+import {
+  areAbsentVotersDown,
+  areSidsKnown,
+  type EnsembleView,
+  findListDoubts,
+  hasUnsyncedFollowers,
+  isWeightKnown,
+  pairLists,
+} from "./ensemble.ts";
 import type { Doubt, Prediction } from "./json-types.ts";
+import { findDifferingLines } from "./member-lists.ts";
 import { isVoter } from "./members.ts";
+import { isServing } from "./query-servers.ts";
 import { type Snapshot, takeSnapshot, toScenarioData } from "./snapshot.ts";
 
 export function predictNextLeader(view: EnsembleView): Prediction {
@@ -55,19 +65,19 @@ function simulateCrash(snapshot: Snapshot): number | null | undefined {
 function findDoubts(view: EnsembleView): Doubt[] {
   const { reports, leader, followers, voters, votersNotAsked } = view;
   const notServing = voters - 1 - followers.length - votersNotAsked;
-  // A voter that serves no clients may still be running, and could then vote.
-  const areConfirmedDown =
-    leader?.synced === followers.length &&
-    !reports.some(({ state }) => state === "NOT_SERVING" || state === "READ_ONLY");
-  const doubts: Record<Doubt, boolean> = {
+  const doubts: Partial<Record<Doubt, boolean>> = {
     writes: mayBeWriting(view),
     sids: !areSidsKnown(view),
     members: view.areVotersAssumed,
+    aliases: followers.length > 1 && followers.some(({ sid }) => sid === undefined),
     "not-asked": votersNotAsked > 0,
-    "not-serving": notServing > 0 && !areConfirmedDown,
+    "not-serving": notServing > 0 && !areAbsentVotersDown(view),
+    "silent-voter": notServing > 0 && !isWeightKnown(view) && !reports.every(isServing),
     unsynced: hasUnsyncedFollowers(view),
+    "lines-differ": pairLists(reports).some(([a, b]) => findDifferingLines(a, b).length > 0),
   };
-  return (Object.keys(doubts) as Doubt[]).filter((doubt) => doubts[doubt]);
+  const voting = leader ? [leader, ...followers] : followers;
+  return [...(Object.keys(doubts) as Doubt[]).filter((doubt) => doubts[doubt]), ...findListDoubts(voting, view)];
 }
 
 function mayBeWriting({ leader, followers }: EnsembleView): boolean {

@@ -11,7 +11,7 @@ import {
 import { splitLines } from "../text/line-and-column.ts";
 import { maskSecrets } from "../text/mask-secrets.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
-import { maxZxid } from "../zxid.ts";
+import { hexZxid, maxZxid } from "../zxid.ts";
 import type { Target } from "./addresses.ts";
 import type { ResponseError, ServerState } from "./json-types.ts";
 import { type Membership, parseConfMembership, parseOwnSid, parseVotingView } from "./members.ts";
@@ -19,6 +19,9 @@ import type { Reply, Send } from "./network.ts";
 
 export interface ServerReport {
   readonly target: Target;
+  /** The other addresses that reached the same server. */
+  readonly aliases?: readonly Target[];
+  readonly isKeeper?: boolean;
   readonly state: ServerState | null;
   readonly error?: ResponseError;
   readonly sid?: number | undefined;
@@ -26,10 +29,11 @@ export interface ServerReport {
   /** Requests were in progress, or the zxid changed between two responses. */
   readonly isBusy?: boolean;
   readonly isConfRefused?: boolean;
+  /** The server's own member list. */
   readonly membership?: Membership | undefined;
   /** The sid of the server's leader. Only the AdminServer reports it. */
   readonly leaderSid?: number | undefined;
-  /** The number of synchronized followers. Only a leader reports it. */
+  /** The number of synchronized followers that vote. Only a leader reports it. */
   readonly synced?: number | undefined;
   /** The number of voters, from a leader's response to mntr. */
   readonly voters?: number | undefined;
@@ -60,7 +64,9 @@ export function queryStates(targets: readonly Target[], send: Send): Promise<Ser
 
 export function queryDetails(reports: readonly ServerReport[], send: Send): Promise<ServerReport[]> {
   return Promise.all(
-    reports.map((report) => (isServing(report) || report.state === "READ_ONLY" ? addDetails(report, send) : report)),
+    reports.map((report) =>
+      !report.isKeeper && (isServing(report) || report.state === "READ_ONLY") ? addDetails(report, send) : report,
+    ),
   );
 }
 
@@ -68,21 +74,29 @@ async function queryState(target: Target, send: Send): Promise<ServerReport> {
   const reply = await ask(target, "srvr", send);
   const failed = (kind: ResponseError["kind"], detail: string | null = null): ServerReport => ({
     target,
-    sid: target.sid,
+    sid: target.lastSid,
     state: failureStates[kind] ?? null,
     error: { kind, detail },
   });
   if ("failure" in reply) return failed(reply.failure, reply.code);
-  const { mode, zxid, outstanding = 0 } = parseResponse(reply.text);
-  if (mode === "not-serving") return { target, sid: target.sid, state: "NOT_SERVING" };
+  const isKeeper = /^(?:ClickHouse Keeper version:|This instance is not currently serving requests)/.test(reply.text);
+  const { mode, zxid, outstanding = 0 } = parseResponse(isKeeper ? translateKeeper(reply.text) : reply.text);
+  if (mode === "not-serving") return { target, sid: target.lastSid, isKeeper, state: "NOT_SERVING" };
   if ((reply.httpStatus ?? 200) !== 200) return failed("http", String(reply.httpStatus));
   if (mode === "refused") return failed("refused");
   const state = mode && servingStates[mode];
   if (state && zxid !== undefined && zxid <= maxZxid) {
-    return { target, sid: target.sid, state, zxid, isBusy: outstanding > 0 };
+    return { target, sid: target.lastSid, isKeeper, state, zxid, isBusy: outstanding > 0 };
   }
   // Never quote an HTTP response in the error, because a web server may echo the request's credentials.
   return failed("malformed", target.admin ? null : excerptOf(reply.text));
+}
+
+/** Rewrites ClickHouse Keeper's response in ZooKeeper's format. Older versions of Keeper print a decimal zxid. */
+function translateKeeper(text: string): string {
+  return text
+    .replace("This instance", "This ZooKeeper instance")
+    .replace(/(?<=^Zxid: )\d{1,20}$/m, (digits) => hexZxid(BigInt(digits)));
 }
 
 async function addDetails(report: ServerReport, send: Send): Promise<ServerReport> {
@@ -100,6 +114,8 @@ async function addDetails(report: ServerReport, send: Send): Promise<ServerRepor
     isLeader ? queryState(target, send) : report,
   ]);
   const { synced, voters } = parseResponse(mntr);
+  // The leader also counts followers that are not in its member list.
+  const nonVoting = Number(/synced_non_voting_followers\W+(\d{1,4})/.exec(mntr)?.[1] ?? 0);
   return {
     ...report,
     sid: parseOwnSid(conf) ?? report.sid,
@@ -107,14 +123,15 @@ async function addDetails(report: ServerReport, send: Send): Promise<ServerRepor
     isConfRefused: parseServerMode(conf) === "refused",
     membership: target.admin ? parseVotingView(view) : parseConfMembership(conf),
     leaderSid: parseResponse(leader).leader,
-    synced,
+    synced: synced === undefined ? undefined : Math.max(0, synced - nonVoting),
     voters,
   };
 }
 
-function ask({ host, port, tls, admin }: Target, command: string, send: Send): Promise<Reply> {
+function ask(target: Target, command: string, send: Send): Promise<Reply> {
+  const { host, port, tls, admin, ips, sharedAddress } = target;
   const request = admin ? { path: `${admin.path}/${command}`, credentials: admin.credentials } : { word: command };
-  return send({ host, port, tls, ...request });
+  return send({ host, port, tls, ...(sharedAddress && { ip: ips?.[0] }), ...request });
 }
 
 /** Skips all but two of the hundreds of `zk_…` metrics that `mntr` prints. */

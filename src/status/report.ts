@@ -1,6 +1,6 @@
 import { type Style, symbolsFor } from "../render/style.ts";
 import { widthOf, wrap } from "../render/text-width.ts";
-import type { ServerStatus, StatusChange, StatusDocument, StatusNote } from "./json-types.ts";
+import type { ServerStatus, StatusChange, StatusDocument, StatusNote, StopAnswer } from "./json-types.ts";
 import type { StatusMessages } from "./messages.en.ts";
 import { isServing } from "./query-servers.ts";
 import { statusMessagesOf } from "./translations.ts";
@@ -19,9 +19,21 @@ export function renderStatus(status: StatusDocument, style: Style): string {
     renderTable(status.servers, messages, style),
     paragraph([...describeFailures(status, messages), ...notes(false)]),
     paragraph(describeOutlook(status, messages)),
+    paragraph(status.without ? describeStop(status.without, status, messages) : [], chalk.bold),
     paragraph(notes(true), chalk.dim),
   ];
   return `${sections.flatMap((lines) => (lines.length > 0 ? lines.join("\n") : [])).join("\n\n")}\n`;
+}
+
+/** Says in one line why the exit code is not 0 yet. */
+export function describeObstacle(status: StatusDocument, messages: StatusMessages): string {
+  const problems = status.notes.filter(({ kind }) => !hints.includes(kind));
+  return [
+    summarize(status, messages),
+    ...describeFailures(status, messages),
+    ...problems.map((note) => describeNote(note, status, messages)),
+    ...(status.without ? describeStop(status.without, status, messages) : []),
+  ].join(messages.space);
 }
 
 /** Each change of `status --watch` is one line that starts with the time. */
@@ -44,7 +56,15 @@ export function renderChanges(status: StatusDocument, style: Style): string {
 }
 
 /** These report no problem, so they are printed last and dimmed. */
-const hints: readonly StatusNote["kind"][] = ["not-asked", "no-sids", "new-epoch", "partition-delay", "maybe-tls"];
+const hints: readonly StatusNote["kind"][] = [
+  "not-asked",
+  "no-sids",
+  "new-epoch",
+  "partition-delay",
+  "maybe-tls",
+  "same-server",
+  "keeper",
+];
 
 /** Returns "S3", or the address if the sid is unknown or ambiguous. */
 function nameOf(address: string, { servers }: StatusDocument): string {
@@ -57,7 +77,7 @@ function describeLeader(status: StatusDocument, messages: StatusMessages): strin
     .filter(({ state }) => state === "LEADING")
     .map(({ address }) => nameOf(address, status));
   if (leaders.length > 1) return messages.severalLeaders(leaders);
-  return leaders[0] === undefined ? messages.noLeader : messages.leader(leaders[0], status.epoch ?? 0);
+  return leaders[0] === undefined ? messages.noLeader : messages.leader(leaders[0], status.epoch);
 }
 
 function summarize(status: StatusDocument, messages: StatusMessages): string {
@@ -87,6 +107,12 @@ function renderTable(servers: readonly ServerStatus[], { columns }: StatusMessag
   return [chalk.dim(align(head)), ...lines];
 }
 
+/** OpenSSL's error codes. An "alert" comes from the server, so it is about the client's certificate. */
+const tlsCauses = [
+  ["unknownCa", /SELF_SIGNED_CERT|UNABLE_TO_GET_ISSUER_CERT|UNABLE_TO_VERIFY_LEAF_SIGNATURE/],
+  ["clientCertificate", /ALERT_(?:CERTIFICATE_REQUIRED|BAD_CERTIFICATE|CERTIFICATE_UNKNOWN|UNKNOWN_CA)$/],
+] as const;
+
 function describeFailures(status: StatusDocument, messages: StatusMessages): string[] {
   const causeOf = ({ state, error }: ServerStatus) => JSON.stringify([state, error]);
   const serverByCause = new Map(status.servers.map((server) => [causeOf(server), server]));
@@ -94,6 +120,8 @@ function describeFailures(status: StatusDocument, messages: StatusMessages): str
     const names = status.servers
       .filter((other) => causeOf(other) === cause)
       .map(({ address }) => nameOf(address, status));
+    const tlsCause = tlsCauses.find(([, codes]) => error?.kind === "tls" && codes.test(error.detail ?? ""))?.[0];
+    if (tlsCause) return messages.tls[tlsCause](names, error?.detail ?? "");
     if (error) return messages.error(names, error);
     if (state === "NOT_SERVING") return messages.notServing(names);
     return state === "READ_ONLY" ? messages.readOnly(names) : [];
@@ -103,6 +131,7 @@ function describeFailures(status: StatusDocument, messages: StatusMessages): str
 function describeOutlook(status: StatusDocument, messages: StatusMessages): string[] {
   const { quorum, next } = status;
   if (!quorum || !next || status.leader === null) return [];
+  if (status.without) return [messages.quorum(quorum)];
   const leader = nameOf(status.leader, status);
   const doubts = next.doubts.map((doubt) => messages.doubts[doubt]);
   if (next.outcome === "unknown")
@@ -117,6 +146,19 @@ function describeOutlook(status: StatusDocument, messages: StatusMessages): stri
   return [messages.quorum(quorum), prediction, ...caveat];
 }
 
+function describeStop(answer: StopAnswer, status: StatusDocument, messages: StatusMessages): string[] {
+  const { sids, addresses, keepsServing, election, doubts } = answer;
+  const { stop } = messages;
+  const names = [...sids.map((sid) => `S${sid}`), ...addresses];
+  const reasons = doubts.map((doubt) => {
+    const reason = { ...messages.doubts, ...stop.doubts }[doubt];
+    return [reason, stop.remedies[doubt] ?? ""].join(messages.space).trim();
+  });
+  if (keepsServing === null) return [stop.unknown(names), ...reasons];
+  if (keepsServing) return [election ? stop.election(names) : stop.noElection(names), ...reasons];
+  return [status.leader === null && election ? stop.notServing : stop.outage(names), ...reasons];
+}
+
 function describeNote(note: StatusNote, status: StatusDocument, messages: StatusMessages): string {
   const names = "addresses" in note ? note.addresses.map((address) => nameOf(address, status)) : [];
   switch (note.kind) {
@@ -128,6 +170,16 @@ function describeNote(note: StatusNote, status: StatusDocument, messages: Status
       return messages.otherLeader(names);
     case "members-differ":
       return messages.membersDiffer;
+    case "different-ensembles":
+      return status.notes.some(({ kind }) => kind === "keeper")
+        ? messages.keeperAndZooKeeper(note.addresses)
+        : messages.differentEnsembles(note.addresses);
+    case "lines-differ":
+      return messages.linesDiffer(note.sid, names, note.lines);
+    case "same-server":
+      return messages.sameServer(note.addresses);
+    case "keeper":
+      return messages.keeper;
     case "members-mismatch":
       return messages.membersMismatch;
     case "duplicate-sid":

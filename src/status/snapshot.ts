@@ -1,7 +1,7 @@
 import { toFlowStyle } from "../text/yaml-flow-style.ts";
 import { compareZxids, epochOf, hexZxid } from "../zxid.ts";
 import { areSidsKnown, type EnsembleView, isHierarchical } from "./ensemble.ts";
-import type { Member, Membership } from "./members.ts";
+import { isVoter, type Member, type Membership } from "./members.ts";
 import type { StatusMessages } from "./messages.en.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
@@ -36,21 +36,31 @@ export function takeSnapshot(view: EnsembleView): Snapshot | undefined {
   }));
   const leaderSid = servers?.find(({ report }) => report === leader)?.sid;
   if (!servers || leaderSid === undefined) return undefined;
+  if (leader.synced !== undefined && !fitsLeadersCount(servers, leader.synced)) return undefined;
   const hasRealSids = areSidsKnown(view);
   return { servers, leader: leaderSid, epoch: epochOf(leader.zxid), hasRealSids, timing: membership?.timing };
 }
 
+/** The count may include a voter that is down, because the leader notices a frozen follower only after syncLimit ticks. */
+function fitsLeadersCount(servers: readonly SnapshotServer[], synced: number): boolean {
+  const voters = servers.filter(isVoter);
+  return voters.filter(({ isDown }) => !isDown).length - 1 <= synced && synced < voters.length;
+}
+
 type ServerWithoutZxid = Omit<SnapshotServer, "zxid">;
 
-/** A member that was not queried is assumed to be up. */
+/** A member that was not queried is assumed to be up, unless the leader counts only the followers that answered. */
 function matchMembers({
   reports,
+  leader,
+  followers,
   membership,
   notAsked,
   unmatched = [],
 }: EnsembleView): ServerWithoutZxid[] | undefined {
+  const areOthersDown = leader?.synced === followers.length;
   // A server that is down reveals no sid, so it cannot be told from a member that was never queried.
-  if (notAsked > 0 && notAsked < unmatched.length) return undefined;
+  if (notAsked > 0 && notAsked < unmatched.length && !areOthersDown) return undefined;
   const members = membership?.members ?? [];
   const unlistedObservers = reports.flatMap(({ sid, state }): Member[] =>
     state === "OBSERVING" && sid !== undefined && !members.some((member) => member.sid === sid)
@@ -59,7 +69,8 @@ function matchMembers({
   );
   return [...members, ...unlistedObservers].map((member) => {
     const report = reports.find(({ sid }) => sid === member.sid);
-    return { ...member, report, isDown: report ? !isServing(report) : notAsked === 0 };
+    const isAssumedDown = notAsked === 0 || (areOthersDown && isVoter(member));
+    return { ...member, report, isDown: report ? !isServing(report) : isAssumedDown };
   });
 }
 

@@ -112,6 +112,12 @@ test("a TLS port answers only if both sides trust each other", async () => {
     error: { kind: "tls", detail: "DEPTH_ZERO_SELF_SIGNED_CERT" },
   });
   expect(await ask("--ca server.crt")).toMatchObject({ state: null, error: { kind: "tls" } });
+  const explain = async (flags: string) =>
+    (
+      await runProgram(["status", address, "--timeout", "60000", ...flags.split(" ")], { cwd: ensemble.folder })
+    ).out.replace(/\s+/g, " ");
+  expect(await explain("--tls --cert client.pem")).toContain("the CA of the server's certificate is unknown");
+  expect(await explain("--ca server.crt")).toContain("the server wants a client certificate");
   expect((await status(address, "--timeout", "1000")).notes).toEqual([{ kind: "maybe-tls" }]);
 });
 

@@ -76,7 +76,7 @@ describe("a zoo.cfg", () => {
     expect(await status(hosts, ["zoo.cfg"], { "zoo.cfg": servers })).toMatchObject({
       code: 0,
       quorum: { voters: 3, mayFail: 1, assumes: null },
-      next: { sid: 2, doubts: [] },
+      next: { sid: 2, doubts: ["zoo-cfg"] },
     });
   });
 

@@ -12,6 +12,9 @@ export type FakeServer = (request: Request) => Reply;
 /** The servers by host name. A request to any other host fails the test. */
 export type Hosts = Readonly<Record<string, FakeServer>>;
 
+/** The IP addresses by host name. */
+export type Dns = Readonly<Record<string, string[]>>;
+
 const commandOf = (request: Request) => ("word" in request ? request.word : (request.path.split("/").at(-1) ?? ""));
 
 export function readRecording(state: string, file: string): string | undefined {
@@ -57,17 +60,18 @@ export const healthy = {
 };
 
 /** Returns a network of fake servers, and the list to which it adds each request. */
-export function fakeNetwork(hosts: Hosts): Network & { readonly requests: Request[] } {
+export function fakeNetwork(hosts: Hosts, dns: Dns = {}): Network & { readonly requests: Request[] } {
   const requests: Request[] = [];
   const send = async (request: Request) => {
     requests.push(request);
-    const server = hosts[request.host];
+    const server = hosts[request.ip ?? request.host];
     if (!server) throw new Error(`${request.host} was contacted, but not given`);
     return server(request);
   };
   return {
     requests,
     createClient: async () => send,
+    resolve: async (host) => dns[host] ?? [],
     sleep: async () => {},
     timestamp: () => "2026-11-22T09:54:13+08:00",
   };
@@ -80,12 +84,17 @@ export function parseStatus(json: string): StatusDocument {
 }
 
 /** Runs `status` for text and for JSON, by default with a connect string of all hosts. Checks the schema and the layout. */
-export async function status(hosts: Hosts, args = [Object.keys(hosts).join()], files: Record<string, string> = {}) {
-  const network = fakeNetwork(hosts);
+export async function status(
+  hosts: Hosts,
+  args = [Object.keys(hosts).join()],
+  files: Record<string, string> = {},
+  dns: Dns = {},
+) {
+  const network = fakeNetwork(hosts, dns);
   const json = await run(["status", ...args, "--json"], { network, files });
   expect(json.err).toBe("");
   const inLanguage = async (lang: string) => {
-    const { out, code } = await run(["status", ...args, "--lang", lang], { network: fakeNetwork(hosts), files });
+    const { out, code } = await run(["status", ...args, "--lang", lang], { network: fakeNetwork(hosts, dns), files });
     const lines = out.trimEnd().split("\n");
     expect(code).toBe(json.code);
     expect(lines.length).toBeLessThan(24);

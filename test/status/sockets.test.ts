@@ -16,10 +16,10 @@ afterEach(() => {
   for (const server of servers.splice(0)) server.close();
 });
 
-async function listen(server: Server): Promise<string> {
+async function listen(server: Server, port = 0, host = "127.0.0.1"): Promise<string> {
   servers.push(server.on("connection", (socket) => sockets.push(socket.on("error", () => {}))));
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  await new Promise<void>((resolve) => server.listen(port, host, resolve));
+  return `${host}:${(server.address() as AddressInfo).port}`;
 }
 
 const tcp = (respond: (socket: Socket, word: string) => void) =>
@@ -54,6 +54,18 @@ test("all servers are asked at once", async () => {
   };
   const addresses = await Promise.all([tcp(respond), tcp(respond), tcp(respond)]);
   expect((await runStatus(addresses.join())).servers.map(({ state }) => state)).toEqual(Array(3).fill("NOT_SERVING"));
+});
+
+// Only Linux answers on every address of 127.0.0.0/8.
+test.runIf(process.platform === "linux")("each address of a name gets its own connection", async () => {
+  const respond = (state: string) => (socket: Socket, word: string) =>
+    socket.end(readRecording(state, `${word}.txt`) ?? "");
+  const port = Number((await tcp(respond("leader"))).split(":")[1]);
+  const second = createServer((socket) => socket.once("data", (word) => respond("follower")(socket, String(word))));
+  await listen(second, port, "127.0.0.2");
+  const network = { ...nodeNetwork, resolve: async () => ["127.0.0.1", "127.0.0.2"] };
+  const { out } = await run(["status", `localhost:${port}`, "--json", "--timeout", "60000"], { network });
+  expect(parseStatus(out).servers).toMatchObject([{ sid: 3 }, { sid: 2, address: `127.0.0.2:${port}` }]);
 });
 
 test("a silent server is reported as silent", async () => {

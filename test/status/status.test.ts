@@ -92,7 +92,8 @@ describe("a healthy ensemble", () => {
       If zk3:2181 crashes now, one of these servers wins: zk1:2181 and zk2:2181. Their
       zxids are equal, so the server with the highest sid wins.
       This is uncertain. The server ids (sids) are not known. The ensemble may have
-      more members than you listed.
+      more members than you listed. Two addresses may be the same server. Weights are
+      not visible, so a simple majority is assumed.
 
       To see the server ids, run status with a zoo.cfg or the AdminServer URLs. Or
       allow the conf command in the servers' 4lw.commands.whitelist.
@@ -105,7 +106,7 @@ describe("a healthy ensemble", () => {
     expect(await status(healthy, urlsOf(healthy))).toMatchObject({
       code: 0,
       quorum: { voters: 3, serving: 3, mayFail: 1, assumes: "majority" },
-      next: { sid: 2, address: "http://zk2:8080", doubts: [] },
+      next: { sid: 2, address: "http://zk2:8080", doubts: ["majority"] },
     });
   });
 
@@ -116,7 +117,7 @@ describe("a healthy ensemble", () => {
       a: createRecordedServer("follower", old, asSid(1)),
       c: createRecordedServer("leader", old),
     };
-    expect((await status(hosts)).next).toMatchObject({ sid: 2, address: "b:2181", doubts: ["members"] });
+    expect((await status(hosts)).next).toMatchObject({ sid: 2, address: "b:2181", doubts: ["members", "majority"] });
   });
 });
 
@@ -298,7 +299,7 @@ test.each<[string, number, Hosts]>([
   ["other-leader", 1, { zk1: createRecordedServer("follower", asSid(1), withZxid("0x200000001")), zk3 }],
   ["members-differ", 1, { zk1, zk2: createRecordedServer("follower", [/server\.1=.*\n/, ""]), zk3 }],
   ["members-mismatch", 4, { zk1: createRecordedServer("follower", asSid(9)), zk2, zk3 }],
-  ["duplicate-sid", 4, { zk1, zk2, zk3, alias: zk3 }],
+  ["duplicate-sid", 4, { zk1: zk2, zk2, zk3 }],
   ["leader-not-seen", 4, { zk1, zk2 }],
 ])("with the note %s, nothing is predicted and the exit code is %i", async (kind, code, hosts) => {
   const result = await status(hosts);

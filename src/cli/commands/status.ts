@@ -9,8 +9,10 @@ import {
   watchStatus,
 } from "../../app/status.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { renderChanges, renderStatus } from "../../status/report.ts";
+import type { StatusDocument } from "../../status/json-types.ts";
+import { describeObstacle, renderChanges, renderStatus } from "../../status/report.ts";
 import { statusMessagesOf } from "../../status/translations.ts";
+import { parseServerNames, type ServerName } from "../../status/without.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import {
   addTextOptions,
@@ -26,12 +28,17 @@ const formats = ["text", "json", "yaml"] as const;
 
 interface Options extends TextOptions<(typeof formats)[number]>, ConnectionOptions {
   watch?: string | true;
+  without?: ServerName[];
+  /** In seconds. */
+  wait?: number;
 }
 
 export const statusCommand: CommandDefinition<readonly string[], Options> = {
   define: () => {
     const command = new Command("status")
       .argument("[servers...]")
+      .addOption(new Option("--without <servers>").argParser(addServerNames))
+      .addOption(new Option("--wait <seconds>").argParser(parseWait))
       .addOption(new Option("--timeout <ms>").argParser(parseTimeout).default(2000))
       .option("--watch [seconds]")
       .option("--tls")
@@ -48,6 +55,19 @@ const maxTimeoutMs = 600_000;
 function parseTimeout(text: string): number {
   if (/^[1-9]\d*$/.test(text) && Number(text) <= maxTimeoutMs) return Number(text);
   throw optionValueError("timeout", ["milliseconds", 1, maxTimeoutMs], text);
+}
+
+/** A repeated `--without` adds servers. To answer only for the last ones could cause an outage. */
+function addServerNames(text: string, earlier: ServerName[] = []): ServerName[] {
+  return [...earlier, ...parseServerNames(text)];
+}
+
+const maxWaitSeconds = 86_400;
+const waitIntervalMs = 1000;
+
+function parseWait(text: string): number {
+  if (/^\d*\.?\d+$/.test(text) && Number(text) <= maxWaitSeconds) return Number(text);
+  throw optionValueError("wait", ["seconds", 0, maxWaitSeconds], text);
 }
 
 /** A value such as `zk1:2181` is no interval, but the first server. */
@@ -68,7 +88,7 @@ async function run(servers: readonly string[], options: Options, context: Comman
     const input = await openStatusInput([...watch.servers, ...servers], options, io);
     return printChanges(input, watch.intervalMs, options, context);
   }
-  const result = await queryStatus(await openStatusInput(servers, options, io));
+  const result = await queryUntilDone(await openStatusInput(servers, options, io), options, context);
   if (options.format === "yaml") return printScenario(result, options, context);
   const { status } = result;
   const text =
@@ -76,7 +96,32 @@ async function run(servers: readonly string[], options: Options, context: Comman
       ? `${JSON.stringify(status, undefined, 2)}\n`
       : renderStatus(status, resolveStyle(options, context));
   await writeOutput(io, options.output, (output) => output.write(text));
-  return verdictCode[status.verdict];
+  return exitCodeOf(status);
+}
+
+function exitCodeOf({ verdict, without }: StatusDocument): number {
+  if (!without) return verdictCode[verdict];
+  if (without.keepsServing === null) return exitCode.undecided;
+  return without.keepsServing ? exitCode.done : exitCode.negative;
+}
+
+/** Asks until the exit code would be 0 or the time of `--wait` is up, and returns the last result. */
+async function queryUntilDone(
+  input: StatusInput,
+  { without, wait = 0 }: Options,
+  { io, language }: CommandContext,
+): Promise<StatusResult> {
+  const messages = statusMessagesOf(language);
+  const endMs = io.elapsedMs() + wait * 1000;
+  for (let shown = ""; ; ) {
+    const result = await queryStatus(input, without);
+    const leftMs = endMs - io.elapsedMs();
+    if (leftMs <= 0 || exitCodeOf(result.status) === exitCode.done) return result;
+    const obstacle = describeObstacle(result.status, messages);
+    if (obstacle !== shown) io.notes.write(`zk-elect: ${messages.waiting(Math.ceil(leftMs / 1000), obstacle)}\n`);
+    shown = obstacle;
+    await input.network.sleep(Math.min(waitIntervalMs, leftMs));
+  }
 }
 
 async function printScenario(

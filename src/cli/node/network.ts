@@ -10,6 +10,7 @@ export const maxResponseBytes = 1 << 20;
 
 export const nodeNetwork: Network = {
   createClient,
+  resolve: resolveHost,
   sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
   timestamp,
 };
@@ -24,13 +25,25 @@ async function createClient({ timeoutMs, pem }: ClientOptions): Promise<Send | s
   return (request) => send(request, timeoutMs, secureContext);
 }
 
+async function resolveHost(host: string, timeoutMs: number): Promise<string[]> {
+  if (isIP(host)) return [host];
+  const { lookup } = await import("node:dns");
+  return new Promise((resolve) => {
+    const timer = setTimeout(() => resolve([]), timeoutMs);
+    lookup(host, { all: true }, (error, found) => {
+      clearTimeout(timer);
+      resolve(error ? [] : found.map(({ address }) => address));
+    });
+  });
+}
+
 async function send(request: Request, timeoutMs: number, secureContext: SecureContext | undefined): Promise<Reply> {
-  const { host, port } = request;
+  const { host, port, ip = host } = request;
   const tls = request.tls ? await import("node:tls") : undefined;
   const http = "path" in request ? await import("node:http") : undefined;
   const socket = tls
-    ? tls.connect({ host, port, ...(secureContext && { secureContext }), ...(!isIP(host) && { servername: host }) })
-    : connect({ host, port });
+    ? tls.connect({ host: ip, port, ...(secureContext && { secureContext }), ...(!isIP(host) && { servername: host }) })
+    : connect({ host: ip, port });
   return new Promise((resolve) => {
     const exchange = new Exchange(socket, request.tls, timeoutMs, resolve);
     if ("word" in request) {
@@ -106,7 +119,10 @@ class Exchange {
  * The error's message is not safe to print: it can quote the TLS certificate, whose text the remote server controls.
  */
 function errorCodeOf(error: unknown): string {
-  return String((error as NodeJS.ErrnoException).code ?? "ERROR");
+  const { code = "ERROR", message } = error as NodeJS.ErrnoException;
+  // If a write is waiting for the handshake, only the message has OpenSSL's name for the server's alert.
+  const alert = code === "EPROTO" ? /:(?:ssl|tls)[\w/]* (alert [a-z ]+):/.exec(message)?.[1] : undefined;
+  return alert ? `ERR_SSL_${alert.toUpperCase().replaceAll(" ", "_")}` : String(code);
 }
 
 function timestamp(): string {

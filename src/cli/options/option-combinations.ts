@@ -46,6 +46,10 @@ const rulesByCommand: Readonly<Record<string, readonly Rule[]>> = {
     ...traceOutputRules,
     { modes: messageOptions, ignores: ["--step"] },
   ],
+  status: [
+    { modes: ["--watch"], refuses: ["--without", "--wait"] },
+    { modes: formats("yaml"), refuses: ["--without"] },
+  ],
   check: [{ modes: ["--counterexample"], refuses: ["--property"] }],
   explain: [
     { modes: formats("html"), refuses: ["--what-if"] },

@@ -199,6 +199,8 @@ export const texts = {
       description: "ask running servers who leads, and predict the next leader",
       arguments: { servers: "a connect string such as zk1:2181,zk2:2181, AdminServer URLs, or a zoo.cfg" },
       options: {
+        without: "say whether the ensemble keeps serving if these servers (sids or addresses) stop now",
+        wait: "ask again until the exit code would be 0, for at most this many seconds",
         timeout: "how long to wait for each answer, in ms (default: 2000)",
         watch: "ask again at this interval in seconds, and print each change (default: 1)",
         tls: "connect to the client ports with TLS",
@@ -211,6 +213,7 @@ export const texts = {
         ["zk-elect status zk1:2181,zk2:2181,zk3:2181", ""],
         ["zk-elect status http://zk1:8080 http://zk2:8080 http://zk3:8080", ""],
         ["zk-elect status conf/zoo.cfg --watch", ""],
+        ["zk-elect status conf/zoo.cfg --without 3 --wait 60", ""],
         ["zk-elect status zk1,zk2,zk3 -f yaml | zk-elect simulate - --fail 3", ""],
       ],
     },

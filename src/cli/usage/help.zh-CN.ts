@@ -181,6 +181,8 @@ export const texts: HelpMessages = {
       description: "查询运行中的服务器：谁是 Leader，下一任会是谁",
       arguments: { servers: "连接串（例如 zk1:2181,zk2:2181）、AdminServer 的 URL，或 zoo.cfg" },
       options: {
+        without: "判断现在停止这些服务器（sid 或地址）后，集群能否继续提供服务",
+        wait: "反复查询，直到退出码为 0，最多等待这么多秒",
         timeout: "等待每个应答的毫秒数（默认：2000）",
         watch: "按这个间隔（秒）持续查询，输出每次变化（默认：1）",
         tls: "用 TLS 连接客户端端口",
@@ -193,6 +195,7 @@ export const texts: HelpMessages = {
         ["zk-elect status zk1:2181,zk2:2181,zk3:2181", ""],
         ["zk-elect status http://zk1:8080 http://zk2:8080 http://zk3:8080", ""],
         ["zk-elect status conf/zoo.cfg --watch", ""],
+        ["zk-elect status conf/zoo.cfg --without 3 --wait 60", ""],
         ["zk-elect status zk1,zk2,zk3 -f yaml | zk-elect simulate - --fail 3", ""],
       ],
     },

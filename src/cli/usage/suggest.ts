@@ -60,7 +60,7 @@ export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> =
     trace: `${outputOptions} messages step full rounds server phases all config election list replay since until tz`,
     diagnose: `${outputOptions} ignore since until tz`,
     lab: `${scenarioOptions} ${outputOptions} set messages step full rounds server phases keep stay zookeeper`,
-    status: `${outputOptions} timeout watch tls ca cert key`,
+    status: `${outputOptions} without wait timeout watch tls ca cert key`,
     check: `${scenarioOptions} ${outputOptions} set wait slow faults property states walks counterexample`,
     compare: `${scenarioOptions} ${outputOptions} set protocols runs`,
     quiz: `${scenarioOptions} ${outputOptions} answers questions random`,

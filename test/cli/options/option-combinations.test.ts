@@ -115,6 +115,8 @@ const values: Record<string, string> = {
   "--ignore": "unresolved",
   "--timeout": "500",
   "--watch": "2",
+  "--without": "1",
+  "status --wait": "5",
   "--ca": "a.pem",
   "--cert": "a.pem",
   "--key": "b.pem",
@@ -149,6 +151,8 @@ const harmless: readonly RegExp[] = [
   /^explain --full with --(server|round|source|format json|format document)/,
   /^trace --all with --(list|replay)/,
   /^status --tls with --(ca|cert)/,
+  // The ensemble is already healthy.
+  /^status --wait /,
   // Nothing was shortened.
   /^(simulate|table) --full with --(step|protocol)/,
   /^(trace|lab) --full with (nothing|--keep|--stay|--zookeeper|--format (table|markdown|svg|mermaid))/,

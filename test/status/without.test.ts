@@ -1,0 +1,127 @@
+import { describe, expect, test } from "vitest";
+import { main } from "../../src/cli/main.ts";
+import { fakeIo, runAndGetErrors } from "../cli/fake-io.ts";
+import {
+  createRecordedServer,
+  fakeNetwork,
+  type Hosts,
+  healthy,
+  paused,
+  status,
+  stopped,
+  withSynced,
+} from "./recorded-servers.ts";
+import { configOf, createEnsemble, hostsOf } from "./true-ensembles.ts";
+
+const three = hostsOf(createEnsemble(3));
+const oneDown = hostsOf(createEnsemble(3, (sid) => ({ isDown: sid === 1 })));
+const onlySrvr = hostsOf(createEnsemble(3, () => ({ whitelist: [] })));
+const looking = createRecordedServer("looking");
+const files = { "zoo.cfg": configOf(createEnsemble(3)) };
+const wrongPort = hostsOf(createEnsemble(3), (config, sid) =>
+  sid === 1 ? config.replace("zk2:2888", "zk2:2889") : config,
+);
+const oneWithoutConf = hostsOf(createEnsemble(3, (sid) => (sid === 1 ? { whitelist: [] } : {})));
+const heavy = hostsOf(createEnsemble(3, (sid) => ({ group: 1, weight: sid === 1 ? 3 : 1 })));
+const cutOff = { ...healthy, zk3: createRecordedServer("leader", withSynced(1)) };
+const unlistedFollower = createRecordedServer("leader", [/(?<=non_voting_followers\s)0/, "1"]);
+
+test.each<[string, Hosts, string, number, boolean | null, string[]]>([
+  ["a follower", three, "zk1,zk2,zk3 --without 1", 0, false, []],
+  ["the leader", three, "zk1,zk2,zk3 --without zk3:2181", 0, true, []],
+  ["two of three", three, "zk1,zk2,zk3 --without 1,zk2", 1, true, []],
+  ["two of three, in two options", three, "zk1,zk2,zk3 --without 1 --without 2", 1, true, []],
+  ["a follower with most of the weight", heavy, "zk1,zk2,zk3 --without 1", 1, true, []],
+  ["a server that is down", oneDown, "zk1,zk2,zk3 --without zk1", 0, false, []],
+  ["a second server", oneDown, "zk1,zk2,zk3 --without 2", 1, true, []],
+  ["a follower, known from the leader's count", three, "zk3 --without 1", 0, false, []],
+  ["the leader, with a voter not given", three, "zk2,zk3 --without 3", 4, true, ["not-asked"]],
+  ["a follower, with one frozen", { ...three, zk1: paused }, "zk1,zk2,zk3 --without 2", 4, null, ["not-serving"]],
+  ["a follower, with one LOOKING", { ...oneDown, zk1: looking }, "zk1,zk2,zk3 --without 2", 4, null, ["not-serving"]],
+  ["a follower, with one cut off", cutOff, "zk1,zk2,zk3,zk4 --without 2", 4, null, ["unsynced"]],
+  ["a follower, if the count has a non-voter", { zk3: unlistedFollower }, "zk3 --without 2", 4, null, ["not-asked"]],
+  ["the leader, with a wrong quorum port", wrongPort, "zk1,zk2,zk3 --without 3", 4, true, ["lines-differ"]],
+  ["the server with a wrong quorum port", wrongPort, "zk1,zk2,zk3 --without 1", 0, false, []],
+  ["the leader, with a zoo.cfg", onlySrvr, "zoo.cfg --without 3", 0, true, ["zoo-cfg"]],
+  ["the leader, if a follower refuses conf", oneWithoutConf, "zk1,zk2,zk3 --without 3", 4, null, ["sids"]],
+  ["a follower, with the default whitelist", onlySrvr, "zk1,zk2,zk3 --without zk1", 4, null, ["members"]],
+  ["a follower, through AdminServers", three, "http://zk1 http://zk2 http://zk3 --without 1", 4, null, ["majority"]],
+  ["an observer, through AdminServers", healthy, "http://zk3 http://zk4 --without 4", 0, false, []],
+  ["a follower, with no leader given", three, "zk1,zk2 --without 1", 4, null, ["no-leader"]],
+  [
+    "a server, with no quorum",
+    { zk1: looking, zk2: stopped, zk3: stopped },
+    "zoo.cfg --without 1",
+    1,
+    true,
+    ["zoo-cfg"],
+  ],
+  ["a standalone server", { zk: createRecordedServer("standalone") }, "zk --without zk", 1, false, []],
+])("stopping %s", async (_, hosts, line, code, election, doubts) => {
+  expect(await status(hosts, line.split(" "), files)).toMatchObject({ code, without: { election, doubts } });
+});
+
+test.each<[Hosts, string, string]>([
+  [three, "zk1,zk2,zk3 --without 1", "If S1 stops now, the ensemble keeps serving, without an election."],
+  [three, "zk1,zk2,zk3 --without 2,1", "If S1 and S2 stop now, the ensemble stops serving"],
+  [onlySrvr, "zoo.cfg --without 3", "after an election. Clients must reconnect. This assumes that every server uses"],
+  [onlySrvr, "zk1,zk2,zk3 --without zk1", "more members than you listed. Pass the servers' zoo.cfg, or allow conf"],
+])("the report gives the answer, its assumption and what would settle a doubt (%#)", async (hosts, line, text) => {
+  expect((await status(hosts, line.split(" "), files)).text).toContain(text);
+});
+
+test.each([
+  ["--without 9", "--without: no server 9"],
+  ["--without zk9", "--without: expected a sid, or one of the addresses"],
+  ["--without 1,,2", "--without: expected an address"],
+  ["--without http://ann:hunter2,hunter2@zk9", '"http://zk9"'],
+  ["--without 1 --watch", "--without: this cannot be used with --watch"],
+  ["--without 1 -f yaml", "--without: this cannot be used with --format yaml"],
+  ["--wait 5 --watch", "--wait: this cannot be used with --watch"],
+  ["--wait 5s", "--wait: expected a number of seconds"],
+])("status %s is rejected", async (flags, message) => {
+  const errors = await runAndGetErrors(["status", "zk1,zk2,zk3", ...flags.split(" ")], { network: fakeNetwork(three) });
+  expect(errors).toEqual([expect.stringContaining(message)]);
+});
+
+describe("--wait", () => {
+  /** Runs on a virtual clock. Each poll sees the next entry of `polls`, and the last entry stays. */
+  async function wait(polls: readonly Hosts[], flags: string) {
+    let [index, nowMs] = [0, 0];
+    const hosts = { ...polls[0] };
+    const sleep = async (ms: number) => {
+      nowMs += ms;
+      Object.assign(hosts, polls[++index]);
+    };
+    const ran = { code: -1, out: "", err: "", files: {} };
+    const io = { ...fakeIo({ network: { ...fakeNetwork(hosts), sleep } }, ran), elapsedMs: () => nowMs };
+    const code = await main(["status", "zk1,zk2,zk3", ...flags.split(" ")], io);
+    return { ...ran, code, nowMs };
+  }
+
+  test("ends at once if the ensemble is healthy", async () => {
+    expect(await wait([three], "--wait 20")).toMatchObject({ code: 0, nowMs: 0, err: "" });
+  });
+
+  test("says once what it waits for, and prints only the last report", async () => {
+    const { code, nowMs, out, err } = await wait([oneDown, {}, { zk1: looking }, three], "--wait 20 --json");
+    expect({ code, nowMs, verdict: JSON.parse(out).verdict }).toEqual({ code: 0, nowMs: 3000, verdict: "healthy" });
+    expect(err.trimEnd().split("\n")).toEqual([
+      expect.stringMatching(/Waiting for up to 20 s\..*zk1:2181: connection refused/),
+      expect.stringMatching(/Waiting for up to 18 s\..*zk1:2181: running, but not serving/),
+    ]);
+  });
+
+  test("with --without waits for that answer, not for health", async () => {
+    expect(await wait([oneDown], "--wait 20 --without 1")).toMatchObject({ code: 0, nowMs: 0 });
+    expect(await wait([oneDown, three], "--wait 20 --without 2")).toMatchObject({ code: 0, nowMs: 1000 });
+  });
+
+  test.each([
+    [1, oneDown],
+    [4, onlySrvr],
+  ])("exits with the last report's code %i when the time is up", async (code, hosts) => {
+    const out = expect.stringContaining("is the leader");
+    expect(await wait([hosts], "--wait 2.5 --without zk2")).toMatchObject({ code, nowMs: 2500, out });
+  });
+});
