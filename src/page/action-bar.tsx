@@ -65,6 +65,8 @@ export function ActionBar({ columns, scene, selected, picking, messages, notice,
   const picked = selected === undefined ? [] : [selected];
   const cut: PendingSelection = { kind: "cut", columns: picked };
   const presence = scene.presence?.[selected ?? -1];
+  const canWrite = scene.cells.some(({ shape }) => shape === "leads");
+  const canMissWrite = canWrite && scene.cells[selected ?? -1]?.shape === "follows";
   return (
     <div class="actions">
       <p role="status" class={notice && "warning"}>
@@ -74,6 +76,8 @@ export function ActionBar({ columns, scene, selected, picking, messages, notice,
       {presence &&
         columns.some((_, other) => canPick(cut, other, scene)) &&
         button("cut", messages.cut, () => onPicking(cut))}
+      {canMissWrite && button("miss-write", messages.missWrite, () => act("write", ...picked))}
+      {canWrite && !canMissWrite && button("write", messages.write, () => act("write"))}
       {columns.length > 1 && button("split", messages.split, () => onPicking({ kind: "split", columns: picked }))}
       {scene.network?.canHeal && button("heal", messages.heal, () => act("heal"))}
       {onUndo && button("undo", messages.undo, onUndo)}

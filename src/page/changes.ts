@@ -4,9 +4,12 @@ import type { Presence } from "../trace/trackers/server-status.ts";
 const serverActions = ["start", "fail", "restart", "pause", "resume"] as const;
 export type ServerAction = (typeof serverActions)[number];
 
-/** `sids` holds both ends of a `cut`, one side of a `split`, nothing for `heal`, and otherwise the affected server. */
+/**
+ * `sids` holds both ends of a `cut`, one side of a `split`, the servers that miss a `write`, nothing for `heal`, and
+ * otherwise the affected server.
+ */
 export interface InsertedStep {
-  readonly kind: ServerAction | "cut" | "split" | "heal";
+  readonly kind: ServerAction | "cut" | "split" | "heal" | "write";
   readonly sids: readonly number[];
   readonly at: Moment;
 }
@@ -58,6 +61,7 @@ export function findSceneBefore(scenes: readonly Scene[], change: Change): numbe
  * For the URL:
  * - `zxid-4-9`: server 4 starts with zxid 9.
  * - `fail-5@1`: server 5 crashes when step 1 has finished.
+ * - `write-4@1`: the leader gets a write that does not reach server 4.
  * - `cut-1-2@2-30ms`: the link between servers 1 and 2 is cut 30 ms after step 2 begins.
  */
 export function formatChanges(changes: readonly Change[]): string {
@@ -78,7 +82,7 @@ function parseChange(text: string): Change | undefined {
   const [, sid, zxid] = /^zxid-(\d+)-([\w:]+)$/.exec(text) ?? [];
   if (zxid !== undefined) return { kind: "zxid", sid: Number(sid), zxid };
   const [, name, sids = "", steps, ms] = /^([a-z]+)((?:-\d+)*)@(\d+)(?:-(\d+)ms)?$/.exec(text) ?? [];
-  const kind = ([...serverActions, "cut", "split", "heal"] as const).find((known) => known === name);
+  const kind = ([...serverActions, "cut", "split", "heal", "write"] as const).find((known) => known === name);
   const at = { steps: Number(steps), ...(ms !== undefined && { ms: Number(ms) }) };
   return kind && { kind, sids: sids.split("-").slice(1).map(Number), at };
 }

@@ -8,6 +8,7 @@ import { serializeCluster } from "../scenario/normalize/to-json.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
 import { toFlowStyle } from "../text/yaml-flow-style.ts";
 import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
+import { sidsOf } from "../trace/lists.ts";
 import { simulate } from "../zookeeper/simulation/simulate.ts";
 import { epochOf, makeZxid, parseZxid, readZxid, shortZxid } from "../zxid.ts";
 import type { Change, ChangedZxid, InsertedStep } from "./changes.ts";
@@ -90,7 +91,7 @@ function withZxid(cluster: Cluster, { sid, zxid: text }: ChangedZxid): Cluster |
 /** A step that is running at the time `change.at` ends early. Later steps are kept if they are still possible. */
 function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
   const { steps: count, ms } = change.at;
-  const action = actionOf(change);
+  const action = actionOf(change, cluster);
   if (!action || count > cluster.steps.length) return undefined;
   const earlier = cluster.steps
     .slice(0, count)
@@ -116,8 +117,12 @@ function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
   return { ...cluster, steps };
 }
 
-function actionOf({ kind, sids }: InsertedStep): Action | undefined {
+function actionOf({ kind, sids }: InsertedStep, { servers }: Cluster): Action | undefined {
   if (kind === "heal") return { kind };
+  if (kind === "write") {
+    const reach = sidsOf(servers).filter((sid) => !sids.includes(sid));
+    return { kind, count: 1, ...(sids.length > 0 && { reach }) };
+  }
   if (kind === "split") return { kind: "partition", groups: [[...sids]] };
   if (kind !== "cut") return { kind, sids: [...sids] };
   const [a, b] = sids;

@@ -62,7 +62,7 @@ export function ServerDetails({ animation, scene, selected, messages, onZxid }: 
         <p class="quiet">
           {/* Use no-break spaces, so that a vote such as "(4, 8)" stays on one line. */}
           {animation.rule.replace(/\([^()]{1,20}\)/g, (vote) => vote.replaceAll(" ", "\u00a0"))}{" "}
-          {scene.writes && messages.logMeaning}{" "}
+          {scene.writes && messages.zxidMeaning}{" "}
           {scene.follows && (
             <span class={animation.columns.length > maxWideColumns ? "" : "phone-only"}>{messages.arrowMeaning}</span>
           )}

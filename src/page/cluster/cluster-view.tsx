@@ -46,7 +46,7 @@ export function ClusterView({ animation, scene, shown, messages, marked, canPick
                 key={columns[column]}
                 {...{ cell, column, layout }}
                 name={columns[column] ?? ""}
-                log={shown.writes?.[column] ? messages.log.replace("{zxid}", shown.writes[column]) : undefined}
+                zxid={shown.writes?.[column]}
                 isWaiting={scene.wait?.column === column}
                 isMarked={marked.includes(column)}
                 onPick={canPick(column) ? () => onPick(column) : undefined}

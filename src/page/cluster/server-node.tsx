@@ -10,7 +10,7 @@ interface Props {
   readonly cell: ElectionTableCell;
   readonly column: number;
   readonly layout: ClusterLayout;
-  readonly log: string | undefined;
+  readonly zxid: string | undefined;
   /** A quorum agrees with this server's vote, but a better vote could still arrive. */
   readonly isWaiting: boolean;
   readonly isMarked: boolean;
@@ -19,9 +19,9 @@ interface Props {
 }
 
 /** In px, for each text in a server's circle. */
-const minRadius = { name: 12, state: 20, log: 31 };
+const minRadius = { name: 12, state: 20, zxid: 31 };
 
-export function ServerNode({ name, cell, column, layout, log, isWaiting, isMarked, onPick }: Props) {
+export function ServerNode({ name, cell, column, layout, zxid, isWaiting, isMarked, onPick }: Props) {
   const { radius, centres } = layout;
   const { fill, stroke, text: colour, width, dashes } = circleStyleOf(cell);
   const hasState = radius >= minRadius.state;
@@ -81,7 +81,7 @@ export function ServerNode({ name, cell, column, layout, log, isWaiting, isMarke
         </g>
       )}
       <g dangerouslySetInnerHTML={{ __html: texts.join(" ") }} />
-      {log !== undefined && radius >= minRadius.log && <ZxidLabel text={log} radius={radius} />}
+      {zxid && radius >= minRadius.zxid && <ZxidLabel text={`zxid ${zxid}`} radius={radius} />}
     </g>
   );
 }

@@ -18,9 +18,7 @@ export const texts = {
   // The cluster.
   cluster: "Cluster",
   electionTable: "Election table: the state of each server, step by step",
-  /** Keep it short: it is drawn on the edge of the server's circle. */
-  log: "log {zxid}",
-  logMeaning: "“log” is the zxid of a server's last write.",
+  zxidMeaning: "The zxid below a server is its last write.",
   arrowMeaning: "“→” points to the leader that a server follows.",
   quorum: "quorum",
   candidate: "For {name}:",
@@ -52,6 +50,8 @@ export const texts = {
   restart: "Restart {name}",
   pause: "Pause {name}",
   resume: "Resume {name}",
+  write: "Write",
+  missWrite: "Write without {name}",
   cut: "Cut a link",
   pickOtherEnd: "Click the server at the other end of the network link.",
   split: "Split network",

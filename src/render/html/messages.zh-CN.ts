@@ -16,8 +16,7 @@ export const texts: PageMessages = {
 
   cluster: "集群",
   electionTable: "过程表：每一步各服务器的状态",
-  log: "日志 {zxid}",
-  logMeaning: "“日志”是服务器最后一次写入的 zxid。",
+  zxidMeaning: "服务器下方的 zxid 是它的最后一次写入。",
   arrowMeaning: "“→”指向它跟随的 Leader。",
   quorum: "过半",
   candidate: "{name} 得票：",
@@ -47,6 +46,8 @@ export const texts: PageMessages = {
   restart: "重启 {name}",
   pause: "暂停 {name}",
   resume: "恢复 {name}",
+  write: "写入",
+  missWrite: "写入，但 {name} 收不到",
   cut: "断开连接",
   pickOtherEnd: "请点击连接另一端的服务器。",
   split: "网络分区",

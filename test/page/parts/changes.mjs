@@ -87,15 +87,19 @@ async function offerOnlyPossibleActions(session) {
   const offered = () =>
     page.$$eval(".actions button", (buttons) => buttons.map(({ dataset }) => dataset.action).join(" "));
   await clickServer(page, 5);
-  session.checkEqual(await offered(), "restart cut split", "the actions for a server that is down");
+  session.checkEqual(await offered(), "restart cut write split", "the actions for a server that is down");
   await clickServer(page, 2);
-  session.checkEqual(await offered(), "fail pause cut split", "the actions for a running server");
+  session.checkEqual(await offered(), "fail pause cut miss-write split", "the actions for a running server");
   await clickAction(page, "pause");
   await clickServer(page, 2);
-  session.checkEqual(await offered(), "resume fail cut split undo", "the actions for a paused server");
+  session.checkEqual(await offered(), "resume fail cut write split undo", "the actions for a paused server");
   await clickAction(page, "cut");
   await clickServer(page, 1);
-  session.checkEqual([await page.locator(".cut").count(), await offered()], [1, "split heal undo"], "after a cut");
+  session.checkEqual(
+    [await page.locator(".cut").count(), await offered()],
+    [1, "write split heal undo"],
+    "after a cut",
+  );
   await clickServer(page, 1);
   await page.fill("form input", "nine");
   await page.press("form input", "Enter");
