@@ -1,7 +1,7 @@
 import type { ElectionTableMessages } from "../messages/election-table.en.ts";
 import { electionTableMessagesOf } from "../messages/translations.ts";
 import type { Block } from "../render/document.ts";
-import { collapseSteps, maxSlideRows } from "../render/election-table/collapse-rows.ts";
+import { collapseSteps, maxScreenRows, maxSlideRows } from "../render/election-table/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../render/election-table/network-faults.ts";
 import type { ElectionTableRow } from "../render/election-table/table.ts";
 import { buildElectionTableHeading, buildFailedExpectationBlocks, titleOf } from "../render/headings.ts";
@@ -11,8 +11,7 @@ import type { Span } from "../trace/leaderships.ts";
 import { firstTimeTest, sidsOf } from "../trace/lists.ts";
 import { lineOf, viewOf } from "../trace/trace-view.ts";
 import { parseSidList } from "../trace/trackers/leadership-tracker.ts";
-import type { ElectionTableOptions } from "./presenter.ts";
-import { type Fact, type Part, type ShortFactMessages } from "./presenter.ts";
+import type { ElectionTableOptions, Fact, Part, ShortFactMessages } from "./presenter.ts";
 import {
   buildStepRows,
   cellsAt,
@@ -38,10 +37,8 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
   };
   const allSteps = view.segments.map((segment) => buildStepRows(segment, context));
   const requestedSteps = step === undefined ? allSteps : allSteps.filter(({ segment }) => segment.number === step);
-  const shown =
-    full || step !== undefined
-      ? requestedSteps
-      : collapseStepRows(requestedSteps, words, isSlide ? maxSlideRows : maxScreenRows);
+  const maxRows = isSlide ? maxSlideRows : maxScreenRows(trace.header.cluster.servers.length);
+  const shown = full || step !== undefined ? requestedSteps : collapseStepRows(requestedSteps, words, maxRows);
   const outcome = describeOutcome(requestedSteps, context);
   // The title describes the whole run, so omit it when only one of several steps is shown.
   const title = step === undefined || view.steps.length === 1 ? titleOf(trace.header, language) : undefined;
@@ -115,14 +112,6 @@ function sanitizeBlock(block: Block): Block {
   return "text" in block ? { ...block, text: sanitize(block.text) } : block;
 }
 
-/** Leaves room for the text around the table. */
-const maxScreenRows = 20;
-/** The steps that stay at the start when the middle of a long run is omitted. */
-const leadingStepCount = 3;
-
-/**
- * Steps shrink to one row each, except for the last election. If that is not enough, steps in the middle are hidden.
- */
 function collapseStepRows<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
   words: ElectionTableMessages,
@@ -132,12 +121,11 @@ function collapseStepRows<E extends OwnEvent>(
     countRows: ({ rows }) => rows.length,
     electsLeader: ({ elected }) => elected.length > 0,
     toOneRow: (chapter) => collapseToOneRow(chapter, words),
-    omitSteps: (folded) => omitMiddleSteps(folded, words, maxRows),
+    toPlaceholder: (from, { segment }) => ({
+      ...from,
+      rows: [{ label: words.moreSteps(from.segment.number, segment.number), cells: [], line: lineOf(segment.to - 1) }],
+    }),
   });
-}
-
-function countRows<E extends OwnEvent>(chapters: readonly StepRows<E>[]): number {
-  return chapters.reduce((sum, { rows }) => sum + rows.length, 0);
 }
 
 function collapseToOneRow<E extends OwnEvent>(chapter: StepRows<E>, words: ElectionTableMessages): StepRows<E> {
@@ -147,21 +135,6 @@ function collapseToOneRow<E extends OwnEvent>(chapter: StepRows<E>, words: Elect
   const [leader] = elected;
   const row = { label: leader === undefined ? label : words.wins(label, leader), cells: end.cells };
   return { ...chapter, rows: [{ ...row, line: lineOf(segment.to - 1) }] };
-}
-
-function omitMiddleSteps<E extends OwnEvent>(
-  chapters: readonly StepRows<E>[],
-  words: ElectionTableMessages,
-  maxRows: number,
-): StepRows<E>[] {
-  const head = chapters.slice(0, leadingStepCount);
-  let from = chapters.length - 1;
-  while (from > leadingStepCount + 1 && countRows([...head, ...chapters.slice(from - 1)]) < maxRows) from--;
-  const [next, end] = [chapters[leadingStepCount], chapters[from - 1]];
-  if (!next || !end) return [...chapters];
-  const label = words.moreSteps(next.segment.number, end.segment.number);
-  const leftOut: ElectionTableRow = { label, cells: [], line: lineOf(end.segment.to - 1) };
-  return [...head, { ...next, rows: [leftOut], elected: [] }, ...chapters.slice(from)];
 }
 
 /** Who leads at the end, as a clause without a capital letter or full stop. */

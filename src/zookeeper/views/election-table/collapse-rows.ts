@@ -3,16 +3,13 @@ import { sortUnique } from "../../../trace/lists.ts";
 import { type Chapter, type Frame, splitFirstRound } from "./build-rows.ts";
 import { findElectedLeader } from "./elections.ts";
 
-/** So that the table fits on a screen with the text around it. */
-export const maxScreenRows = 20;
-
 /** First reduces steps to one row each, then omits steps. The last step that elects a leader keeps all its rows. */
 export function collapseChapters(chapters: readonly Chapter[], maxRows: number): readonly Chapter[] {
   return collapseSteps(chapters, maxRows, {
     countRows,
     electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
     toOneRow: collapseToOneRow,
-    omitSteps: (folded, last) => omitStepsToFit(folded, last, maxRows),
+    toPlaceholder: buildPlaceholder,
   });
 }
 
@@ -51,34 +48,6 @@ function collapseToOneRow(chapter: Chapter): Chapter {
     cause: { ...cause, joins: sortUnique([...cause.joins, ...joins]), ...(wins !== undefined && { wins }) },
   };
   return { ...chapter, frames: [...before, row, ...changes].sort((a, b) => a.moment - b.moment) };
-}
-
-/** The first step, the last step and the last election always stay. */
-function omitStepsToFit(chapters: readonly Chapter[], lastElectionIndex: number, maxRows: number): readonly Chapter[] {
-  const end = chapters.length - 1;
-  const kept = new Set([0, Math.max(lastElectionIndex, 0), end]);
-  // Try the second and the third step first, then work backwards from the last.
-  const next = [1, 2, ...Array.from({ length: end }, (_, back) => end - back)];
-  for (const at of next) {
-    const more = new Set([...kept, at]);
-    if (rowsIn(keepSteps(more, chapters)) > maxRows) break;
-    kept.add(at);
-  }
-  return keepSteps(kept, chapters);
-}
-
-/** Consecutive removed steps become one placeholder row. A single step between two kept steps stays. */
-function keepSteps(kept: ReadonlySet<number>, chapters: readonly Chapter[]): Chapter[] {
-  const found: Chapter[] = [];
-  let before = -1;
-  for (const at of [...kept].sort((a, b) => a - b)) {
-    const [from, to, chapter] = [chapters[before + 1], chapters[at - 1], chapters[at]];
-    if (at - before === 2 && from) found.push(from);
-    else if (at - before > 2 && from && to) found.push(buildPlaceholder(from, to));
-    if (chapter) found.push(chapter);
-    before = at;
-  }
-  return found;
 }
 
 function buildPlaceholder(from: Chapter, to: Chapter): Chapter {

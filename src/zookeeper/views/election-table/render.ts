@@ -1,6 +1,6 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Block } from "../../../render/document.ts";
-import { maxSlideRows } from "../../../render/election-table/collapse-rows.ts";
+import { maxScreenRows, maxSlideRows } from "../../../render/election-table/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
 import { buildElectionTableHeading, buildFailedExpectationBlocks } from "../../../render/headings.ts";
 import type { Symbols } from "../../../render/style.ts";
@@ -9,7 +9,7 @@ import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { trackLastWrites } from "../../timeline/history.ts";
 import { chooseElectionTableNotation, type ElectionTableNotation } from "../notation.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "./build-rows.ts";
-import { collapseChapters, maxScreenRows, splitFirstRounds } from "./collapse-rows.ts";
+import { collapseChapters, splitFirstRounds } from "./collapse-rows.ts";
 import { describeSlideResult, renderFooter, renderVoteReasons } from "./footer.ts";
 import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
 import { buildElectionTable } from "./render-rows.ts";
@@ -33,7 +33,7 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
   const adjustedChapters =
     isSlide && step === undefined ? withoutWrites(builtChapters) : withLastWrites(builtChapters, view);
   const all = step === undefined ? adjustedChapters : selectStep(step, adjustedChapters);
-  const limit = isSlide ? maxSlideRows : maxScreenRows;
+  const limit = isSlide ? maxSlideRows : maxScreenRows(view.trace.header.cluster.servers.length);
   const maxRows = full || step !== undefined ? Number.POSITIVE_INFINITY : limit;
   const chapters = collapseChapters(all, maxRows);
   const frames = splitFirstRounds(chapters, maxRows);
