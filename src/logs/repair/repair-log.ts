@@ -12,6 +12,7 @@ import {
   detectWrapWidth,
   hasBrokenLines,
   hasFoldedHeaders,
+  hasLineNumbers,
   type LineInterpreter,
   rejoinBrokenLines,
   unfoldHeaders,
@@ -86,9 +87,8 @@ function rejoinLines(
   if (wrap !== undefined) return unwrapLines(all, wrap, startsOwnLine);
   if (hasFoldedHeaders(head)) return unfoldHeaders(all);
   if (hasSplitHeaders(head, startsEntry, isWhole)) return joinSplitHeaders(all, startsEntry);
-  return hasBrokenLines(head, { startsOwnLine, meaningOf })
-    ? rejoinBrokenLines(all, { startsOwnLine, meaningOf })
-    : all;
+  const classifier = { startsOwnLine, meaningOf, isNumbered: hasLineNumbers(head) };
+  return hasBrokenLines(head, classifier) ? rejoinBrokenLines(all, classifier) : all;
 }
 
 async function repairExport(

@@ -96,13 +96,22 @@ export interface LineClassifier {
   /** True if the line starts a log message or is part of a stack trace, so it does not continue a wrapped line. */
   readonly startsOwnLine: (line: string) => boolean;
   readonly meaningOf: LineInterpreter;
+  readonly isNumbered: boolean;
+}
+
+const lineNumber = /^[1-9]\d*$/;
+
+/** Text copied from a web page can have its line numbers on lines of their own. */
+export function hasLineNumbers(lines: readonly string[]): boolean {
+  return lines.filter((line) => lineNumber.test(line)).length > 1;
 }
 
 export function hasBrokenLines(lines: readonly string[], classifier: LineClassifier): boolean {
   return lines.some(
-    (_, at) =>
+    (line, at) =>
       !classifier.startsOwnLine(lines[at + 1] ?? "") &&
-      countContinuations(lines.slice(at, at + maxBreaks + 2), classifier) > 0,
+      (countContinuations(lines.slice(at, at + maxBreaks + 2), classifier) > 0 ||
+        endsInCutNumber(line, lines[at + 1], classifier)),
   );
 }
 
@@ -119,7 +128,8 @@ export function rejoinBrokenLines(
     const breaks = countContinuations(held, classifier);
     const empty = "\n".repeat(breaks);
     const isBelow = headerOnly.test(held[0] ?? "");
-    const line = `${held.splice(0, breaks + 1).join(" ")}\n`;
+    const joined = held.splice(0, breaks + 1).join(" ");
+    const line = `${endsInCutNumber(joined, held[0], classifier) ? joined.replace(lastNumber, "…") : joined}\n`;
     return isBelow ? empty + line : line + empty;
   };
   const take = (written: string): string => {
@@ -131,6 +141,16 @@ export function rejoinBrokenLines(
     while (held.length > 0) rest += first();
     return rest;
   });
+}
+
+const lastNumber = /\b(?:0x[\da-f]+|\d+)$/;
+
+/** Such a number is unknown: `next` may be its rest, or unrelated text. */
+function endsInCutNumber(line: string, next: string | undefined, { meaningOf, isNumbered }: LineClassifier): boolean {
+  if (next === undefined || !/^x?[\da-f]+(?: ms)?$/.test(next) || !lastNumber.test(line)) return false;
+  if (isNumbered && lineNumber.test(next)) return false;
+  const [alone, joined] = [meaningOf(line), meaningOf(line + next)];
+  return alone !== undefined && joined !== undefined && alone !== joined;
 }
 
 /** Returns how many of the lines in `below` continue the wrapped `line`. */

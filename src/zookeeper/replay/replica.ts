@@ -98,6 +98,8 @@ export class Replica {
         this.#handleNotification(timed, entry, ahead);
         break;
       case "timeout":
+        // Only FastLeaderElection.lookForLeader logs this line.
+        if (!this.fle) this.#adoptState(ms, "LOOKING");
         this.#timeOut(entry.next, timed);
         break;
       case "reconfigured":
@@ -235,6 +237,7 @@ export class Replica {
       this.#votesBeforeElection.add(entry, timed);
       this.#feed(timed, entry);
     } else if (!this.#looking) {
+      if (!this.fle && !ahead.startsElectionNext()) this.#adoptState(timed.ms, "LOOKING");
       if (this.#leaveReason || !this.fle || this.fle.round === 0 || ahead.startsElectionNext())
         this.#queuedBeforeElection.push(timed);
       else this.#ignore(timed, entry);
@@ -460,7 +463,7 @@ export class Replica {
     this.#reporter.currentRecord = now;
   }
 
-  /** For a log that begins when the server is already following or leading. */
+  /** For a log that begins when the server is already in this state. */
   #adoptState(ms: number, state: PeerState): void {
     const from = this.#reporter.state;
     if (from !== state) this.#reporter.changeState(ms, 0, from, state, "heard");
