@@ -81,7 +81,7 @@ export const texts: LessonMessages = {
         "Each new leader starts a higher epoch. The table shows epochs as e1 and e2.",
         "Votes are compared by epoch first, because a later leader's writes are newer.",
         "Only if the epochs are equal does the zxid decide, and then the server id.",
-        "The election epoch (n.round in logs) is different: it only counts elections.",
+        "The election epoch (n.round) only counts elections. Servers join the newest one.",
         "Here S3 restarts. Only S3 has the write with zxid 9, but S3 missed epoch 2 (e2):",
       ],
     },

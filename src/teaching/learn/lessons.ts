@@ -71,7 +71,10 @@ export const lessons = {
   wait: {
     shows: "better-vote-in-time",
     more: "zk-elect simulate late-vote",
-    asks: [{ election: "five-server-restart", kinds: ["decision"] }, { myth: "majority-ends-it" }],
+    asks: [
+      { election: "five-server-restart", kinds: ["decision"] },
+      { election: "late-vote", kinds: ["leader"] },
+    ],
     answers: "ca",
   },
   return: {

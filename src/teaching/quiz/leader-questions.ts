@@ -83,6 +83,7 @@ function buildLeaderQuestion(
   const all = view.trace.header.cluster.servers.filter(({ role }) => role === "participant");
   const clocks = [...looking].sort((a, b) => b.electionEpoch - a.electionEpoch);
   const [latest, second] = clocks;
+  const ahead = latest && second && latest.electionEpoch > second.electionEpoch ? latest : undefined;
   const winner = (wins: typeof isBetterVote) => pickBestVote(wins, first, others).leader;
   const epochs = new Set(looking.map(({ vote }) => vote.peerEpoch));
   const wrong: (readonly [Mistake, number | null | undefined])[] = stays
@@ -91,7 +92,7 @@ function buildLeaderQuestion(
         ["old-leader-stays", asked.leads],
         ["at-once", decided?.leader ?? undefined],
         ["those-up", leader === null ? winner(isBetterVote) : undefined],
-        ["clock", latest && second && latest.electionEpoch > second.electionEpoch ? latest.sid : undefined],
+        ["clock", ahead?.sid],
         ["epoch-ignored", epochs.size > 1 ? winner(winsByZxidThenSid) : undefined],
         ["largest-sid", winner(winsBySid)],
         ["zxid-alone", winner(winsByZxid)],
@@ -107,6 +108,7 @@ function buildLeaderQuestion(
           kind: "leader",
           ...asked,
           votes: looking.map(({ vote }) => vote),
+          ahead,
           choices,
           unheard: elected && sidsOf(unheard),
         },

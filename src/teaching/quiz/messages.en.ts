@@ -7,7 +7,7 @@ import {
   formatLabelledVote,
   type VoteText,
 } from "../../zookeeper/views/votes.en.ts";
-import type { DecisionTiming, LearnerDataOutcome, Mistake } from "./questions.ts";
+import type { DecisionTiming, LeaderQuestion, LearnerDataOutcome, Mistake } from "./questions.ts";
 
 interface ReceivedVoteText {
   readonly from: number;
@@ -45,10 +45,19 @@ export const texts = {
     const already = hasQuorum ? ` That vote has a majority, and S${sid} is waiting for a better one.` : "";
     return `S${sid} has the vote ${formatLabelledVote(holds)}${where}.${already} Then it receives ${listReceivedVotes(heard)}. What is its vote now?`;
   },
-  leader: (leads: number | undefined, votes: readonly VoteText[]) => {
-    const now = leads === undefined ? "" : `S${leads} leads now. `;
-    return `${now}${votes.length === 0 ? "" : `The votes are ${formatLabelledPairs(votes)}. `}Who leads in the end?`;
-  },
+  leader: (
+    leads: number | undefined,
+    votes: readonly VoteText[],
+    ahead: LeaderQuestion["ahead"],
+    unheard: readonly number[],
+  ) =>
+    [
+      leads === undefined ? "" : `S${leads} leads now. `,
+      votes.length === 0 ? "" : `The votes are ${formatLabelledPairs(votes)}. `,
+      ahead ? `S${ahead.sid} is in election ${ahead.electionEpoch} (n.round), ahead of the others. ` : "",
+      unheard.length === 0 ? "" : `No vote from ${servers(unheard)} arrives in time. `,
+      "No other server starts or fails. Who leads in the end?",
+    ].join(""),
   needed: (voters: number, up: number) =>
     `${plural(voters, "server")} ${pluralForm(voters, "is", "are")} configured, and ${up} of them ${pluralForm(up, "is", "are")} up. How many votes does a leader need?`,
   decision: (sid: number, { have, of: total, unit }: Support) =>

@@ -15,10 +15,14 @@ export const texts: QuizMessages = {
     });
     return `S${sid} ${where}当前的选票是${formatLabelledVote(holds)}${already}。随后它${texts.length > 1 ? "依次" : ""}收到 ${list(texts)}。现在 S${sid} 的选票是什么？`;
   },
-  leader: (leads, votes) => {
-    const now = leads === undefined ? "" : `现在 S${leads} 是 Leader。`;
-    return `${now}${votes.length === 0 ? "" : `选票是 ${formatLabelledPairs(votes)}。`}最后谁是 Leader？`;
-  },
+  leader: (leads, votes, ahead, unheard) =>
+    [
+      leads === undefined ? "" : `现在 S${leads} 是 Leader。`,
+      votes.length === 0 ? "" : `选票是 ${formatLabelledPairs(votes)}。`,
+      ahead ? `S${ahead.sid} 的选举轮次（n.round）是 ${ahead.electionEpoch}，比其他服务器大。` : "",
+      unheard.length === 0 ? "" : `${servers(unheard)} 的选票没能及时送达。`,
+      "此后没有服务器启动或宕机。最后谁是 Leader？",
+    ].join(""),
   needed: (voters, up) => `集群配置了 ${voters} 台服务器，其中 ${up} 台在运行。当选 Leader 需要几票？`,
   decision: (sid, { have, of, unit }) =>
     `S${sid} 统计到 ${have}/${of} ${unit === "votes" ? "票" : "组"}投给自己。它什么时候成为 Leader？`,

@@ -62,6 +62,7 @@ export function renderQuestionTexts(
   words: Words,
 ): RenderedQuestion[] {
   const notation = chooseQuizNotation(view, questions);
+  const context = { words: words.electionTable, signs: words.signs, notation };
   return questions.map((asked) => {
     const question = rotateChoices(asked);
     const texts = textsOf(question, view, notation, words.quiz);
@@ -73,11 +74,8 @@ export function renderQuestionTexts(
       ]);
     return {
       kind: question.kind,
-      electionTable: renderElectionTableBefore(view, question.before, {
-        words: words.electionTable,
-        signs: words.signs,
-        notation,
-      }),
+      // The table's rows name the election, which a `clock` question asks for.
+      electionTable: question.kind === "clock" ? [] : renderElectionTableBefore(view, question.before, context),
       text: texts.text,
       choices: question.choices.map(({ mistake }, at) => ({
         key: keys[at] ?? "",
@@ -114,12 +112,12 @@ function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTabl
     case "vote":
       return voteTexts(question, notation, words);
     case "leader": {
-      const { leads, votes, choices } = question;
+      const { leads, votes, ahead, unheard = [], choices } = question;
       // If the votes do not fit in the table, the question lists them.
       const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > maxServersWithEpochs;
       const rendered = isWide ? votes.map((vote) => toElectionTableVoteText(vote, notation)) : [];
       return {
-        text: words.leader(leads, rendered),
+        text: words.leader(leads, rendered, ahead, leads === rightValueOf(choices) ? [] : unheard),
         choices: choices.map(({ value }) => (value === null ? words.nobody : `S${value}`)),
         because: explainLeaderAnswer(question, view, notation, words),
       };

@@ -73,6 +73,8 @@ export interface LeaderQuestion extends Asked<number | null> {
   readonly leads: number | undefined;
   /** The initial votes of the LOOKING servers. */
   readonly votes: readonly Vote[];
+  /** The LOOKING server that is in a later election than all others. */
+  readonly ahead: { readonly sid: number; readonly electionEpoch: number } | undefined;
   /**
    * The LOOKING servers that had a better vote than the new leader. Undefined if no LOOKING server became the leader.
    */

@@ -139,7 +139,7 @@ export const texts = {
     },
     "id-in-zoo-cfg": {
       claim: "A server reads its id from zoo.cfg.",
-      truth: "A server reads its id from the myid file. zoo.cfg lists the address for each id.",
+      truth: "A server reads its id from the myid file. The configuration in zoo.cfg lists the address for each id.",
     },
     paxos: {
       claim: "Zab and Raft are variants of Paxos.",

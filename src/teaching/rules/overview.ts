@@ -29,6 +29,7 @@ const scenarioByQuestion: Record<keyof RulesMessages["questions"], string | unde
   kept: "leader-fails-while-committing",
   disks: "empty-disks",
   "first-start": "five-server-cold-start",
+  "start-order": "five-server-cold-start",
   "epoch-change": "old-epoch-loses",
   tie: "split-in-half",
   during: "leader-dies-in-discovery",
@@ -90,7 +91,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
 /** What `rules` without arguments leaves out. */
 const lookupOnlyIds: readonly string[] = [
   ...["winner", "when", "duration", "why-leader", "epoch-use", "first-start", "epoch-change", "tie", "during"],
-  ...["noticed", "for-clients", "consistency", "zab-raft", "zab-paxos"],
+  ...["noticed", "for-clients", "consistency", "zab-raft", "zab-paxos", "start-order"],
   ...["older", "choose", "who-leads", "requests", "more-servers", "two-sites", "grow", "uneven", "same-id"],
   ...["zxid-and-sid-only", "epoch-per-vote", "even-number"],
 ];

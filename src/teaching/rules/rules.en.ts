@@ -71,6 +71,11 @@ export const texts = {
       answer:
         "All elections follow the same rules: the server with the newest write wins, and the highest id breaks a tie. At the first start, no server has any writes. So the running server with the highest id wins as soon as a majority is up.",
     },
+    "start-order": {
+      question: "Five servers start one by one. Why does S3 lead, and not S5?",
+      answer:
+        "S1 and S2 have only 2 of 5 votes, so they wait. With S3, a majority is up. No server has any writes yet, so the highest id among the three wins. S4 and S5 start later, find a leader, and follow it. If all five start together, S5 wins, unless another server has a newer write.",
+    },
     "epoch-change": {
       question: "When does the epoch change?",
       answer:
@@ -167,7 +172,7 @@ export const texts = {
     },
   },
   more: "Look up a term, such as epoch, quorum or LOOKING",
-  nearest: "There is no exact answer to this question. The nearest match is:",
+  nearest: "Nearest match (it may not cover your whole question):",
   bestMatch: "Best match:",
   otherMatches: "Other matches",
   misconception: (claim: string) => `Misconception: "${claim}"`,

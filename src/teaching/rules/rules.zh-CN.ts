@@ -70,6 +70,11 @@ export const texts: RulesMessages = {
       answer:
         "所有选举的规则都相同：写入最新的服务器当选，写入相同时 ID 最大的当选。第一次启动时还没有任何写入，所以启动的服务器一过半，其中 ID 最大的就当选。",
     },
+    "start-order": {
+      question: "五台服务器依次启动，为什么是 S3 当选，而不是 S5？",
+      answer:
+        "S1 和 S2 只有 5 票中的 2 票，只能等待。S3 启动后就过半了。这时还没有任何写入，所以三台中 ID 最大的 S3 当选。后启动的 S4 和 S5 发现已有 Leader，就直接跟随。如果五台同时启动，则是 S5 当选，除非别的服务器有更新的写入。",
+    },
     "epoch-change": {
       question: "epoch 什么时候改变？",
       answer:
@@ -162,7 +167,7 @@ export const texts: RulesMessages = {
       electionEpoch: "选举轮次（日志里的 n.round）：这是哪次选举；不决定谁胜出",
     },
   },
-  nearest: "这里没有正好回答这个问题的内容。最接近的是：",
+  nearest: "最接近的条目（不一定能回答整个问题）：",
   bestMatch: "最匹配的条目：",
   otherMatches: "其他匹配的条目",
   misconception: (claim) => `误解：“${claim}”`,

@@ -191,3 +191,28 @@ test.each(["0", "16", "x", "1.5"])("the lesson number %s is rejected", async (nu
     `learn: expected an integer from 1 to 15, found "${number}"`,
   ]);
 });
+
+describe("a question shows what its answer depends on, and not the answer", () => {
+  const questionsOf = async (number: number, lang = "en") => {
+    const { out } = await run(["learn", String(number), "--lang", lang]);
+    const [asked = ""] = out.split(/^(?:Answers|答案)$/m);
+    return asked.split(/^(?:Question \d|第 \d 题)$/m).map((text) => text.replace(/\s+/g, " "));
+  };
+
+  test("lesson 5 names the later election when it asks for the leader", async () => {
+    expect((await questionsOf(5))[2]).toContain("S3 is in election 5");
+    expect((await questionsOf(5, "zh-CN"))[2]).toContain("S3 的选举轮次（n.round）是 5");
+  });
+
+  test("lesson 5 has no table when it asks for the election, because the rows would name it", async () => {
+    expect((await questionsOf(5))[3]).toMatch(/^ Each election has a number/);
+  });
+
+  test("lesson 6 says which vote is late", async () => {
+    expect((await questionsOf(6))[2]).toContain("No vote from S5 arrives in time");
+  });
+
+  test("lesson 1 says that the other servers do not start", async () => {
+    expect((await questionsOf(1))[2]).toContain("No other server starts or fails");
+  });
+});

@@ -265,7 +265,7 @@ test.each(
 )("%s is shown as the closest match, not as an answer", async (ids, ...phrases) => {
   for (const phrase of phrases) {
     const { out } = await run(["rules", phrase]);
-    expect(out.split("\n")[0], phrase).toBe("There is no exact answer to this question. The nearest match is:");
+    expect(out.split("\n")[0], phrase).toBe("Nearest match (it may not cover your whole question):");
     const { terms: found, nearest } = (await lookUpTerm(phrase)) as LookupResult & { nearest?: true };
     expect([found.map(({ id }) => id).join(" "), nearest], phrase).toEqual([ids, true]);
   }
@@ -305,6 +305,24 @@ test.each([
   const found = await lookUpTerm(phrase);
   expect(found).not.toHaveProperty("counted");
   expect(found.questions.filter(({ id }) => id === "odd" || id === "service")).toEqual([]);
+});
+
+test.each([
+  "Why does S3 lead and not S5?",
+  "Why does server 3 lead when a 5-node cluster first starts up?",
+  "Why does the third server become leader instead of the fifth?",
+  "Servers start one by one. Who wins?",
+  "为什么启动5台是3号当选而不是5号",
+  "5台服务器依次启动，为什么服务器3是leader",
+  "為什麼是3號當選而不是5號",
+])("the articles' question about S3 and S5 has an exact answer: %s", async (phrase) => {
+  const found = await lookUpTerm(phrase);
+  expect(found.questions.map(({ id }) => id)).toEqual(["start-order"]);
+  expect(found).not.toHaveProperty("nearest");
+});
+
+test("a question about other servers gets the general answer", async () => {
+  expect((await lookUpTerm("Why does S2 win and not S4?")).questions.map(({ id }) => id)).toEqual(["winner"]);
 });
 
 test("a computed answer to a question with unknown words is only the nearest match", async () => {

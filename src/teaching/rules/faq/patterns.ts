@@ -197,8 +197,22 @@ export const faqAnswers: readonly Answer[] = [
   },
   {
     entry: { question: "first-start" },
-    patterns: ["firstStart election|elects differ", "firstStart differ", "firstStart election|elects"],
-    alsoAllowed: "leader late who and when fails returns not",
+    patterns: [
+      "firstStart election|elects differ",
+      "firstStart differ",
+      "firstStart election|elects",
+      "why firstStart leader|elects",
+    ],
+    alsoAllowed: "leader late who and when fails returns not howMany",
+  },
+  {
+    entry: { question: "start-order" },
+    patterns: [
+      "why three five elects|leader not|when|firstStart|inTurn",
+      "why three elects|leader firstStart",
+      "why|who elects|leader inTurn",
+    ],
+    alsoAllowed: "howMany election most sid late nth not when three five",
   },
   {
     entry: { question: "epoch-change" },
