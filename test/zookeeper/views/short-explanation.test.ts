@@ -120,6 +120,17 @@ test("a shortened list leaves out votes, but keeps every elected leader", async 
   expect(text.match(/becomes LEADING/g)).toHaveLength(leaders.length);
 });
 
+test("a shortened list keeps the only election with its step, and marks each gap", async () => {
+  const start = Array.from({ length: 21 }, (_, at) => at + 1).join();
+  const { out } = await run(["explain", "--servers", "21", "--start", start]);
+  expect(out.split("\n").length).toBeLessThanOrEqual(48);
+  const outline = out
+    .match(/(?<=^ {2}step )\d+|not shown here|is\s+elected/gm)
+    ?.join(" ")
+    .replace(/\s+/g, " ");
+  expect(outline).toBe("1 2 3 4 not shown here 11 is elected not shown here 15 16 17 18 19 20 21");
+});
+
 test("--step explains only that step", async () => {
   const { out } = await run(["explain", "repeated-failures", "--step", "3"]);
   expect(out).toContain("Leader S5 fails.");

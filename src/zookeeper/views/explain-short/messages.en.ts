@@ -132,8 +132,8 @@ export const texts = {
   // "What happened".
   stepLabel: (step: number) => `step ${step}`,
   duration,
-  leftOut: (items: number, canSelect: boolean) =>
-    `The remaining ${plural(items, "item is", "items are")} not shown. ${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
+  leftOut: (items: number) => `${items} items are not shown here.`,
+  showAll: (canSelect: boolean) => `${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
   shortened: "The earlier scenario steps are shortened. Use --step N to see their votes.",
   step: (text: string) => `${capitalize(text)}.`,
   writes: (write: unknown, leader: number | undefined) => {

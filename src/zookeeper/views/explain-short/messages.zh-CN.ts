@@ -100,8 +100,8 @@ export const texts: ShortExplanationMessages = {
 
   stepLabel: (step) => `第 ${step} 步`,
   duration,
-  leftOut: (items, canSelect) =>
-    `以下略去了 ${items} 条；${canSelect ? "用 --step N 查看某一步，" : ""}用 --full 查看全部。`,
+  leftOut: (items) => `此处略去 ${items} 条。`,
+  showAll: (canSelect) => `${canSelect ? "用 --step N 查看某一步，" : ""}用 --full 查看全部。`,
   shortened: "较早的步骤已简写；用 --step N 查看其中的选票。",
   step: (text) => `${text}。`,
   writes: (write, leader) => {

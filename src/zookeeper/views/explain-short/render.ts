@@ -29,7 +29,8 @@ export interface ShortExplanationOptions {
 }
 
 /** How many items of a long "What happened" list are shown: the first ones, important ones, and the last ones. */
-const keptItems = { first: 8, major: 12, last: 20 };
+const keptItems = { first: 8, major: 12, last: 14 };
+const maxItems = 40;
 
 export function renderShortExplanation(
   view: ZooKeeperView,
@@ -100,13 +101,44 @@ function renderWhatHappened(timeline: Timeline, step: number | undefined, contex
   return [...notes.filter((note) => note !== "").map(toNote), ...items];
 }
 
-function shortenList(items: readonly StepItem[], { words, view }: SentenceContext): readonly StepItem[] {
+type Entry = Pick<StepItem, "label" | "text">;
+
+/** The last election always stays, and a note stands wherever items are left out. */
+function shortenList(items: readonly StepItem[], { words, view }: SentenceContext): readonly Entry[] {
+  if (items.length <= maxItems) return items;
   const { first, major, last } = keptItems;
-  if (items.length <= first + major + last) return items;
-  const middle = items.slice(first, -last);
-  const kept = middle.filter(({ isMajor }) => isMajor).slice(-major);
-  const note = { label: "", text: words.leftOut(middle.length - kept.length, view.steps.length > 0), isMajor: false };
-  return [...items.slice(0, first), note, ...kept, ...items.slice(-last)];
+  const kept = new Set([
+    ...items.slice(0, first),
+    ...items.filter(({ isElection }) => isElection).slice(-1),
+    ...items
+      .slice(first, -last)
+      .filter(({ isMajor }) => isMajor)
+      .slice(-major),
+    ...items.slice(-last),
+  ]);
+  // A label such as "+2 ms" counts from an earlier item, which must stay too.
+  let origin: StepItem | undefined;
+  for (const item of items) {
+    if (!item.label.startsWith("+")) origin = item;
+    else if (origin && kept.has(item)) kept.add(origin);
+  }
+  const entries: Entry[] = [];
+  let gap: StepItem[] = [];
+  let hasNote = false;
+  for (const item of items) {
+    if (!kept.has(item)) {
+      gap.push(item);
+      continue;
+    }
+    if (gap.length > 1) {
+      const hint = hasNote ? [] : [words.showAll(view.steps.length > 0)];
+      entries.push({ label: "", text: words.sentences([words.leftOut(gap.length), ...hint]) });
+      hasNote = true;
+    } else entries.push(...gap);
+    entries.push(item);
+    gap = [];
+  }
+  return entries;
 }
 
 function renderUnknownStretches({ unknownStretches, view }: Timeline, words: ShortExplanationMessages): string[] {

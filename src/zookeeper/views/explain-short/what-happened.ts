@@ -37,6 +37,7 @@ export interface StepItem {
   readonly label: string;
   readonly text: string;
   readonly isMajor: boolean;
+  readonly isElection: boolean;
 }
 
 type Statement<Kind> = Extract<StepStatement, { kind: Kind }>;
@@ -50,7 +51,7 @@ const maxRelativeMs = 5000;
 
 /** A shortened list keeps these. */
 const majorKinds: ReadonlySet<StepStatement["kind"]> = new Set([
-  ...(["step", "elected", "two-leaders", "takes-over", "serves"] as const),
+  ...(["elected", "two-leaders", "takes-over", "serves"] as const),
   ...(["lost", "deleted", "undone", "committed-lost", "stays-in-tree", "comes-back"] as const),
 ]);
 
@@ -72,7 +73,8 @@ export function renderStepItems(statements: readonly StepStatement[], context: S
   });
   const labelOf = createLabeller(context);
   return items.map(({ first, until, sentences, isMajor }) => {
-    return { label: labelOf(first, until), text: context.words.sentences(sentences), isMajor };
+    const isElection = first.kind === "elected" || first.kind === "waited";
+    return { label: labelOf(first, until), text: context.words.sentences(sentences), isMajor, isElection };
   });
 }
 
