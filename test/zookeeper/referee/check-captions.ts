@@ -53,6 +53,7 @@ export function checkCaptionClaim(statement: CaptionStatement, raw: RawTrace, li
       return {
         "exactly these are LOOKING": haveSameServers(statement.sids, participants),
         "the count is right": isCountTrue(statement.support, statement.sids, line, raw),
+        "it knows whether there is a leader": statement.hasLeader === raw.leadingAt(line).length > 0,
       };
     }
     case "own-votes":

@@ -68,7 +68,8 @@ function buildOpeningScenes(
   const before = new Map<number, CellState>(cellStates);
   for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
   const support = supportOf(view.clusterAt(moment), voters);
-  const looking = { kind: "looking", sids: voters, support, events: [view.lineBefore(moment)] } as const;
+  const hasLeader = view.leadersAt(moment).length > 0;
+  const looking = { kind: "looking", sids: voters, support, hasLeader, events: [view.lineBefore(moment)] } as const;
   // Real logs may miss some servers, and the number of voters says little with weights or groups.
   const showsLookingCount = support.unit === "votes" && view.trace.header.source === "simulation";
   const own = buildScene(frame, row + 1, context);

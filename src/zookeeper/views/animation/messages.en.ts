@@ -15,7 +15,13 @@ type CaptionClaim =
       readonly ahead: readonly number[];
       readonly isSame: boolean;
     }
-  | { readonly kind: "looking"; readonly sids: readonly number[]; readonly support: Support }
+  /** With a leader, too few LOOKING voters are no obstacle, because they can join that leader. */
+  | {
+      readonly kind: "looking";
+      readonly sids: readonly number[];
+      readonly support: Support;
+      readonly hasLeader: boolean;
+    }
   | { readonly kind: "own-votes" | "sent"; readonly sids: readonly number[] }
   | { readonly kind: "taken"; readonly sids: readonly number[]; readonly vote: Vote; readonly rule: VoteRule }
   /** The candidate `from` has a higher sid than `sids`, but an older epoch or zxid. */
@@ -51,8 +57,11 @@ export const texts = {
       behind.length > 0 ? ` ${withVerb(behind, "lacks", "lack")} the leader's last write (zxid ${zxid}).` : "";
     return `S${leader} leads.${lack}${ahead.length > 0 ? ` ${withVerb(ahead, "has", "have")} later writes.` : ""}`;
   },
-  looking: ({ sids, support }: Claim<"looking">) =>
-    `${plural(sids.length, "voter is", "voters are")} LOOKING. A quorum is ${plural(support.need, support.unit === "groups" ? "group" : "vote")}.`,
+  looking({ sids, support: { have, need }, hasLeader }: Claim<"looking">): string {
+    const looking = `${plural(sids.length, "voter is", "voters are")} LOOKING`;
+    if (have >= need) return `${looking}. A quorum is ${plural(need, "vote")}.`;
+    return hasLeader ? `${looking}.` : `${looking}. That is too few: a quorum is ${need} votes.`;
+  },
   ownVotes: (sids: readonly number[]) => `First, ${withVerb(sids, "votes for itself", "vote for themselves")}.`,
   sent: (sids: readonly number[]) =>
     `${sids.length === 1 ? servers(sids) : "Each voter"} sends its vote to all other voters.`,

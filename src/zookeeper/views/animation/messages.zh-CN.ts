@@ -8,8 +8,11 @@ export const texts: AnimationMessages = {
     const lack = behind.length > 0 ? `${servers(behind)} 缺少 zxid 为 ${zxid} 的事务。` : "";
     return `S${leader} 是 Leader。${lack}${ahead.length > 0 ? `${servers(ahead)} 有更新的事务。` : ""}`;
   },
-  looking: ({ sids, support }) =>
-    `${sids.length} 台处于 LOOKING，过半需要 ${support.need} ${support.unit === "groups" ? "组" : "票"}。`,
+  looking({ sids, support: { have, need }, hasLeader }) {
+    const looking = `${sids.length} 台处于 LOOKING`;
+    if (have >= need) return `${looking}，过半需要 ${need} 票。`;
+    return hasLeader ? `${looking}。` : `${looking}，票数不够：过半需要 ${need} 票。`;
+  },
   ownVotes: (sids) => `${servers(sids)} ${sids.length === 1 ? "" : "各自"}先投自己。`,
   sent: (sids) => `${sids.length === 1 ? `${servers(sids)} ` : "各自"}把选票发给其他有投票权的服务器。`,
   taken: ({ sids, rule }, vote) => {
