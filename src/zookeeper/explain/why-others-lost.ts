@@ -34,6 +34,7 @@ export function reasonOf({ criterion, how, detail }: Loss): LossReason {
 export function toLossStatement(loss: Loss): LossStatement {
   const { sid, criterion, own, winner, comparison, latency, side, events } = loss;
   const reason = reasonOf(loss);
+  const isMissed = criterion === "late" || reason === "uncounted";
   return {
     ...{
       sids: [sid],
@@ -45,7 +46,7 @@ export function toLossStatement(loss: Loss): LossStatement {
       ...(side && { side }),
     },
     ahead: comparison && reason === comparison.rule ? findUncomparedField(comparison) : undefined,
-    better: criterion === "late" && own && winner ? findBetterField(own, winner) : undefined,
+    better: isMissed && own && winner ? findBetterField(own, winner) : undefined,
   };
 }
 
@@ -116,12 +117,13 @@ function findMinoritySide(sid: number, moment: number, { view }: Timeline): Loss
 
 /** `moment` is the index of the event that elected the leader, or else the end of the trace. */
 function findDetail(
-  { sid, criterion, how, own }: Loss,
+  { sid, criterion, how, own, detail }: Loss,
   answer: Answer,
   moment: number,
   timeline: Timeline,
 ): LossDetail | undefined {
   if (timeline.overlaps.some(({ sids, ended }) => !ended && sids.includes(sid))) return "leading";
+  if (detail) return detail;
   const then = timeline.serverAt(sid, moment).kind;
   const { presence } = timeline.view.servers.of(sid, timeline.end) ?? {};
   const isBack = presence === "up" || presence === "paused";
@@ -170,7 +172,7 @@ function explainLossToLeader(
   server: TraceServer,
   { decide, standings, later, reach }: WonElection,
   isLookingAtLogEnd: boolean,
-  { cluster }: Header,
+  { source, cluster }: Header,
 ): Loss {
   const { sid } = server;
   const { vote: winner, leader, supporters, t } = decide.event;
@@ -207,7 +209,9 @@ function explainLossToLeader(
   // A vote for a server that is down waits in the sender's queue, so it cannot come too early.
   const wasUp = changed?.event.from !== "DOWN";
   const isEarly = wasUp && leaderBegan !== undefined && began + defaultLatency(cluster) < leaderBegan;
-  return isEarly ? { ...late, leaderBegan, detail: "early" } : { ...late, detail: "uncounted" };
+  if (isEarly) return { ...late, leaderBegan, detail: "early" };
+  // Logs do not show sent votes, so this vote may have been lost rather than late.
+  return { ...(source === "log" ? { ...partialLoss, criterion: "unknown" } : late), detail: "uncounted" };
 }
 
 function lostBy(own: Vote, winner: Vote): Criterion {

@@ -57,7 +57,9 @@ export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): 
     header.cluster,
     possible.map(({ sid }) => sid),
   );
-  return isQuorum(support) || (support.guessed !== undefined && possible.length > 0);
+  // Logs without votes do not even name the other servers, which may have a leader.
+  const hasVotes = [...standings.values()].some(({ vote }) => vote !== undefined);
+  return isQuorum(support) || (support.guessed !== undefined && (possible.length > 0 || !hasVotes));
 }
 
 /** An election without a vote for this long is stuck. A normal one ends about 200 ms after the last vote. */

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { traceLogs } from "./support/trace-logs.ts";
+import { run } from "../../cli/fake-io.ts";
+import { logsOf, traceLogs } from "./support/trace-logs.ts";
 
 const line = (message: string) =>
   `2026-03-02 10:00:00,000 [myid:1] - INFO  [QuorumPeer[myid=1]:FastLeaderElection@889] - ${message}\n`;
@@ -31,4 +32,16 @@ test.each([
   const { result, events } = await traceLogs({ "zk1.log": line(message) });
   expect(result.servers[0]).toMatchObject({ sid: 1, state: "LOOKING" });
   expect(events.filter((event) => event.type === "vote" && event.sid === 1)).toEqual([]);
+});
+
+test("one LOOKING server's log without votes does not show that there is no leader", async () => {
+  const files = { "zk1.log": line("Notification time out: 60000") };
+  const { out } = await run(["trace", "zk1.log", "--format", "table"], { files });
+  expect(out).toMatch(/^The logs do not show who the leader is/);
+});
+
+test("a server that was LOOKING in time, but whose vote never arrived, is not late", async () => {
+  const files = logsOf("swapped-ports");
+  const { out } = await run(["explain", ...Object.keys(files), "--json"], { files });
+  expect(JSON.parse(out).others).toContainEqual(expect.objectContaining({ sid: 3, criterion: "unknown" }));
 });

@@ -65,7 +65,7 @@ export function describeLoss(
   const sharesLine = servers.length > condenseThreshold && criterion === "sid";
   const numbers = comparison && !sharesLine ? formatComparedNumbers(comparison, { notation }) : undefined;
   const text = words.loss(statement, numbers);
-  if (statement.better) return words.lossTimes(text, loss);
+  if (statement.better && criterion === "late") return words.lossTimes(text, loss);
   const sign = formatComparison(comparison, { notation, messages });
   const isUnheard = criterion === "cut-off" && own && winner && sign !== "";
   return isUnheard ? words.lossAnyway(text, isBetterVote(own, winner), sign) : text;
