@@ -202,7 +202,7 @@ function checkCompleteness(trace: RawTrace, rows: readonly ElectionTableRow[]): 
   return isEndShown ? faults : [...faults, "the last row is not the end"];
 }
 
-function checkOutcome(trace: RawTrace, outcome: OutcomeStatement): string[] {
+export function checkOutcome(trace: RawTrace, outcome: OutcomeStatement): string[] {
   const end = endOf(trace);
   const leading = [...end].flatMap(([sid, { state, paused }]) => (state === "LEADING" && !paused ? [sid] : []));
   const { leader } = trace.result;
@@ -225,7 +225,8 @@ function checkOutcome(trace: RawTrace, outcome: OutcomeStatement): string[] {
         return leader === null && leading.length > 0;
       case "none":
         return leader === null && (leading.length === 0 || isLog(trace)) && !hasUnknownMajority(trace, end);
-      default:
+      case "open":
+      case "unknown":
         return leader === null && isLog(trace);
     }
   };
@@ -280,7 +281,7 @@ function winningField(a: Vote, b: Vote): string | undefined {
   return (a.leader ?? -1) > (b.leader ?? -1) ? "sid" : undefined;
 }
 
-function checkStatement(trace: RawTrace, statement: FooterStatement): string[] {
+export function checkStatement(trace: RawTrace, statement: FooterStatement): string[] {
   const cited = statement.events.map((line) => ({ line, event: eventOn(trace, line) }));
   const votes = cited.flatMap(({ line, event }) => (event?.type === "vote" ? [{ ...event, line }] : []));
   const isTrue = (): boolean => {
@@ -342,12 +343,27 @@ function checkStatement(trace: RawTrace, statement: FooterStatement): string[] {
       case "no-service":
         return trace.result.leader === null;
       case "outages":
-        return statement.outages.reduce((sum, { ms }) => sum + ms, 0) <= trace.result.t;
+        return statement.outages.every(({ leader, began, ended, ms }) => {
+          const line = trace.events.findLastIndex(({ t }) => t <= ended) + 2;
+          const hasLed = (event: TraceEvent) =>
+            event.type === "state" && event.sid === leader && event.to === "LEADING";
+          const isLeader = trace.events.slice(0, line - 1).some(hasLed) || trace.header.cluster.leader === leader;
+          return ms <= ended - began && ended <= trace.result.t && (isLeader || isLog(trace));
+        });
       case "overlap":
-        return true;
+        return statement.events.some((line) => {
+          const servers = serversAfter(trace, line);
+          return statement.sids.every((sid) => servers.get(sid)?.state === "LEADING");
+        });
     }
   };
-  return isTrue()
+  const stepOf = (line: number) => trace.events.slice(0, line - 1).filter(({ type }) => type === "step").length;
+  const isPlaced =
+    !("step" in statement) ||
+    (statement.events.every((line) => stepOf(line) === statement.step) &&
+      statement.t === cited[0]?.event?.t &&
+      statement.until.t === cited.at(-1)?.event?.t);
+  return isTrue() && isPlaced
     ? []
     : [`false statement: ${JSON.stringify(statement, (_, v) => (typeof v === "bigint" ? `${v}` : v))}`];
 }

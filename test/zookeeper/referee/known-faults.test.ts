@@ -142,3 +142,29 @@ test("the referee catches this fault: logs with two leaders are explained with o
   const { lines } = await traceLogs(logsOf("deposed-leader"), { config: configOf("deposed-leader") });
   expect(judge(lines, withoutTwoLeaders)).toContain("omitted from the answer: two servers were LEADING together");
 });
+
+test("merged vote changes are given a range of time, and the referee rejects the time of the first", async () => {
+  const lines = await simulate("--servers 7 --leader 7 --zxid 5 --fail 7 --latency 1-50 --seed 4");
+  const changes = explainLines(lines).printed.find(({ text }) => text.startsWith("S1-S5 change their votes"));
+  expect(changes?.ms).toEqual([1, 38]);
+  const inStatement = judge(lines, ({ steps }) => ({ steps: steps.map((one) => ({ ...one, until: { t: one.t } })) }));
+  expect(inStatement).toMatch(/vote-changed .* not true that it happens at this time/);
+  const inText = judge(lines, ({ printed }) => ({ printed: printed.map((one) => ({ ...one, ms: [1, 1] })) }));
+  expect(inText).toContain("printed at the wrong step or time: S1-S5 change their votes");
+});
+
+test("a note on writes is printed at its own step, and the referee rejects the last step", async () => {
+  const lines = await simulate("--servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5 --fail 2");
+  const text = "S4 lacked the write with zxid 8 and got it from S2.";
+  // In the explanation, under the table and on the page.
+  expect(explainLines(lines).printed.filter((one) => one.text === text)).toEqual([
+    { text, step: 1, ms: [206, 206] },
+    { text, step: 1 },
+    { text, step: 1 },
+  ]);
+  const inStatement = judge(lines, ({ steps }) => ({
+    steps: steps.map((one) => (one.kind === "caught-up" ? { ...one, step: 2 } : one)),
+  }));
+  expect(inStatement).toMatch(/caught-up .* not true that it happens in this step/);
+  expect(judge(lines, () => ({ printed: [{ text, step: 2 }] }))).toBe(`printed at the wrong step or time: ${text}`);
+});
