@@ -1,6 +1,6 @@
 import { countLeading } from "../../binary-search.ts";
 import type { ZxidRange } from "../../trace/format/events.ts";
-import { firstOfEpoch } from "../../zxid.ts";
+import { compareZxids, firstOfEpoch } from "../../zxid.ts";
 
 /** A set of zxids, stored as ranges so that consecutive zxids need no extra memory. */
 export class ZxidSet {
@@ -74,4 +74,14 @@ export function rangeOf(last: bigint, count: number): ZxidRange {
   const least = firstOfEpoch(last);
   const first = last - BigInt(count) + 1n;
   return [first < least ? least : first, last];
+}
+
+export function mergeRanges(ranges: readonly ZxidRange[]): ZxidRange[] {
+  const found: [bigint, bigint][] = [];
+  for (const [first, last] of [...ranges].sort(([a], [b]) => compareZxids(a, b))) {
+    const before = found.at(-1);
+    if (before && first <= before[1] + 1n) before[1] = last > before[1] ? last : before[1];
+    else found.push([first, last]);
+  }
+  return found;
 }

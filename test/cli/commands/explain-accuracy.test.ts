@@ -229,7 +229,7 @@ describe("--what-if", () => {
     );
     expect(more).toContain("S5 ends as FOLLOWING instead of DOWN.");
     const write = await runAndJoinLines(["explain", "five-server-restart", "--what-if", "3.zxid=9"]);
-    expect(write).toContain("The transaction with zxid 9 was logged only on S3, and is never committed");
+    expect(write).toContain("Write 9 is lost: only S3 had it");
     const by = await runAndJoinLines(["explain", "five-server-restart", "--what-if", "1.zxid=7"]);
     expect(by).toContain(
       "What changes: the election is decided by the last write (zxid) instead of the server id (sid).",

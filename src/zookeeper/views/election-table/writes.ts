@@ -1,6 +1,6 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { ZxidRange } from "../../../trace/format/events.ts";
-import type { FateClaim, WriteClaim, WriteStatement } from "../../explain/short/statements.ts";
+import type { WriteClaim, WriteStatement } from "../../explain/short/statements.ts";
 import { countWrites } from "../../explain/short/writes.ts";
 import { formatElectionTableZxid, type Wording } from "../notation.ts";
 
@@ -24,20 +24,18 @@ export function describeWrite(claim: WriteClaim, { words, notation }: Wording): 
       return [words.kept];
     case "after-any-write":
       return [words.afterAnyWrite(claim.epoch, claim.wins, claim.wins === claim.leader)];
-    case "stays-in-tree":
-      return [words.staysInTree(listWrites(claim.ranges, words, format), claim.sids)];
-    case "comes-back":
-      return [words.comesBack(listWrites(claim.ranges, words, format), claim.leader, claim.sids)];
-    case "caught-up":
-      return [words.sends(claim.leader, claim.sids, listWrites(claim.ranges, words, format), claim.isSnapshot)];
     case "all-caught-up":
       return [words.sendsAll(claim.leader, claim.sids, claim.most)];
     default:
-      return [describeFate(claim, words, format)];
+      return [describeRanges(claim, words, format)];
   }
 }
 
-export function describeFate(claim: FateClaim, words: ElectionTableMessages, format: (zxid: bigint) => string): string {
+export function describeRanges(
+  claim: Extract<WriteClaim, { ranges: unknown }>,
+  words: ElectionTableMessages,
+  format: (zxid: bigint) => string,
+): string {
   const writes = listWrites(claim.ranges, words, format);
   switch (claim.kind) {
     case "lost":
@@ -52,6 +50,12 @@ export function describeFate(claim: FateClaim, words: ElectionTableMessages, for
       return words.open(writes, claim.sids);
     case "committed-lost":
       return words.committedLost(writes, claim.sids);
+    case "stays-in-tree":
+      return words.staysInTree(writes, claim.sids);
+    case "comes-back":
+      return words.comesBack(writes, claim.leader, claim.sids);
+    case "caught-up":
+      return words.sends(claim.leader, claim.sids, writes, claim.isSnapshot);
   }
 }
 

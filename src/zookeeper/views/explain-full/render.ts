@@ -32,7 +32,7 @@ export function renderFullExplanation(
   if (selection.round !== undefined) return isCut(explanation) ? [...sectionBlocks, ...unknown] : sectionBlocks;
   return [
     { kind: "line", text: renderHeadline(explanation, words), tone: "strong" },
-    ...fateBlocks(explanation, words),
+    ...fateBlocks(explanation, words, messages),
     ...expectedBlocks(explanation, messages),
     ...sectionBlocks,
     ...renderLosers(explanation, selection, messages, words),
@@ -90,8 +90,8 @@ function renderSections(parts: readonly Part[], context: Parameters<typeof rende
   });
 }
 
-function fateBlocks(explanation: Explanation, words: ExplainMessages): Block[] {
-  const text = describeTransactionFates(explanation, words);
+function fateBlocks(explanation: Explanation, words: ExplainMessages, { language }: TableMessages): Block[] {
+  const text = describeTransactionFates(explanation, words, language);
   return text === "" ? [] : [{ kind: "line", text }];
 }
 

@@ -27,9 +27,6 @@ const was = ({ count }: ZxidListText) => pluralForm(count, "was", "were");
 const is = ({ count }: ZxidListText) => pluralForm(count, "is", "are");
 const theTransactions = ({ count }: ZxidListText) => pluralForm(count, "the transaction", "the transactions");
 
-const lostWithDisks = (txns: ZxidListText, wiped: readonly number[]) =>
-  `${Transactions(txns)} ${was(txns)} committed, but ${is(txns)} lost. ${servers(wiped)} had ${it(txns)}, but ${pluralForm(wiped, "its disk was replaced by an empty one", "their disks were replaced by empty ones")}.`;
-
 export interface SyncDescription {
   readonly sids: readonly number[];
   readonly leader: number;
@@ -142,7 +139,7 @@ export const zab = {
       ? `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}. S${leader} was elected by ${servers(voters)}, which did not have ${it(txns)}. ${pluralForm(txns.count, "The transaction", "The transactions")} ${doubt ? "may still have been committed before the trace begins." : `${was(txns)} not committed, so no committed transaction is lost.`}`
       : `${Transactions(txns)} ${was(txns)} on ${servers(sids)}. But ${servers(both)} lost the election anyway, because the epoch is compared before the zxid. Leader S${leader} starts without ${theTransactions(txns)}.`,
   committedLost: (txns: ZxidListText, leader: number, wiped: readonly number[]) =>
-    `${lostWithDisks(txns, wiped)} Leader S${leader} starts without ${theTransactions(txns)}. Committed transactions are safe only as long as a majority of the servers keep their disks.`,
+    `${Transactions(txns)} ${was(txns)} committed, but ${is(txns)} lost. ${servers(wiped)} had ${it(txns)}, but ${pluralForm(wiped, "its disk was replaced by an empty one", "their disks were replaced by empty ones")}. Leader S${leader} starts without ${theTransactions(txns)}. Committed transactions are safe only as long as a majority of the servers keep their disks.`,
   kept: (zxid: string, electors: HoldersAndVoters) =>
     `No committed transaction is lost. A quorum (${servers(electors.sids)}) had logged all transactions up to zxid ${zxid}. Any two quorums share a server, so at least one voter in the election had these transactions. Within one epoch, a voter never votes for older data. ${votersHad("these transactions", electors)}`,
   undone: (txns: ZxidListText, { leader, sids, both }: HoldersAndVoters) =>
@@ -153,36 +150,6 @@ export const zab = {
     `${servers(sids)} ${pluralForm(sids, "votes", "vote")} with zxid ${zxid}, which marks the start of epoch ${epoch} and is not a transaction. This zxid came with a snapshot from leader S${leader}. A server that gets no snapshot keeps the zxid of its last transaction.`,
 
   fates: {
-    lost: (
-      txns: ZxidListText,
-      leader: number,
-      sids: readonly number[],
-      dropped: readonly number[],
-      left: readonly number[],
-      inTree: readonly number[],
-      doubt: boolean,
-    ) => {
-      const logged = `${Transactions(txns)} ${was(txns)} logged only on ${servers(sids)}`;
-      const only = doubt
-        ? `${logged}, and ${is(txns)} lost. ${pluralForm(txns.count, "It", "They")} may have been committed before the trace begins.`
-        : `${logged}, and ${is(txns)} never committed.`;
-      const without = `${only} S${leader} did not have ${theTransactions(txns)} when it became the leader.`;
-      if (inTree.length > 0)
-        return `${only} ${servers(inTree)} ${pluralForm(inTree, "has", "have")} removed ${theTransactions(txns)} from the log, but not from memory. So clients of ${servers(inTree)} keep seeing ${it(txns)}.`;
-      if (left.length > 0 && dropped.length === 0) return without;
-      if (left.length > 0)
-        return `${only} ${servers(dropped)} ${pluralForm(dropped, "has", "have")} dropped ${theTransactions(txns)}, but ${servers(left)} still ${pluralForm(left, "has", "have")} ${it(txns)}.`;
-      if (doubt) return without;
-      const holders = dropped.length > 0 ? dropped : sids;
-      return `${only} ${pluralForm(txns.count, "It is", "They are")} dropped when ${servers(holders)} ${pluralForm(holders, "follows", "follow")} the new leader.`;
-    },
-    survived: (txns: ZxidListText, leader: number, sids: readonly number[]) =>
-      `${Transactions(txns)} ${was(txns)} logged on ${servers(sids)}, but not committed. The new leader, S${leader}, has ${theTransactions(txns)} and commits ${it(txns)}.`,
-    undone: (txns: ZxidListText, leader: number, sids: readonly number[]) =>
-      `${Transactions(txns)} ${was(txns)} committed on ${servers(sids)}, but ${is(txns)} lost. Leader S${leader} lacked ${theTransactions(txns)}, but won because its epoch was newer.`,
-    open: (txns: ZxidListText, sids: readonly number[], support: Support) =>
-      `${Transactions(txns)} ${is(txns)} logged only on ${servers(sids)}. ${quorum(support)}${support.have >= support.need ? `, but ${theTransactions(txns)} ${is(txns)} not committed yet` : ""}.`,
-    committedLost: lostWithDisks,
     kept: (zxid: string) => `All committed transactions are kept, up to the one with zxid ${zxid}.`,
     snapshot: (sids: readonly number[], zxid: string) =>
       `${servers(sids)} got zxid ${zxid} from a snapshot when ${pluralForm(sids, "it", "they")} joined. That zxid marks the start of an epoch, not a transaction.`,

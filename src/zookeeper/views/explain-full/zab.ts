@@ -1,16 +1,19 @@
-import { type Support, supportOf } from "../../../trace/cluster/quorum.ts";
+import type { Language } from "../../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../../messages/translations.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { compareZxids, counterOf, epochOf } from "../../../zxid.ts";
 import type {
   DiscoveredFact,
   Explanation,
   Fact,
-  Fate,
   Part,
   RefusedFact,
   SynchronizedFact,
 } from "../../explain/explanation.ts";
 import { includesSelectedServer } from "../../explain/filter.ts";
+import { toFateClaim } from "../../explain/short/writes.ts";
+import { mergeRanges } from "../../rounds/zxid-set.ts";
+import { describeRanges } from "../election-table/writes.ts";
 import {
   describeZxidRange,
   describeZxidRanges,
@@ -20,7 +23,7 @@ import {
   formatZxidInContext,
 } from "./context.ts";
 import type { ExplainMessages } from "./messages.en.ts";
-import type { SyncDescription, ZxidListText } from "./zab.en.ts";
+import type { SyncDescription } from "./zab.en.ts";
 
 /** Routine steps, such as a learner that is already up to date, are left out. */
 export function describePhases(
@@ -182,15 +185,23 @@ export function describeSnapshotVotes(facts: readonly Fact[], { words, notation 
 export function describeTransactionFates(
   { answer, parts, servers, transactions }: Explanation,
   { zab, paragraph }: ExplainMessages,
+  language: Language,
 ): string {
   const notation = { split: servers.some(({ zxid }) => epochOf(zxid) > 0) };
   const groups = groupBy(transactions, ({ kind, leader, sids, dropped, left, had, inTree, mayBeConfirmed }) =>
     [kind, leader, sids, dropped.join(), left.join(), had?.join(), inTree?.join(), mayBeConfirmed].join(" "),
   );
+  const format = (zxid: bigint) => formatZxidInContext(zxid, notation);
   const texts = groups.map((group) => {
     const [fate] = group;
-    const what = describeZxidRanges(inOrder(group), notation) ?? { count: 0, zxids: [] };
-    return fateText(fate, what, supportOf({ servers }, fate.sids), zab);
+    const { kind, leader, inTree } = fate;
+    if (kind === "kept") return zab.fates.kept(format(fate.range[1]));
+    const ranges = mergeRanges(group.map(({ range }) => range));
+    const claim =
+      kind === "lost" && inTree
+        ? ({ kind: "stays-in-tree", leader, sids: inTree } as const)
+        : toFateClaim(fate, { servers });
+    return describeRanges({ ...claim, ranges }, electionTableMessagesOf(language), format);
   });
   if (answer.kind !== "elected") return paragraph(texts);
   const facts = parts.flatMap((part) => factsOfKind(part.facts, "snapshot-vote"));
@@ -201,30 +212,4 @@ export function describeTransactionFates(
   if (ofSnapshot.length > 0)
     texts.push(zab.fates.snapshot(sidsOf(ofSnapshot), formatZxidInContext(vote.zxid, notation)));
   return paragraph(texts);
-}
-
-function fateText(
-  { kind, leader, sids, dropped, left, had = sids, inTree = [], mayBeConfirmed }: Fate,
-  what: ZxidListText,
-  support: Support,
-  { fates }: ExplainMessages["zab"],
-): string {
-  switch (kind) {
-    case "lost":
-      return fates.lost(what, leader, had, dropped, left, inTree, mayBeConfirmed !== undefined);
-    case "undone":
-      return fates.undone(what, leader, sids);
-    case "survived":
-      return fates.survived(what, leader, sids);
-    case "open":
-      return fates.open(what, sids, support);
-    case "committed-lost":
-      return fates.committedLost(what, sids);
-    case "kept":
-      return fates.kept(what.zxids.at(-1) ?? "");
-  }
-}
-
-function inOrder(fates: readonly Fate[]) {
-  return fates.map(({ range }) => range).sort(([a], [b]) => compareZxids(a, b));
 }

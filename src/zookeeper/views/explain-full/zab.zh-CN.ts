@@ -97,24 +97,6 @@ export const zab: ExplainPhasesMessages = {
     `${servers(sids)} 以 ${zxid} 投票，因为取得过 Leader S${leader} 的快照。这个 zxid 只是 epoch ${epoch} 的起点，不是事务。以 DIFF 同步的服务器，仍使用最后一个事务的 zxid。`,
 
   fates: {
-    lost: (what, leader, sids, dropped, left, inTree, doubt) => {
-      const only = `${spaced(what)}只有 ${servers(sids)} 写入过日志，${doubt ? "可能在 trace 开始之前就已提交，却丢失了" : "没有提交"}`;
-      if (inTree.length > 0) return `${only}：${servers(inTree)} 已从日志中截掉，但数据树里还留着。`;
-      if (left.length > 0 && dropped.length === 0) return `${only}：Leader S${leader} 没有${it(what)}。`;
-      if (left.length > 0) return `${only}：${servers(dropped)} 已丢弃，${servers(left)} 上还留着。`;
-      if (doubt) return `${only}：Leader S${leader} 没有${it(what)}。`;
-      return `${only}，跟随新 Leader 时被丢弃。`;
-    },
-    survived: (what, leader, sids) =>
-      `${spaced(what)}由 ${servers(sids)} 写入过日志而没有提交，但保留了下来：Leader S${leader} 有${it(what)}，并提交了${it(what)}。`,
-    undone: (what, leader, sids) =>
-      `${spaced(what)}已在 ${servers(sids)} 上提交，却丢失了：Leader S${leader} 凭较新的 epoch 当选，没有${it(what)}。`,
-    open: (what, sids, support) =>
-      support.have >= support.need
-        ? `${spaced(what)}写入了 ${servers(sids)} 的日志（${quorum(support)}），但尚未提交。`
-        : `${spaced(what)}只写入了 ${servers(sids)} 的日志（${quorum(support)}），没有提交。`,
-    committedLost: (what, wiped) =>
-      `${spaced(what)}已经提交，却丢失了：${servers(wiped)} 的日志里有，但磁盘换成了空的。`,
     kept: (zxid) => `已提交的事务（到 ${zxid} 为止）全部保留。`,
     snapshot: (sids, zxid) => `zxid ${zxid} 不是任何事务：${servers(sids)} 加入时取得的快照带有这个 zxid。`,
   },

@@ -57,7 +57,9 @@ function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNo
     ...changed(rows.rounds, differences.rounds),
     ...changed(rows.ms, differences.ms),
   ];
-  const [were, are] = [before, after].map(({ explanation }) => describeTransactionFates(explanation, words.explain));
+  const [were, are] = [before, after].map(({ explanation }) =>
+    describeTransactionFates(explanation, words.explain, words.tables.language),
+  );
   const writes = were === are ? [] : [are || differences.noWrites];
   const sentences = [...(parts.length === 0 ? [] : [differences.all(parts)]), ...writes];
   return sentences.length === 0 ? [] : [words.tables.sentences(sentences)];

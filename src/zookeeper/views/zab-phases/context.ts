@@ -1,9 +1,10 @@
 import { createMessageLookup } from "../../../messages/languages.ts";
 import type { Cell } from "../../../render/document.ts";
 import type { Header, ZxidRange } from "../../../trace/format/events.ts";
-import { compareZxids, epochOf } from "../../../zxid.ts";
+import { epochOf } from "../../../zxid.ts";
 import type { Batch } from "../../rounds/batches.ts";
 import type { Section } from "../../rounds/round-log.ts";
+import { mergeRanges } from "../../rounds/zxid-set.ts";
 import type { SectionContext } from "../message-tables/vote-table.ts";
 import { textCell } from "../message-tables/vote-table.ts";
 import { formatRoundZxid, type RoundNotation } from "../notation.ts";
@@ -68,16 +69,6 @@ export function countTransactions(ranges: readonly ZxidRange[]): number {
 export function formatZxidRange([first, last]: ZxidRange, { notation, signs }: SectionContext): string {
   const begin = formatRoundZxid(first, notation);
   return first === last ? begin : `${begin}${signs.to}${formatRoundZxid(last, notation)}`;
-}
-
-export function mergeRanges(ranges: readonly ZxidRange[]): ZxidRange[] {
-  const found: [bigint, bigint][] = [];
-  for (const [first, last] of [...ranges].sort(([a], [b]) => compareZxids(a, b))) {
-    const before = found.at(-1);
-    if (before && first <= before[1] + 1n) before[1] = last > before[1] ? last : before[1];
-    else found.push([first, last]);
-  }
-  return found;
 }
 
 export function formatZxidRanges(ranges: readonly ZxidRange[], context: SectionContext): string {

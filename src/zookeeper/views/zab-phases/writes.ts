@@ -2,10 +2,10 @@ import type { PhaseEvent } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { type Batch, batchOutcomeOf } from "../../rounds/batches.ts";
 import type { RoundLog, Section } from "../../rounds/round-log.ts";
-import { toValidRanges } from "../../rounds/zxid-set.ts";
+import { mergeRanges, toValidRanges } from "../../rounds/zxid-set.ts";
 import type { SectionContext } from "../message-tables/vote-table.ts";
 import type { ZabContext } from "./context.ts";
-import { countTransactions, formatZxidRanges, mergeRanges } from "./context.ts";
+import { countTransactions, formatZxidRanges } from "./context.ts";
 
 /** When a new leader starts serving, it commits the uncommitted writes in its log, and the rest are lost. */
 export function describeSettledWrites({ batches, serving }: Section, context: ZabContext): string[] {
