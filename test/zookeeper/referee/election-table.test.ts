@@ -23,6 +23,13 @@ test("the election table of a random run matches its trace", async () => {
   expect(faults.slice(0, 20)).toEqual([]);
 });
 
+test.each([
+  ["a server joins at once after a partition", 887],
+  ["a server that is still LOOKING is in an older election", 1067],
+])("the election table matches the trace if %s", async (_, seed) => {
+  expect(findElectionTableFaults(await simulateScenario(randomScenario(seed)))).toEqual([]);
+});
+
 test("the election table matches the trace with weights, groups, wiped disks and interrupted steps", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {

@@ -197,7 +197,9 @@ class FrameBuilder {
       leader: this.#view.leadersAt(from)[0]?.sid,
     };
     const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
-    if (stepCause && !(isAtOnce && (next.kind === "begin" || isJoin(next)))) {
+    // The row of a partition has no cells, so it cannot show a join.
+    const canJoin = !step?.action["partition"];
+    if (stepCause && !(isAtOnce && (next.kind === "begin" || (canJoin && isJoin(next))))) {
       const frame = this.#snapshot(stepCause, next?.from ?? to);
       // A step such as `heal` can make LOOKING servers change their votes. Its row then shows the old votes, as round
       // 1.

@@ -180,9 +180,9 @@ function findNewerElections(view: ZooKeeperView, chapters: readonly Chapter[]): 
     const opener = [...looking.values()].find(
       ({ event, index }) => event.electionEpoch === epoch && index < first.index,
     );
-    const others = [...stillLooking].filter((sid) => !all.some(({ event }) => event.sid === sid));
+    const isThere = (sid: number) => timelineOf(view).voteAt(sid, first.index)?.event.electionEpoch === epoch;
     const alreadyInElection =
-      opener?.event.sid ?? (others.length === 1 && stillLooking.size === 1 ? others[0] : undefined);
+      opener?.event.sid ?? (stillLooking.size === 1 ? [...stillLooking].find(isThere) : undefined);
     const indexes = moved.map(({ index }) => index);
     return [{ kind: "newer-election", sids, epoch, alreadyInElection, ...place(view, indexes) }];
   });
