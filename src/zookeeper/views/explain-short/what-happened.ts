@@ -68,7 +68,7 @@ export function renderStepItems(statements: readonly StepStatement[], context: S
       last.sentences.push(...sentences);
       last.isMajor ||= isMajor;
       // "S1 stays LOOKING" holds until the step ends, and is no event.
-      if (kind !== "no-quorum" && until.t > last.until.t) last.until = until;
+      if (kind !== "no-quorum" && kind !== "stuck" && until.t > last.until.t) last.until = until;
     } else if (sentences.length > 0 || kind === "waited") items.push({ first: statement, until, sentences, isMajor });
   });
   const labelOf = createLabeller(context);
