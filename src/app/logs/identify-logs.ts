@@ -27,6 +27,7 @@ export interface KnownEnsemble {
   readonly members: readonly ConfiguredMember[];
   /** From the newest version of a dynamic configuration, if there are several. */
   readonly latest?: readonly ConfiguredMember[];
+  readonly ownLists?: EnsembleInfo["ownLists"];
   readonly timing: EnsembleInfo["timing"];
   /** For timestamps without a zone. */
   readonly zone: Zone;
@@ -126,12 +127,13 @@ function buildOpenLogs(
   timeline: Timeline,
   records: readonly LogRecord[],
   files: readonly string[],
-  { members: configured, latest, timing }: Omit<KnownEnsemble, "zone">,
+  { members: configured, latest, ownLists, timing }: Omit<KnownEnsemble, "zone">,
 ): OpenLogs {
   const members = new Members(configured);
   for (const record of records) if (record.sid >= 0) members.addRecord(record);
   const known: EnsembleInfo = {
     ...inferEnsemble(records, members, timeline.skew, configured, latest),
+    ownLists,
     isKnown: (sid) => members.isKnown(sid),
     wasRefused: (sid) => members.refused.has(sid),
     files,

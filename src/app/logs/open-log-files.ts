@@ -1,4 +1,11 @@
-import { looksLikeConfig, membersOf, readConfigFile, selectActiveConfigs } from "../../diagnose/evidence/zoo-cfg.ts";
+import {
+  type ConfigFile,
+  findConfigOwner,
+  looksLikeConfig,
+  membersOf,
+  readConfigFile,
+  selectActiveConfigs,
+} from "../../diagnose/evidence/zoo-cfg.ts";
 import { InputError, type LocatedError, summarizeErrors } from "../../errors/input-error.ts";
 import type { ConfiguredMember } from "../../logs/membership/ensemble.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
@@ -125,8 +132,8 @@ interface Ensemble extends KnownEnsemble {
 }
 
 /**
- * Uses `--config`, or else the configurations among the arguments, or else those in a log folder. Files that list
- * different members are not used.
+ * Uses `--config`, or else the configurations among the arguments, or else those in a log folder. If the files list
+ * different members, each applies only to its own server.
  */
 async function findEnsembleConfig(
   args: readonly string[],
@@ -166,11 +173,29 @@ async function findCommonConfig(
     // `reconfig` leaves outdated dynamic configurations behind.
     const [latest, ...others] = selectActiveConfigs(found);
     if (!others.every(({ members }) => membersKey(members) === membersKey(latest?.members ?? []))) {
-      return { members: [], timing: {}, zone, notice: { kind: "configs-differ", folder } };
+      return {
+        members: [],
+        ownLists: findOwnLists(found),
+        timing: {},
+        zone,
+        notice: { kind: "configs-differ", folder },
+      };
     }
     return { members: [], latest: latest?.members ?? [], timing: {}, zone };
   }
   return { members: [], timing: {}, zone };
+}
+
+/** Leaves out a server that has several different files. */
+function findOwnLists(configs: Configs): Map<number, readonly ConfiguredMember[]> {
+  const files = configs.map(({ config }) => config);
+  const owned = configs.map(({ config, members }) => ({ sid: findConfigOwner(config, [], files), members }));
+  return new Map(
+    owned.flatMap(({ sid, members }) => {
+      const isOnly = owned.every((other) => other.sid !== sid || membersKey(other.members) === membersKey(members));
+      return sid !== undefined && isOnly ? [[sid, members] as const] : [];
+    }),
+  );
 }
 
 async function loadNamedConfig(config: string, zone: Zone, context: Context): Promise<KnownEnsemble> {
@@ -196,15 +221,15 @@ function isConfigFile(name: string): boolean {
 async function readMemberLists(
   files: readonly string[],
   io: Io,
-): Promise<{ file: string; members: readonly ConfiguredMember[] }[]> {
+): Promise<{ file: string; config: ConfigFile; members: readonly ConfiguredMember[] }[]> {
   const found = [];
   for (const file of files) {
     let text = "";
     for await (const chunk of readInputChunks(file, io)) if (text.length <= maxLength) text += chunk;
     if (!looksLikeConfig(text)) continue;
     if (text.length > maxLength) throw new InputError([{ file, fault: ["longConfig", maxMiB] }]);
-    const members = membersOf(readConfigFile(file, text)).sort((a, b) => a.sid - b.sid);
-    found.push({ file, members });
+    const config = readConfigFile(file, text);
+    found.push({ file, config, members: membersOf(config).sort((a, b) => a.sid - b.sid) });
   }
   return found;
 }

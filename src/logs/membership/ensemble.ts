@@ -6,6 +6,8 @@ import { buildMemberHistory, isReconfigured, type MemberHistory, type Membership
 
 export interface Ensemble {
   readonly members: readonly Member[];
+  /** By sid: the members in each server's own configuration, if the configurations differ. */
+  readonly ownLists?: ReadonlyMap<number, readonly ConfiguredMember[]> | undefined;
   /** Set if reconfigurations change the membership. */
   readonly history?: MemberHistory | undefined;
   /** In a reconfigured ensemble: the sid of each server that stopped, by the leader's record of the disconnection. */

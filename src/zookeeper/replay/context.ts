@@ -7,7 +7,10 @@ import { sameVote } from "../election/vote.ts";
 /** Shared by the replicas of all servers. */
 export interface ReplayContext {
   verifier: QuorumVerifier;
-  /** A server that is missing from the member list is assumed to be a voter in its own configuration. */
+  /**
+   * Follows the server's own configuration, if that is known. Otherwise a server that is missing from the member list is
+   * assumed to be a voter in its own.
+   */
   electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote">;
   readonly timing: ElectionTimeouts;
   /** The state of every server according to the trace so far. */

@@ -1,4 +1,4 @@
-import type { Ensemble } from "../../logs/membership/ensemble.ts";
+import type { ConfiguredMember, Ensemble } from "../../logs/membership/ensemble.ts";
 import type { Member } from "../../logs/membership/members.ts";
 import type { Membership } from "../../logs/membership/reconfiguration-history.ts";
 import type { Entry, LogRecord } from "../../logs/records.ts";
@@ -37,6 +37,7 @@ export interface ReplayListener {
 export class Replay {
   /** All past, present and future members, each with its current role. */
   #members: readonly Member[];
+  readonly #ownLists: Ensemble["ownLists"];
   /** By the record at which they take effect. */
   readonly #changes: ReadonlyMap<LogRecord, Membership>;
   readonly #departures: ReadonlyMap<LogRecord, number>;
@@ -54,13 +55,15 @@ export class Replay {
   readonly #lastRecordMs = new Map<Replica, number>();
 
   constructor(
-    { members: all, history, departures }: Ensemble,
+    { members: all, ownLists, history, departures }: Ensemble,
     logged: ReadonlySet<number>,
     waits: ElectionTimeouts,
     listener: ReplayListener,
   ) {
     const members = history ? applyMembership(all, history.first) : all;
     this.#members = members;
+    // After a reconfiguration, the logs say more about the members than a file does.
+    this.#ownLists = history ? undefined : ownLists;
     this.#departures = departures ?? new Map();
     this.#changes = new Map(history?.changes.map((change) => [change.record, change]));
     this.#logged = logged;
@@ -162,7 +165,8 @@ export class Replay {
   }
 
   #electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote"> {
-    const { verifier } = this.#context;
+    const ownList = this.#ownLists?.get(sid);
+    const verifier = ownList ? verifierOf(ownList) : this.#context.verifier;
     const isNonMember = this.#members.some((one) => one.sid === sid && one.member === false);
     if (!isNonMember) return { verifier, canVote: verifier.indexOf(sid) !== undefined };
     const own = this.#members.map((one) => (one.sid === sid ? { ...one, role: "participant" as const } : one));
@@ -273,7 +277,7 @@ function isLead(entry: Entry): boolean {
   return (entry.kind === "state" || entry.kind === "phase") && entry.state === "LEADING";
 }
 
-function verifierOf(members: readonly Member[]): QuorumVerifier {
+function verifierOf(members: readonly ConfiguredMember[]): QuorumVerifier {
   const voters = members.filter(({ role }) => role === "participant");
   return new QuorumVerifier(voters.map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group })));
 }

@@ -2,15 +2,18 @@
  * Checks the traces made from real servers' logs against the logs themselves, and against the states that were observed
  * from outside.
  */
+
 import { describe, expect, test } from "vitest";
 import type { ReceiveEvent, TraceEvent, Vote } from "../../../src/trace/format/events.ts";
 import { hexZxid } from "../../../src/zxid.ts";
+import { runIn } from "../../cli/fake-io.ts";
+import { logsFolder } from "../../logs/support/recordings.ts";
 import { ndjson, read } from "../../trace/helpers.ts";
 import { configOf, isObserved, lineAt, logsOf, recorded, textOf, traceLogs } from "./support/trace-logs.ts";
 
 /**
- * The log lines that are expected to contradict the protocol, in recordings whose servers have different
- * configurations.
+ * The log lines that contradict the protocol if one server's configuration is applied to all, in recordings whose
+ * servers have different configurations.
  */
 const disagreeing: Record<string, string[]> = {
   // Server 4 is not a member according to server 1's configuration, and yet servers 2 and 4 elect it.
@@ -21,6 +24,11 @@ const disagreeing: Record<string, string[]> = {
 };
 
 const modes: Record<string, string> = { leader: "LEADING", follower: "FOLLOWING", observer: "OBSERVING" };
+
+test.each(Object.keys(disagreeing))("%s agrees with the algorithm if each server has its own zoo.cfg", async (name) => {
+  const { code, out } = await runIn(logsFolder, ["trace", name, "--replay"]);
+  expect([code, out]).toEqual([0, expect.stringMatching(/^The logs agree with the election algorithm/)]);
+});
 
 describe.each(recorded)("%s", async (name) => {
   const logs = logsOf(name);
