@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { describe, expect, test } from "vitest";
 import { run } from "./cli/fake-io.ts";
+import { resizeScenarios } from "./scenario/zookeeper-scenarios.ts";
 
 // Compares the program's output with the golden files. The worked examples were checked against the articles they come
 // from. `npm run golden` rewrites the files.
@@ -48,6 +49,12 @@ const otherProtocolDetailedOutputs = otherProtocolScenarios.flatMap((name) =>
 );
 
 const miscellaneousOutputs: [string, string[]][] = [
+  ...resizeScenarios.flatMap(({ name }): [string, string[]][] => [
+    [`resize/${name}.txt`, ["simulate", name]],
+    [`resize/${name}.explain.txt`, ["explain", name]],
+  ]),
+  ["resize/grow-badly.zh-CN.txt", ["simulate", "grow-badly", "--lang", "zh-CN"]],
+  ["resize/grow-leader-crashes.explain.zh-TW.txt", ["explain", "grow-leader-crashes", "--lang", "zh-TW"]],
   ["five-server-restart.ndjson", ["simulate", "five-server-restart", "--json"]],
   ["five-server-restart.md", ["simulate", "five-server-restart", "--format", "markdown"]],
   ["five-server-restart.csv", ["simulate", "five-server-restart", "--format", "csv"]],

@@ -7,6 +7,7 @@ import type { Cluster } from "../scenario/model/cluster.ts";
 import { parseChanges } from "../scenario/what-if.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
 import type { Lesson } from "../teaching/learn/build-lesson.ts";
+import { getLesson } from "../teaching/learn/lessons.ts";
 import type { WhatIfQuestion } from "../teaching/quiz/format.ts";
 import { refuseOwnLists } from "../trace/cluster/member-lists.ts";
 import type { TraceEvent } from "../trace/format/events.ts";
@@ -27,14 +28,14 @@ export async function loadQuizTrace(source: Source): Promise<WholeTrace<TraceEve
 
 /** The election table of the scenario that a lesson shows, as `simulate` prints it. */
 export async function renderLessonTable(
-  { shows }: Lesson,
+  { id, shows }: Lesson,
   format: "table" | "markdown",
   style: Style,
 ): Promise<string> {
   const cluster = builtin(shows);
   if (!cluster) throw new Error(`no scenario ${shows}`);
   const protocol = await loadProtocol(cluster.protocol);
-  const tables = await protocol.tables({ format }, () => style);
+  const tables = await protocol.tables({ format, step: getLesson(id).step }, () => style);
   tables.add(traceHeader(cluster));
   return tables.add(protocol.simulate(cluster, (event) => tables.add(event))) ?? "";
 }

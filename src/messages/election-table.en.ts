@@ -141,7 +141,8 @@ function stepText(action: StepAction, leader: number | undefined): string {
   if (heal) return "the network heals";
   if (wait !== undefined) return `${Number(wait)} ms pass`;
   if (write !== undefined) {
-    const { count, reach } = parseWriteStep(write);
+    const { count, reach, via } = parseWriteStep(write);
+    if (via !== undefined) return `${writes(count)} via S${via}`;
     if (!reach || leader === undefined) return writes(count);
     if (reach.every((sid) => sid === leader)) return `only S${leader} gets ${writes(count)}`;
     return `${shortServers([leader, ...reach])} get ${writes(count)}`;

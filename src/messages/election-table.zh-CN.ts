@@ -29,7 +29,8 @@ function stepText(action: StepAction, leader: number | undefined): string {
   if (heal) return "网络恢复";
   if (wait !== undefined) return `等待 ${Number(wait)} ms`;
   if (write !== undefined) {
-    const { count, reach } = parseWriteStep(write);
+    const { count, reach, via } = parseWriteStep(write);
+    if (via !== undefined) return `${count} 次写入（经 S${via}）`;
     if (!reach || leader === undefined) return `${count} 次写入`;
     return `${count} 次写入，仅 ${servers([leader, ...reach])} 有`;
   }

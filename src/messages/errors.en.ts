@@ -292,7 +292,7 @@ export const texts: ErrorMessages = {
   membersWithGroups: "member lists cannot be simulated together with groups; remove members or the groups",
   membersUnused: "no --start or --restart uses this list; put --members before the option that starts the servers",
   needsOneList: (feature) =>
-    `${feature} assumes one quorum, but in this run each server counts a majority of its own member list; use simulate --json`,
+    `${feature} assumes one quorum, but in this run each server counts a majority of its own member list; use simulate or explain in their default form`,
   momentOfMany: (sids) =>
     `this step crashes ${sids.length} servers, but the field "at" works only in a step that crashes one server`,
   reachObserver: (sid, participants) =>

@@ -287,7 +287,7 @@ export const texts: ErrorMessages = {
   membersWithGroups: "成员列表不能与分组一起模拟；请去掉 members 或分组",
   membersUnused: "没有 --start 或 --restart 使用这份列表；请把 --members 写在启动服务器的选项之前",
   needsOneList: (feature) =>
-    `${feature} 假定所有服务器的过半标准相同，但这次运行中每台服务器按自己的成员列表计算过半；请使用 simulate --json`,
+    `${feature} 假定所有服务器的过半标准相同，但这次运行中每台服务器按自己的成员列表计算过半；请使用 simulate 或 explain 的默认形式`,
   momentOfMany: (sids) => `带 "at" 字段的 fail 步骤只能让一台服务器宕机，这里写了 ${sids.length} 台`,
   reachObserver: (sid, participants) =>
     `服务器 ${sid} 是观察者，收不到提案；提案只发给参与者 ${sidsText(participants)}`,

@@ -79,7 +79,7 @@ export const texts = {
   moreFiles: (count: number, text: string) => `${plural(count, "more file", "more files")}: ${text}`,
   configured: (file: string) => `note: members read from ${file}`,
   differ: (folder: string | undefined) =>
-    `note: the configuration files${folder === undefined ? "" : ` in the folder ${folder}`} disagree about the ensemble's members; run zk-elect diagnose for details`,
+    `note: the configuration files${folder === undefined ? "" : ` in the folder ${folder}`} disagree about the ensemble's members, so a quorum shown here may not be the one that a server used; run zk-elect diagnose for details`,
   alone: (sids: readonly number[], place: string) => {
     const [first, second] = sids;
     const who =

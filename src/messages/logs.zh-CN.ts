@@ -55,7 +55,7 @@ export const texts: LogMessages = {
   moreFiles: (count, text) => `另有 ${count} 个文件：${text}`,
   configured: (file) => `注意：成员取自 ${file}`,
   differ: (folder) =>
-    `注意：${folder === undefined ? "" : `目录 ${folder} 中`}各配置文件列出的集群成员不一致；详情请运行 zk-elect diagnose`,
+    `注意：${folder === undefined ? "" : `目录 ${folder} 中`}各配置文件列出的集群成员不一致，所以这里显示的过半票数未必是各服务器实际使用的；详情请运行 zk-elect diagnose`,
   alone: (sids, place) =>
     `${padBeforeChinese(sids.length === 0 ? "服务器" : servers(sids))}${sids.length > 1 ? "各自" : ""}以单机模式运行（见日志 ${place}）：zoo.cfg 里没有 server.N 行，所以没有集群，也没有选举；请在每台服务器上写入相同的 server.N 行`,
   noElection: "注意：这些日志里没有选票，因此没有可显示的选举",

@@ -1,5 +1,6 @@
 /** These accept any value, because steps read from a trace are not validated. */
 import type { CrashPoint } from "../scenario/model/cluster.ts";
+import type { StepAction } from "../trace/format/events.ts";
 
 export type CrashPointMessages = Readonly<Record<CrashPoint, string>>;
 
@@ -13,10 +14,19 @@ export function extractNumbers(value: unknown): number[] {
 }
 
 /** If `reach` is set, only those followers receive the writes before the next step. */
-export function parseWriteStep(write: unknown): { count: number; reach?: number[] } {
+export function parseWriteStep(write: unknown): { count: number; reach?: number[]; via?: number } {
   if (typeof write !== "object" || write === null) return { count: Number(write) };
-  const { n, reach } = write as { n?: unknown; reach?: unknown };
-  return { count: Number(n), ...(reach !== undefined && { reach: extractNumbers(reach) }) };
+  const { n, reach, via } = write as { n?: unknown; reach?: unknown; via?: unknown };
+  return {
+    count: Number(n),
+    ...(reach !== undefined && { reach: extractNumbers(reach) }),
+    ...(typeof via === "number" && { via }),
+  };
+}
+
+/** A write with `via` can fail although there is a leader. */
+export function isWriteToLeader(action: StepAction | undefined): boolean {
+  return action?.["write"] !== undefined && parseWriteStep(action["write"]).via === undefined;
 }
 
 export function formatStepCommand(command: unknown): string {

@@ -6,8 +6,13 @@ import { texts as simplifiedElectionTable } from "../messages/election-table.zh-
 import type { Animation } from "../render/animation.ts";
 import { titleOf } from "../render/headings.ts";
 import { symbolsFor } from "../render/style.ts";
+import { hasOwnLists } from "../trace/cluster/member-lists.ts";
 import { encodeLine } from "../trace/format/encode-as-ndjson.ts";
 import { TraceView } from "../trace/trace-view.ts";
+import { buildResizeAnimation } from "../zookeeper/resize/animation.ts";
+import { texts as resize } from "../zookeeper/resize/messages.en.ts";
+import { texts as traditionalResize } from "../zookeeper/resize/messages.zh-CN.ts" with { script: "traditional" };
+import { texts as simplifiedResize } from "../zookeeper/resize/messages.zh-CN.ts";
 import { buildElectionAnimation } from "../zookeeper/views/animation/animation.ts";
 import { texts as animation } from "../zookeeper/views/animation/messages.en.ts";
 import { texts as traditionalAnimation } from "../zookeeper/views/animation/messages.zh-CN.ts" with {
@@ -28,10 +33,10 @@ export interface Run {
 /** Returns undefined if the scenario is invalid. */
 export type Engine = (description: unknown, changes: readonly Change[]) => Run | undefined;
 
-const english = { words: electionTable, messages: animation };
+const english = { words: electionTable, messages: animation, texts: resize };
 const catalogues: Readonly<Record<string, typeof english>> = {
-  "zh-CN": { words: simplifiedElectionTable, messages: simplifiedAnimation },
-  "zh-TW": { words: traditionalElectionTable, messages: traditionalAnimation },
+  "zh-CN": { words: simplifiedElectionTable, messages: simplifiedAnimation, texts: simplifiedResize },
+  "zh-TW": { words: traditionalElectionTable, messages: traditionalAnimation, texts: traditionalResize },
 };
 
 const engine: Engine = (description, requested) => {
@@ -39,10 +44,12 @@ const engine: Engine = (description, requested) => {
   if (!run) return undefined;
   const { cluster, changes, trace } = run;
   const animate = (language: string) => {
-    const { words, messages } = catalogues[language] ?? english;
+    const { words, messages, texts } = catalogues[language] ?? english;
     const view = new TraceView(trace());
     const title = changes.length > 0 ? messages.changedRun : titleOf(view.trace.header, language);
-    return buildElectionAnimation(view, { words, messages, signs: symbolsFor(false), title });
+    const wording = { words, signs: symbolsFor(false), title };
+    if (hasOwnLists(cluster)) return buildResizeAnimation(view, { ...wording, texts });
+    return buildElectionAnimation(view, { ...wording, messages });
   };
   const animations: Record<string, Animation> = {};
   return {

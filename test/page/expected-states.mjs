@@ -37,7 +37,9 @@ export function expectedStateAt(lines, sid, until) {
   const text = textOf(server, role);
   // If a step settles without a leader, the last round shows the vote and the row "nobody is elected" shows the state.
   const last = lines[until - 1];
-  const mayShowState = server.state === "LOOKING" && last?.type === "settled" && last.leader === null;
+  // With member lists, each step has only such a row.
+  const isEndRow = last?.type === "settled" && (last.leader === null || cluster.servers[0].members !== undefined);
+  const mayShowState = server.state === "LOOKING" && isEndRow;
   return { leads, text: mayShowState ? new RegExp(`${text.source}|^LOOKING$`) : text };
 }
 

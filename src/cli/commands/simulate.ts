@@ -6,6 +6,7 @@ import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import { simulateTrace } from "../../app/simulate.ts";
 import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
+import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTraceOutputOptions, isStdout, type TraceOutputOptions } from "../options/output-options.ts";
 import {
@@ -73,8 +74,8 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
   if (options.format === "table") {
     const typed = { scenarioArguments: words, lang, output };
     const shown = {
-      isZooKeeper: (cluster.protocol ?? "zookeeper") === "zookeeper",
-      messages: [messages, rounds, server, phases].some((asked) => asked !== undefined),
+      isZooKeeper: (cluster.protocol ?? "zookeeper") === "zookeeper" && !hasOwnLists(cluster),
+      messages: hasOwnLists(cluster) || [messages, rounds, server, phases].some((asked) => asked !== undefined),
       fromFlags: hasNoScenarioArguments ? cluster : undefined,
     };
     printSimulateHints(typed, summarizeEnding(cluster.servers, result), shown, context);

@@ -52,7 +52,7 @@ export const texts = {
     examples: [
       ["zk-elect simulate", "the classic example: five servers, two fail"],
       ["zk-elect explain", "why that server won"],
-      ["zk-elect learn", "learn the election in fifteen short lessons"],
+      ["zk-elect learn", "learn the election in sixteen short lessons"],
       ["zk-elect scenarios", "list the built-in examples"],
       ["zk-elect diagnose logs/", "find problems in your own ensemble"],
       ["zk-elect explain logs/", "explain your ensemble's last election"],
@@ -273,7 +273,7 @@ export const texts = {
       ],
     },
     learn: {
-      description: "fifteen short lessons on elections, each with questions",
+      description: "sixteen short lessons on elections, each with questions",
       arguments: { n: "lesson number, 1 to 15; omit it to see the list and your progress" },
       options: {
         "no-save":

@@ -43,7 +43,7 @@ export const texts: HelpMessages = {
     examples: [
       ["zk-elect simulate", "经典例子：五台服务器，两台宕机"],
       ["zk-elect explain", "用文字说明为什么是这个结果"],
-      ["zk-elect learn", "十五节短课，从头学起"],
+      ["zk-elect learn", "十六节短课，从头学起"],
       ["zk-elect scenarios", "列出全部例子"],
       ["zk-elect diagnose logs/", "诊断自己的集群：哪里出了问题"],
       ["zk-elect explain logs/", "解释自己集群的最近一次选举"],
@@ -254,7 +254,7 @@ export const texts: HelpMessages = {
       ],
     },
     learn: {
-      description: "十五节关于选举的短课，每课有几道题",
+      description: "十六节关于选举的短课，每课有几道题",
       arguments: { n: "第几课，1 到 15；不写则列出全部课程和学习进度" },
       options: {
         "no-save": "不保存学习进度（默认保存在 $XDG_STATE_HOME 或 %LOCALAPPDATA% 下的 zk-elect/learn.json）",

@@ -140,7 +140,9 @@ export function checkStepPreconditions(
       // `checkCuts` validates it.
     } else if (action.kind === "write") {
       checkSidList([...path, "reach"], action.reach ?? [], conditions, report);
-      if (action.via !== undefined) checkClientServer([...path, "via"], action.via, conditions, report);
+      if (action.via !== undefined && !conditions.has(action.via)) {
+        report({ path: [...path, "via"], fault: ["noServer", action.via, summarizeSids([...conditions.keys()])] });
+      }
     } else if ("sids" in action) {
       for (const { sid, at } of checkSidList(path, action.sids, conditions, report)) {
         const condition = conditions.get(sid) ?? "absent";
@@ -159,18 +161,6 @@ export function checkStepPreconditions(
     }
   }
   return conditions;
-}
-
-function checkClientServer(
-  path: Path,
-  sid: number,
-  conditions: ReadonlyMap<number, ServerCondition>,
-  report: Report,
-): void {
-  const condition = conditions.get(sid);
-  if (condition === undefined) report({ path, fault: ["noServer", sid, summarizeSids([...conditions.keys()])] });
-  else if (condition === "absent") report({ path, fault: ["notStarted", sid] });
-  else if (condition === "down") report({ path, fault: ["isDown", sid] });
 }
 
 /** Reports unknown and repeated sids, and returns the valid ones with their paths. */

@@ -22,7 +22,7 @@ export interface LessonMessages {
 }
 
 export const texts: LessonMessages = {
-  title: "How ZooKeeper elects its leader, in fifteen short lessons",
+  title: "How ZooKeeper elects its leader, in sixteen short lessons",
   heading: (number, total, title) => `Lesson ${number} of ${total}: ${title}`,
   notes: (texts) => texts.join("; "),
   done: (right, total) => `done, ${right} of ${total} right`,
@@ -183,6 +183,16 @@ export const texts: LessonMessages = {
         "This is safe: a leader commits nothing until a majority joins its new epoch.",
         "S1 follows only S3, so S2 stops leading after initLimit ticks. No data is lost.",
         "zk-elect check tries every order of messages, and finds runs like this one:",
+      ],
+    },
+    resize: {
+      title: "adding servers without getting two leaders",
+      lines: [
+        "Each server counts a majority of the member list in its own zoo.cfg.",
+        "While you add servers and restart the others, these lists differ.",
+        "2 of S1-S3 and 3 of S1-S5 need not share a server. Then two leaders can commit.",
+        "So add one server at a time, and update every zoo.cfg before you add the next.",
+        "Below, S3 already has the list of five. With S4 and S5, it is a majority of it:",
       ],
     },
   },

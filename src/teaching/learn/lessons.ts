@@ -13,6 +13,8 @@ export type LessonQuiz =
 interface Lesson {
   /** The name of the built-in scenario that the lesson shows. */
   readonly shows: string;
+  /** The one step to show, if the whole table does not fit on a screen. */
+  readonly step?: number;
   readonly more: string;
   readonly asks: readonly LessonQuiz[];
   /** The letter of the right answer to each question. */
@@ -129,6 +131,13 @@ export const lessons = {
     shows: "two-elected",
     more: "zk-elect check",
     asks: [{ myth: "only-one-elected" }, { myth: "both-leaders-commit" }],
+    answers: "ba",
+  },
+  resize: {
+    shows: "grow-badly",
+    step: 6,
+    more: "zk-elect simulate grow-one-at-a-time",
+    asks: [{ myth: "any-resize-order" }, { myth: "leader-last-is-safe" }],
     answers: "ba",
   },
 } as const satisfies Record<string, Lesson>;

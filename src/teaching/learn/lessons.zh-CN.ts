@@ -1,7 +1,7 @@
 import type { LessonMessages } from "./lessons.en.ts";
 
 export const texts: LessonMessages = {
-  title: "十五节短课：ZooKeeper 怎样选出 Leader",
+  title: "十六节短课：ZooKeeper 怎样选出 Leader",
   heading: (number, of, title) => `第 ${number}/${of} 课：${title}`,
   notes: (texts) => texts.join("；"),
   done: (right, of) => `已学，答对 ${right}/${of}`,
@@ -162,6 +162,16 @@ export const texts: LessonMessages = {
         "这是安全的：过半的服务器加入新的 epoch 之前，Leader 不能提交任何写入。",
         "S1 只跟随 S3，所以 S2 在 initLimit 之后放弃。损失的是时间，不是数据。",
         "zk-elect check 尝试消息的每一种顺序，能找出下面这样的过程：",
+      ],
+    },
+    resize: {
+      title: "扩容时怎样避免两个 Leader",
+      lines: [
+        "每台服务器按自己 zoo.cfg 中的成员列表计算过半。",
+        "加入新服务器、逐台重启的过程中，这些列表并不相同。",
+        "S1-S3 中的 2 台和 S1-S5 中的 3 台可以互不重叠，于是两个 Leader 都能提交。",
+        "所以每次只加一台，更新完所有的 zoo.cfg 再加下一台。",
+        "下面 S3 已经换成五台的列表，它和 S4、S5 在这份列表中过半：",
       ],
     },
   },

@@ -15,9 +15,7 @@ import { buildLesson, loadLessonMessages } from "./build-lesson.ts";
 export async function renderPlayground(language: Language, first?: number): Promise<string> {
   const page = await loadPageRenderer();
   const scenarios = builtinScenarios().flatMap(({ name, title, protocol }) =>
-    protocol === "zookeeper" && !name.startsWith("grow-")
-      ? [{ name, title, description: builtinDescription(name)?.data }]
-      : [],
+    protocol === "zookeeper" ? [{ name, title, description: builtinDescription(name)?.data }] : [],
   );
   const sortIndexOf = ({ name }: { readonly name: string }) =>
     starterScenarios.includes(name) ? starterScenarios.indexOf(name) : starterScenarios.length;

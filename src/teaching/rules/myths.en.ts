@@ -109,6 +109,15 @@ export const texts = {
       truth:
         "A leader that is cut off still reports Mode: leader for a while. It commits nothing, and steps down after about syncLimit ticks. So ask all servers, not just one.",
     },
+    "any-resize-order": {
+      claim: "Two leaders can never both commit, not even while you add servers.",
+      truth: "Two leaders can both commit if their member lists have majorities that share no server.",
+    },
+    "leader-last-is-safe": {
+      claim: "Growing from three servers to five is safe if the leader restarts last.",
+      truth:
+        "Growing from three servers to five can give two leaders if the leader crashes half way. Add one server at a time.",
+    },
     "client-port": {
       claim: "cnxnFactory.start() opens the network for the election.",
       truth:

@@ -32,6 +32,8 @@ export const myths = {
     "logs-stay-apart": { run: "simulate deposed-leader", about: ["TRUNC", "synchronization"] },
     "both-leaders-commit": { run: "simulate two-elected", about: ["decided", "established"] },
     "reported-leader-commits": { run: "simulate partition", about: ["partition"] },
+    "any-resize-order": { run: "simulate grow-badly", about: ["ensemble"] },
+    "leader-last-is-safe": { run: "simulate grow-leader-crashes", about: ["ensemble"] },
   },
   source: {
     "client-port": { run: "rules --source", about: ["QuorumCnxManager"] },

@@ -95,6 +95,14 @@ export const texts: MythMessages = {
       truth:
         "被隔离的 Leader 在一段时间内仍会报告 Mode: leader。它无法提交写入，大约 syncLimit 个 tick 之后退位。所以要询问所有服务器，不能只问一台。",
     },
+    "any-resize-order": {
+      claim: "两个 Leader 不可能都提交写入，扩容期间也一样。",
+      truth: "如果两份成员列表可以各自过半而没有共同的服务器，两个 Leader 就都能提交写入。",
+    },
+    "leader-last-is-safe": {
+      claim: "从三台扩容到五台，只要最后重启 Leader 就是安全的。",
+      truth: "从三台扩容到五台时，Leader 中途宕机就可能出现两个 Leader。应当每次只加一台。",
+    },
     "client-port": {
       claim: "cnxnFactory.start() 打开选举用的网络。",
       truth: "cnxnFactory.start() 打开的是客户端端口。选票使用单独的连接，由 QuorumCnxManager 类管理。",

@@ -3,7 +3,6 @@ import { InputError } from "../../errors/input-error.ts";
 import type { ExplainTools, Source } from "../../protocols/service.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
-import { refuseOwnLists } from "../../trace/cluster/member-lists.ts";
 import { consumeTrace } from "../../trace/consume-trace.ts";
 import { toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../trace/format/events.ts";
@@ -81,13 +80,9 @@ interface FedTrace<Sink> {
 
 /** Simulates a scenario or reads a trace, and passes every event to the sink that `start` returns. */
 async function feed<Sink extends EventSink>(source: Source, start: (header: Header) => Sink): Promise<FedTrace<Sink>> {
-  const startIfOneList = (header: Header) => {
-    refuseOwnLists(header.cluster, "explain");
-    return start(header);
-  };
-  if (source.kind === "trace") return feedTrace(source, startIfOneList);
+  if (source.kind === "trace") return feedTrace(source, start);
   const header = traceHeader(source.cluster);
-  const sink = startIfOneList(header);
+  const sink = start(header);
   return { header, sink, ...feedCluster(source.cluster, sink) };
 }
 

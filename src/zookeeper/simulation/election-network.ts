@@ -102,10 +102,20 @@ export class Network {
   open(server: number): void {
     this.#up[server] = true;
     for (let other = 0; other < this.#size; other++) {
-      if (this.#allVoters.has(other) && !this.#votersOf(server).has(other)) continue;
+      if (!this.#calls(server, other)) continue;
       this.#connect(server, other);
       this.#connect(other, server);
     }
+  }
+
+  /** An observer calls the server, which comes to the same. */
+  #calls(server: number, other: number): boolean {
+    return this.#votersOf(server).has(other) || !this.#allVoters.has(other);
+  }
+
+  /** Calls the voters that have started without calling this server (QuorumCnxManager.connectAll). */
+  connectAll(server: number): void {
+    for (const to of this.#votersOf(server)) if (!this.#calls(to, server)) this.#connect(server, to);
   }
 
   /** Disconnects a crashed server. Its send queue is lost, and so are notifications travelling to or from it. */
@@ -156,7 +166,8 @@ export class Network {
     this.#links = links;
     for (let from = 0; from < this.#size; from++) {
       for (let to = 0; to < this.#size; to++) {
-        if (!this.#isReachableWith(oldGroups, oldLinks, from, to)) this.#connect(from, to);
+        const isWanted = this.#calls(from, to) || this.#calls(to, from);
+        if (isWanted && !this.#isReachableWith(oldGroups, oldLinks, from, to)) this.#connect(from, to);
       }
     }
   }
@@ -288,6 +299,13 @@ export class Network {
 
   inFlight(): Delivery[] {
     return this.#inFlight.items();
+  }
+
+  /** Makes all notifications in flight arrive later. */
+  delay(ms: number): void {
+    const due: [number, Delivery[]][] = [];
+    while (this.nextArrival() < Number.POSITIVE_INFINITY) due.push([this.nextArrival(), this.arrivals()]);
+    for (const [time, deliveries] of due) for (const delivery of deliveries) this.#inFlight.add(time + ms, delivery);
   }
 
   /** Removes and returns the notifications that arrive next, in the order they were sent. */

@@ -268,6 +268,7 @@ export class ElectionRunner {
     node.pollUntil = Number.POSITIVE_INFINITY;
     this.#changesAtLastTimeout[node.index] = this.#changes;
     const before = this.#running(node);
+    if (!delivered && !before.finalizing) this.#network.connectAll(node.index);
     this.#perform(node, before, this.#step(node, { kind: "timeout", delivered }));
     if (node.fle?.notTimeout !== before.notTimeout) this.lastProgressMs = this.#clock.now;
   }
@@ -302,15 +303,30 @@ export class ElectionRunner {
     return this.#changesAtLastTimeout[node.index] === this.#changes;
   }
 
-  /** Returns a loop of replies, if it is all that still happens in the election. */
-  findReplyLoop(): ReplyLoop | undefined {
+  /**
+   * Returns a loop of replies, if it is all that can still happen. If a timeout may yet end the loop, moves the clock
+   * and the loop forward to that moment, because the replies until then would only repeat.
+   *
+   * @param deadline the next timeout of a leader or learner
+   */
+  followReplyLoop(deadline: number): ReplyLoop | undefined {
     const loops = this.#loops;
-    const isStuck = (node: Node) => loops?.holds(node.sid) || (!node.fle?.finalizing && this.#hasResentVote(node));
-    if (!loops || !this.#nodes.filter(isLooking).every(isStuck)) return undefined;
+    if (!loops) return undefined;
     const inFlight = this.#network
       .inFlight()
       .flatMap(({ to, notification }) => to.map((index) => ({ sid: this.#nodes[index]?.sid ?? -1, notification })));
-    return loops.find(this.#clock.now, inFlight);
+    const loop = loops.find(this.#clock.now, inFlight);
+    if (!loop) return undefined;
+    const free = this.#nodes.filter((node) => isLooking(node) && !loops.holds(node.sid));
+    const isStuck = free.every((node) => !node.fle?.finalizing && this.#hasResentVote(node));
+    if (isStuck && deadline === Number.POSITIVE_INFINITY) return loop;
+    const ms = Math.min(deadline, ...free.map(({ pollUntil }) => pollUntil)) - this.#clock.now;
+    if (ms <= 0) return undefined;
+    for (const node of this.#nodes) if (loops.holds(node.sid)) node.pollUntil += ms;
+    this.#network.delay(ms);
+    this.#clock.now += ms;
+    loops.reset();
+    return undefined;
   }
 
   #nodeOf(sid: number): Node {

@@ -1,9 +1,14 @@
-import type { Cluster, Server } from "../../scenario/model/cluster.ts";
+import type { Server } from "../../scenario/model/cluster.ts";
 import { counterOf, epochOf, makeZxid } from "../../zxid.ts";
 import { type History, loadDatabase } from "../zab/transaction-history.ts";
 import { appendToLog, emptyLog, logAfter, logUpTo, type TransactionLog, type ZxidRun } from "../zab/transaction-log.ts";
 
-export function buildInitialHistories({ servers, commitLogCount }: Cluster): Map<number, History> {
+interface InitialDisks {
+  readonly servers: readonly (Disk & { readonly sid: number })[];
+  readonly commitLogCount: number;
+}
+
+export function buildInitialHistories({ servers, commitLogCount }: InitialDisks): Map<number, History> {
   const common = commonHistory(servers);
   return new Map(servers.map((server) => [server.sid, historyOf(server, common, commitLogCount)]));
 }
@@ -12,7 +17,7 @@ export function emptyHistory(commitLogCount: number): History {
   return historyOf({ zxid: 0n, epoch: 0, acceptedEpoch: 0 }, emptyLog, commitLogCount);
 }
 
-type Disk = Pick<Server, "zxid" | "epoch" | "acceptedEpoch" | "log" | "snapshot">;
+type Disk = Pick<Server, "zxid" | "epoch" | "acceptedEpoch" | "snapshot"> & { readonly log?: readonly bigint[] };
 
 function historyOf(server: Disk, common: TransactionLog, commitLogCount: number): History {
   const { zxid, epoch, acceptedEpoch } = server;
@@ -50,7 +55,7 @@ function beforeLog({ log = [] }: Disk): bigint {
 }
 
 /** Every zxid up to the highest in each epoch: 0x100000003 and 0x100000005 give 0x100000001 to 0x100000005. */
-function commonHistory(servers: readonly Server[]): TransactionLog {
+function commonHistory(servers: readonly Disk[]): TransactionLog {
   const counters = new Map<number, number>();
   for (const server of servers) {
     const zxid = server.log ? beforeLog(server) : server.zxid;

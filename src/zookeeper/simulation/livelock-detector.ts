@@ -5,6 +5,11 @@ import type { Node } from "./simulated-server.ts";
 const minRepeats = 3;
 /** With random latency or loss, a different delay can still break the cycle. */
 const minRandomRepeats = 50;
+/**
+ * With differing member lists, servers can give up on leaders at unrelated rhythms, so that no state repeats evenly.
+ * This many leaders given up in one step count as a livelock too.
+ */
+const maxUnevenChecks = 200;
 
 interface ClusterSample {
   /** Leaves out the epochs, which keep rising even if the same election repeats forever. */
@@ -39,6 +44,8 @@ export class LivelockDetector {
   /** How long elections must keep repeating on a random network. Undefined if the network is not random. */
   readonly #minLivelockMs: number | undefined;
   readonly #seen = new Map<string, Sighting>();
+  #checks = 0;
+  #firstCheckMs: number | undefined;
 
   /** @param connected checks whether two servers can communicate in at least one direction */
   constructor(
@@ -55,6 +62,10 @@ export class LivelockDetector {
 
   /** Call it after a server has given up on its leader. In a livelock, returns the ms between repetitions. */
   check(now: number): number | undefined {
+    this.#firstCheckMs ??= now;
+    if (this.#nodes[0]?.members && this.#checks++ === maxUnevenChecks) {
+      return Math.round((now - this.#firstCheckMs) / maxUnevenChecks);
+    }
     const { text, clocks } = this.#sample(now);
     const before = this.#seen.get(text);
     const interval = now - (before?.t ?? now);

@@ -3,6 +3,7 @@ import type { Action, Cluster, CrashPoint, Server, Step } from "../../scenario/m
 import { serializeStep } from "../../scenario/normalize/to-json.ts";
 import { WaitForecast } from "../../simulation/estimate-events.ts";
 import { isRandomNetwork, Links } from "../../simulation/network-links.ts";
+import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
 import type { ResultEvent, StateReason, TraceEvent } from "../../trace/format/events.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import { epochOf } from "../../zxid.ts";
@@ -44,6 +45,12 @@ const abandonedLeadersBeforeCheck = 1;
 
 /** An election is stalled if it makes no progress while each vote and its reply get through this many times. */
 export const stalledAfterResends = 200;
+
+/**
+ * With differing member lists, each resent vote can give its sender a quorum that the reply of a leader takes away
+ * again. After this many resends without progress, the step ends as one that repeats.
+ */
+const futileAfterResends = 10;
 
 /** The simulation's internals, exposed so that the `check` command can choose the order of messages and timeouts. */
 export interface SimulationParts {
@@ -134,7 +141,7 @@ export class Simulation {
     this.#runDueEvents();
     if (action.kind === "wait") this.#advance(index, begin, action.ms);
     if (forMs !== undefined) this.#advance(index, begin, forMs);
-    else this.#settle(givesUp ? this.#stalledAfterMs() : Number.POSITIVE_INFINITY);
+    else this.#settle(givesUp ? this.#resendsMs(stalledAfterResends) : Number.POSITIVE_INFINITY);
     this.#setCrashPoint(next, undefined);
   }
 
@@ -409,12 +416,12 @@ export class Simulation {
     return 2 * Math.max(maxNotificationInterval, tickTime * Math.max(initLimit, syncLimit));
   }
 
-  #stalledAfterMs(): number {
+  #resendsMs(resends: number): number {
     const { network } = this.#cluster;
     const links = [network, ...(network.slow ?? [])];
     const latencyMs = Math.max(...links.map(({ latency }) => latency?.max ?? 0));
     const worstLoss = Math.max(...links.map(({ loss }) => loss ?? 0));
-    return (stalledAfterResends * (this.#quietMs() / 2 + latencyMs)) / (1 - worstLoss) ** 2;
+    return (resends * (this.#quietMs() / 2 + latencyMs)) / (1 - worstLoss) ** 2;
   }
 
   /** Runs until the servers are idle, only repeat votes that change nothing, or are in a livelock. */
@@ -423,13 +430,16 @@ export class Simulation {
     let livelockDetector: LivelockDetector | undefined;
     let repeats: number | undefined;
     let loop: ReplyLoop | undefined;
+    const futileAfterMs = hasOwnLists(this.#cluster) ? this.#resendsMs(futileAfterResends) : Number.POSITIVE_INFINITY;
     let givenUp = this.#abandonedLeaders;
     while (!this.#reachedCrashPoint && repeats === undefined && !loop && !this.#settled()) {
       this.#clock.now = this.#nextTime();
       this.#runDueEvents();
-      if (this.#clock.now - Math.max(begin, this.#processes.lastProgressMs) > stalledAfterMs)
+      const idleMs = this.#clock.now - Math.max(begin, this.#processes.lastProgressMs);
+      if (idleMs > futileAfterMs) repeats = this.#cluster.timing.maxNotificationInterval;
+      if (idleMs > stalledAfterMs)
         throw new InputError([{ fault: ["unsettled", this.#processes.inputs, this.#clock.now] }]);
-      loop = this.#findReplyLoop();
+      loop = this.#followReplyLoop();
       if (this.#abandonedLeaders === givenUp) continue;
       givenUp = this.#abandonedLeaders;
       if (givenUp <= abandonedLeadersBeforeCheck * this.#nodes.length) continue;
@@ -441,11 +451,9 @@ export class Simulation {
     this.#report?.event({ type: "settled", t: this.#clock.now, ...this.#leadership(), ...repetition });
   }
 
-  #findReplyLoop(): ReplyLoop | undefined {
-    const loop = this.#processes.findReplyLoop();
-    if (!loop) return undefined;
-    const next = Math.min(this.#ensemble.nextArrival(), this.#ensemble.nextDeadline());
-    return next === Number.POSITIVE_INFINITY ? loop : undefined;
+  #followReplyLoop(): ReplyLoop | undefined {
+    if (this.#ensemble.nextArrival() < Number.POSITIVE_INFINITY) return undefined;
+    return this.#processes.followReplyLoop(Math.min(this.#ensemble.nextDeadline(), this.#ensemble.nextAckTimeout()));
   }
 
   #createLivelockDetector(): LivelockDetector {

@@ -13,7 +13,7 @@ interface Lesson {
   questions: { answer: string; choices: { key: string; text: string; mistake?: string }[] }[];
 }
 
-const numbers = Array.from({ length: 15 }, (_, at) => at + 1);
+const numbers = Array.from({ length: 16 }, (_, at) => at + 1);
 
 async function readLesson(number: number, lang = "en"): Promise<Lesson> {
   const { code, out, err } = await run(["learn", String(number), "--json", "--lang", lang]);
@@ -105,7 +105,7 @@ test("--ascii prints only ASCII", async () => {
 
 test("a lesson as Markdown has its election table as a Markdown table, and the answers at the end", async () => {
   const { out } = await run(["learn", "2", "-f", "markdown"]);
-  expect(out).toMatch(/^## Lesson 2 of 15/);
+  expect(out).toMatch(/^## Lesson 2 of 16/);
   expect(out).toContain("| --- |");
   expect(out.indexOf("### Answers")).toBeGreaterThan(out.indexOf("### Question 2"));
 });
@@ -114,8 +114,8 @@ test("a returning user continues at the saved lesson", async () => {
   const { questions } = await readLesson(1);
   const keys = questions.map(({ answer }) => answer);
   const first = await runWithTypedInput([], ["", ...keys, "", "q"]);
-  expect(first.out).toContain("Lesson 1 of 15");
-  expect(first.out).toContain("Lesson 2 of 15");
+  expect(first.out).toContain("Lesson 1 of 16");
+  expect(first.out).toContain("Lesson 2 of 16");
   const state = String(first.files[stateFile]);
   expect(JSON.parse(state)).toEqual({
     version: 1,
@@ -146,7 +146,7 @@ test("a progress file without ids is read by the numbering of version 0.3.0", as
   expect(out).toContain("your own servers (you are here)");
 });
 
-test("the last lesson shows two servers that are LEADING at once, and check finds such a run", async () => {
+test("lesson 15 shows two servers that are LEADING at once, and check finds such a run", async () => {
   expect((await run(["learn", "15"])).out).toMatch(/ \(LEADING\) +LEADING$/m);
   const { violations } = JSON.parse((await run(["check", "--json"])).out) as { violations: { property: string }[] };
   expect(violations.map(({ property }) => property)).toContain("one-leader");
@@ -181,14 +181,14 @@ test.each([
 
 test("in a pipe, learn asks no questions and saves no progress", async () => {
   const { out, files } = await run(["learn"]);
-  expect(out.trimEnd().split("\n")).toHaveLength(18);
+  expect(out.trimEnd().split("\n")).toHaveLength(19);
   expect(files).toEqual({});
   expect(await run(["learn", "13"])).toMatchObject({ code: 0, files: {} });
 });
 
-test.each(["0", "16", "x", "1.5"])("the lesson number %s is rejected", async (number) => {
+test.each(["0", "17", "x", "1.5"])("the lesson number %s is rejected", async (number) => {
   expect(await runAndGetErrors(["learn", number])).toEqual([
-    `learn: expected an integer from 1 to 15, found "${number}"`,
+    `learn: expected an integer from 1 to 16, found "${number}"`,
   ]);
 });
 

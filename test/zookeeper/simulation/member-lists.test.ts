@@ -84,6 +84,15 @@ test("endless replies are reported as a loop, and prevent a leader until their c
   expect(after?.repeats).toBeUndefined();
 });
 
+test("a server whose votes reach nobody calls a member that started without listing it", () => {
+  const steps = [{ start: [2] }, { start: [1], members: [1, 3] }];
+  expect(
+    trace({ servers: 3, steps })
+      .ofType("receive")
+      .some(({ sid, from }) => sid === 1 && from === 2),
+  ).toBe(true);
+});
+
 test("lists that always name every server leave the trace as it is without them", () => {
   const steps = [{ fail: [3] }, { restart: [3], members: [3, 2, 1] }];
   expect(resolveCluster({ servers: 3, members: [1, 2, 3], steps })).toEqual(
@@ -116,7 +125,7 @@ describe("refusals", () => {
     [{ servers: [1, 2, { sid: 3, members: [2, 3] }], leader: 1 }, "leaderUnlisted"],
     [{ servers: [1, { sid: 2, role: "observer", members: [2] }] }, "onlyObservers"],
     [{ servers: [{ sid: 1, group: 1 }], members: [1] }, "membersWithGroups"],
-    [{ servers: 3, steps: [{ fail: [1] }, { write: { n: 1, via: 1 } }] }, "isDown"],
+    [{ servers: 3, steps: [{ write: { n: 1, via: 4 } }] }, "noServer"],
     [{ servers: 3, protocol: "raft", steps: [{ write: { n: 1, via: 1 } }] }, "notIn"],
   ] as const)("%j is rejected", (scenario, code) => {
     expect(() => resolveCluster(scenario)).toThrow(

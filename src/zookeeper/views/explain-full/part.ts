@@ -1,3 +1,4 @@
+import { isWriteToLeader } from "../../../messages/scenario-steps.ts";
 import type { Block } from "../../../render/document.ts";
 import { isQuorum, supportOf } from "../../../trace/cluster/quorum.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
@@ -217,7 +218,7 @@ function crashesAfter(part: Part, facts: readonly Fact[], { words }: ExplainCont
 function describeCommits({ step, facts }: Part, { messages, notation, selection }: ExplainContext): ExplanationEntry[] {
   const all = factsOfKind(facts, "committed");
   const committed = all.filter(({ sids }) => includesSelectedServer(sids, selection));
-  const isWrite = step?.action["write"] !== undefined && factsOfKind(facts, "logged").length === 0;
+  const isWrite = isWriteToLeader(step?.action) && factsOfKind(facts, "logged").length === 0;
   if (all.length === 0 && isWrite) {
     return [{ text: messages.nothingCommitted, kinds: [] }];
   }

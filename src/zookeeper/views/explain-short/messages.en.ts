@@ -137,8 +137,9 @@ export const texts = {
   shortened: "The earlier scenario steps are shortened. Use --step N to see their votes.",
   step: (text: string) => `${capitalize(text)}.`,
   writes: (write: unknown, leader: number | undefined) => {
-    const { count, reach } = parseWriteStep(write);
+    const { count, reach, via } = parseWriteStep(write);
     const [writes, them] = [plural(count, "write"), pluralForm(count, "it", "them")];
+    if (via !== undefined) return `Clients send ${writes} to S${via}.`;
     if (leader === undefined) return `Clients send ${writes}, but there is no leader, so nothing is written.`;
     if (!reach) return `Clients send ${writes} to the leader, S${leader}.`;
     return reach.length === 0

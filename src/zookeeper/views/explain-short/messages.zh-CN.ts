@@ -105,7 +105,8 @@ export const texts: ShortExplanationMessages = {
   shortened: "较早的步骤已简写；用 --step N 查看其中的选票。",
   step: (text) => `${text}。`,
   writes: (write, leader) => {
-    const { count, reach } = parseWriteStep(write);
+    const { count, reach, via } = parseWriteStep(write);
+    if (via !== undefined) return `客户端向 S${via} 发来 ${count} 次写入。`;
     if (leader === undefined) return `客户端发来 ${count} 次写入，但没有 Leader，什么也没有写入。`;
     if (!reach) return `客户端向 Leader S${leader} 发来 ${count} 次写入。`;
     return reach.length === 0

@@ -1,3 +1,4 @@
+import { isWriteToLeader } from "../../../messages/scenario-steps.ts";
 import type { TableMessages } from "../../../messages/translations.ts";
 import type { Block } from "../../../render/document.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
@@ -107,7 +108,7 @@ function writtenTexts({ step, batches, written, commits }: Section, context: Sec
       return zab.unheardBy(count, voters, support, proposed.sid);
     }),
   ];
-  if (step?.action["write"] !== undefined && texts.length === 0) return [messages.nothingCommitted];
+  if (isWriteToLeader(step?.action) && texts.length === 0) return [messages.nothingCommitted];
   return texts;
 }
 

@@ -5,7 +5,6 @@ import type { Block } from "../../../render/document.ts";
 import { renderBlocks } from "../../../render/print.ts";
 import { parseChanges } from "../../../scenario/what-if.ts";
 import { formatWhatIfCommand } from "../../../text/shell-quote.ts";
-import { refuseOwnLists } from "../../../trace/cluster/member-lists.ts";
 import { clusterOf, simulateAndExplain } from "../../explain/from-source.ts";
 import { renderExplanationJson } from "../../explain/json.ts";
 import { type Runner, runWhatIf } from "../../what-if/rerun.ts";
@@ -38,7 +37,6 @@ async function explainWhyNot(
   tools: ExplainTools,
 ): Promise<ExplainResult> {
   const found = await clusterOf(source, tools);
-  if (!("others" in found)) refuseOwnLists(found, "--why-not");
   // The search discards a variant that never settles, so it need not run it up to the event limit.
   const runner: Runner = { change: tools.applyChanges, run: (cluster) => simulateAndExplain(cluster, true) };
   const baseline = "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runner };
@@ -61,7 +59,6 @@ async function explainWhatIf(
   const changes = parseChanges(text);
   const found = await clusterOf(source, tools);
   if ("others" in found) throw new InputError([{ path: "--what-if", fault: ["onlySimulated"] }]);
-  refuseOwnLists(found, "--what-if");
   const answer = runWhatIf(found, changes, { change: tools.applyChanges, run: simulateAndExplain });
   const blocks = (words: WhyNotMessages) => renderWhatIf(answer, words);
   const { explanation } = answer.before;

@@ -1,0 +1,144 @@
+import type { ResultEvent } from "../../trace/format/events.ts";
+import { sidsOf, sortUnique } from "../../trace/lists.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
+import { timelineOf } from "../timeline/timeline.ts";
+import { containsZxid, emptyLog, lastZxidOf, subtractLog, type TransactionLog } from "../zab/transaction-log.ts";
+import { intersectLogs, Ledger, type Origin, uniteLogs, type Writes } from "./ledger.ts";
+import { MemberLists, type OwnSupport } from "./lists.ts";
+
+/** Several leaders each had a quorum of their own list. */
+export interface Split {
+  /** Undefined if no step ended with these leaders. */
+  readonly step: number | undefined;
+  readonly quorums: readonly OwnSupport[];
+  /** Each committed writes, and the earlier one did so after the later one had begun to serve. */
+  readonly bothCommit: boolean;
+}
+
+/** Acknowledged writes of one leader that not all serving servers have at the end. */
+export interface MissingWrites {
+  /** `lost`: no leader and no follower has them. */
+  readonly kind: "lost" | "differs";
+  readonly leader: number | undefined;
+  readonly log: TransactionLog;
+  readonly holders: readonly number[];
+  /** The serving servers that lack the writes, and do not get them from their leader. */
+  readonly lacking: readonly number[];
+}
+
+export interface ResizeOutcome {
+  readonly lists: MemberLists;
+  /** The leaders that have a quorum at the end. */
+  readonly leaders: readonly number[];
+  /** The first in which both commit, or else the first. */
+  readonly split: Split | undefined;
+  readonly missing: readonly MissingWrites[];
+  readonly hasAcknowledged: boolean;
+  /** The acknowledged writes that a server removes from its data, by step number. */
+  readonly drops: readonly { readonly step: number; readonly sid: number; readonly log: TransactionLog }[];
+  /** The first step after which the lists of running servers allow two leaders. */
+  readonly risk: { readonly step: number; readonly lists: readonly (readonly number[])[] } | undefined;
+}
+
+export function findOutcome(view: ZooKeeperView): ResizeOutcome {
+  const { header, result } = view.trace;
+  const lists = new MemberLists(view);
+  const ledger = new Ledger(header.cluster, lists.committedAtFirst());
+  const sids = sidsOf(header.cluster.servers);
+  const drops: ResizeOutcome["drops"][number][] = [];
+  /** The quorum of each leader's latest commit. */
+  const quorums = new Map<Origin, OwnSupport>();
+  /** Leaders that committed a write that `rival`, a later leader, lacked. */
+  const late: { quorum: OwnSupport; rival: Origin }[] = [];
+  const splits: Split[] = [];
+  let risk: ResizeOutcome["risk"];
+
+  for (const { step, number, from, to, events, settled } of view.segments) {
+    const before = sids.map((sid) => ledger.writesOf(sid));
+    for (const sid of parseSidList(step?.action["wipe"])) ledger.wipe(sid);
+    for (const [at, event] of events.entries()) {
+      ledger.add(event);
+      const origin = event.type === "commit" && ledger.originOf(event.sid);
+      if (!origin) continue;
+      const quorum = lists.supportFor(event.sid, event.servers, from + at);
+      quorums.set(origin, quorum);
+      for (const rival of ledger.origins.slice(ledger.origins.indexOf(origin) + 1)) {
+        // A late ACK can also commit a write that the next leader has taken over.
+        if (!containsZxid(rival.inherited.get(origin) ?? emptyLog, event.zxid)) late.push({ quorum, rival });
+      }
+    }
+    for (const [at, sid] of sids.entries()) {
+      const log = findDropped(before[at] ?? new Map(), ledger.writesOf(sid));
+      if (log.length > 0) drops.push({ step: number, sid, log });
+    }
+    const leaders =
+      settled?.event.leaders ?? (to === view.trace.events.length ? (result as ResultEvent).leaders : undefined);
+    if (leaders) {
+      const supportOf = (sid: number) => lists.supportFor(sid, [sid, ...timelineOf(view).followersAt(sid, to)], to);
+      splits.push({ step: number, quorums: leaders.map(supportOf), bothCommit: false });
+    }
+    const unsafe = risk ? undefined : lists.findUnsafePair(to);
+    if (unsafe) risk = { step: number, lists: unsafe };
+  }
+
+  const [both] = late.flatMap(({ quorum, rival }): Split[] => {
+    const other = quorums.get(rival);
+    if (!other) return [];
+    const pair = [quorum, other].sort((a, b) => a.sid - b.sid);
+    const seen = splits.find((split) => sidsOf(split.quorums).join() === sidsOf(pair).join());
+    return [{ step: undefined, quorums: pair, ...seen, bothCommit: true }];
+  });
+  const { leader, leaders = leader === null ? [] : [leader] } = result as ResultEvent;
+  return {
+    ...{ lists, leaders, drops, risk },
+    split: both ?? splits[0],
+    missing: findMissing(ledger, leaders, view),
+    hasAcknowledged: ledger.origins.some(({ acknowledged }) => acknowledged.length > 0),
+  };
+}
+
+function findDropped(before: Writes, after: Writes): TransactionLog {
+  if (before === after) return emptyLog;
+  return uniteLogs(
+    [...before].map(([origin, log]) =>
+      intersectLogs(subtractLog(log, after.get(origin) ?? emptyLog), origin.acknowledged),
+    ),
+  );
+}
+
+function findMissing(ledger: Ledger, leaders: readonly number[], view: ZooKeeperView): MissingWrites[] {
+  const timeline = timelineOf(view);
+  const sids = sidsOf(view.trace.header.cluster.servers);
+  const serving = sids.flatMap((sid) => {
+    const now = timeline.serverAt(sid, timeline.end);
+    const leader = "leader" in now ? now.leader : sid;
+    return leader !== null && leaders.includes(leader) ? [{ sid, leader }] : [];
+  });
+  const lastZxids = new Map(sids.map((sid) => [sid, lastZxidOf(uniteLogs(ledger.writesOf(sid).values()))]));
+  return ledger.origins.flatMap((origin) =>
+    groupByHolders(origin, ledger, sids).flatMap(({ log, holders }): MissingWrites[] => {
+      // A follower that is only behind its leader still gets the writes.
+      const getsThem = ({ sid, leader }: (typeof serving)[number]) =>
+        holders.includes(sid) || (holders.includes(leader) && (lastZxids.get(sid) ?? 0n) < (log[0]?.first ?? 0n));
+      const lacking = sortUnique(sidsOf(serving.filter((server) => !getsThem(server))));
+      if (lacking.length === 0 && holders.length > 0) return [];
+      const kind = serving.some(({ sid }) => holders.includes(sid)) ? "differs" : "lost";
+      return [{ kind, leader: origin.leader, log, holders, lacking }];
+    }),
+  );
+}
+
+function groupByHolders(origin: Origin, ledger: Ledger, sids: readonly number[]) {
+  let groups = [{ log: origin.acknowledged, holders: [] as number[] }];
+  for (const sid of sids) {
+    const own = ledger.writesOf(sid).get(origin) ?? emptyLog;
+    groups = groups
+      .flatMap(({ log, holders }) => [
+        { log: intersectLogs(log, own), holders: [...holders, sid] },
+        { log: subtractLog(log, own), holders },
+      ])
+      .filter(({ log }) => log.length > 0);
+  }
+  return groups;
+}

@@ -1,0 +1,182 @@
+import type { Block } from "../../render/document.ts";
+import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
+import type { ElectionTable, ElectionTableRow } from "../../render/election-table/table.ts";
+import { buildElectionTableHeading, buildFailedExpectationBlocks } from "../../render/headings.ts";
+import { isQuorum } from "../../trace/cluster/quorum.ts";
+import type { StepAction } from "../../trace/format/events.ts";
+import { groupBy, sidsOf } from "../../trace/lists.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
+import { timelineOf } from "../timeline/timeline.ts";
+import { buildChapters, type Frame, splitFirstRound, votesIn } from "../views/election-table/build-rows.ts";
+import { createHeaderJoiner } from "../views/election-table/render.ts";
+import { buildElectionTable } from "../views/election-table/render-rows.ts";
+import { chooseElectionTableNotation } from "../views/notation.ts";
+import { formatList, type MemberLists } from "./lists.ts";
+import type { ResizeOutcome } from "./outcome.ts";
+import { describeEffects, describeOutcome, describeStep, explainOutcome, type Wording } from "./verdict.ts";
+
+export interface ResizeTableOptions extends Wording {
+  readonly title: string | undefined;
+  /** Shows the rounds of each election, and not only how each step ends. */
+  readonly full?: boolean | undefined;
+  readonly step?: number | undefined;
+  readonly isSlide?: boolean;
+}
+
+/** A row with the servers' states. `extras` follow it: the member lists, and notes. */
+export interface ResizeRow {
+  readonly row: ElectionTableRow;
+  readonly extras: readonly ElectionTableRow[];
+  readonly frame: Frame;
+  readonly segment: ZooKeeperSegment | undefined;
+}
+
+interface PlannedRow extends Pick<ResizeRow, "frame" | "segment"> {
+  /** Replaces the frame's own label. */
+  readonly label?: string;
+}
+
+export function renderResizeTable(view: ZooKeeperView, outcome: ResizeOutcome, options: ResizeTableOptions): Block[] {
+  const { words, texts, title, isSlide } = options;
+  const { table } = buildResizeTable(view, outcome, options);
+  const why = options.step === undefined ? explainOutcome(outcome, options) : [];
+  // A slide takes the first paragraph as its key. On a screen, the result comes first.
+  const legend = isSlide ? [texts.legend, ...why] : [...why, texts.legend];
+  return [
+    ...buildElectionTableHeading(
+      { subject: title, outcome: describeOutcome(outcome, options), legend },
+      view.trace.header,
+      words,
+    ),
+    {
+      kind: "election-table",
+      electionTable: isSlide ? addNetwork(table, trackNetwork(view)) : table,
+      join: createHeaderJoiner(words),
+    },
+    ...buildFailedExpectationBlocks(view.trace, words.expected),
+  ];
+}
+
+export function buildResizeTable(
+  view: ZooKeeperView,
+  outcome: ResizeOutcome,
+  options: ResizeTableOptions,
+): { table: ElectionTable; rows: ResizeRow[] } {
+  const { words, texts, signs, full, step } = options;
+  const planned = full || step !== undefined ? planRounds(view, options) : planSteps(view, options);
+  const frames = planned.map(({ frame }) => frame);
+  const notation = { ...chooseElectionTableNotation(view, frames.map(votesIn)), split: true };
+  const plain = buildElectionTable(frames, { words, signs, notation });
+  let shownLists: readonly string[] = [];
+  const rows = planned.flatMap(({ frame, segment, label }, at): ResizeRow[] => {
+    const states = plain.rows[at];
+    if (!states) return [];
+    const lists = formatLists(frame, outcome.lists);
+    const cells = lists.map((text) => ({ text, shape: "off" as const }));
+    const isNews = hasNewList(lists, shownLists);
+    if (isNews) shownLists = lists;
+    const ended = segment && planned[at + 1]?.segment !== segment ? segment : undefined;
+    const notes = ended ? describeEffects(ended, outcome, options) : [];
+    const row = {
+      ...states,
+      // The counts need the room that `FOLLOWING` takes.
+      cells: states.cells.map((cell) =>
+        cell.shape === "follows" && cell.short ? { ...cell, tight: cell.short } : cell,
+      ),
+      ...(label !== undefined && { label }),
+      ...countSupport(frame, view, outcome.lists, options),
+    };
+    const extras = [
+      ...(isNews ? [{ label: texts.list, within: true, cells }] : []),
+      ...notes.map((label) => ({ label, within: true, cells: [] })),
+    ];
+    return [{ row, extras, frame, segment }];
+  });
+  const legends = plain.legends && { legends: { ...plain.legends, tight: plain.legends.narrow } };
+  return {
+    table: {
+      ...plain,
+      ...legends,
+      counts: texts.countHeading,
+      rows: rows.flatMap(({ row, extras }) => [row, ...extras]),
+    },
+    rows,
+  };
+}
+
+function snapshot(view: ZooKeeperView, moment: number): Frame {
+  const line = view.lineBefore(moment);
+  const cellStates = new Map(
+    sidsOf(view.trace.header.cluster.servers).map((sid) => {
+      const now = timelineOf(view).serverAt(sid, moment);
+      return [sid, { ...(now.kind === "vote" ? ({ kind: "looking" } as const) : now), line }];
+    }),
+  );
+  return { cause: { kind: "first" }, moment, cellStates, counts: [], changes: [] };
+}
+
+/** One row per step, with the states at its end. */
+function planSteps(view: ZooKeeperView, wording: Wording): PlannedRow[] {
+  const first = view.trace.header.cluster.leader == null ? [] : [{ frame: snapshot(view, 0), segment: undefined }];
+  const steps = view.steps.map((segment) => ({
+    frame: snapshot(view, segment.to),
+    segment,
+    label: labelStep(segment.number, segment.step.action, wording),
+  }));
+  return [...first, ...steps];
+}
+
+/** The rows of the usual election table, without its counts, which assume one quorum. */
+function planRounds(view: ZooKeeperView, options: ResizeTableOptions): PlannedRow[] {
+  const chapters = buildChapters(view).filter(({ segment }) => segment.number === (options.step ?? segment.number));
+  return chapters.flatMap(({ segment, frames }) =>
+    frames.flatMap(splitFirstRound).map(({ lateCounts: _, ...frame }) => ({
+      frame: { ...frame, counts: [] },
+      segment: frame.cause.kind === "first" ? undefined : segment,
+      ...(frame.cause.kind === "step" && { label: labelStep(segment.number, frame.cause.action, options) }),
+    })),
+  );
+}
+
+/** A new list has its own row. */
+function labelStep(number: number, { members: _, ...action }: StepAction, wording: Wording): string {
+  return `${number}. ${describeStep(action, wording)}`;
+}
+
+/** A server that has never run has no list yet. */
+function formatLists({ cellStates, moment }: Frame, lists: MemberLists): string[] {
+  return [...cellStates].map(([sid, { kind }]) => (kind === "off" ? "-" : formatList(lists.of(sid, moment))));
+}
+
+/** A server that starts with the list that all others have is no news. */
+function hasNewList(lists: readonly string[], shown: readonly string[]): boolean {
+  const isOneList = new Set([...lists, ...shown].filter((list) => list !== "-")).size === 1;
+  return shown.length === 0 ? lists.some((list) => list !== "-") : !isOneList && lists.join() !== shown.join();
+}
+
+/** Counts the followers of each leader and the votes for each candidate, by the list of that leader or candidate. */
+function countSupport(
+  { cellStates, moment }: Frame,
+  view: ZooKeeperView,
+  lists: MemberLists,
+  { signs, isSlide }: ResizeTableOptions,
+) {
+  const choices = [...cellStates].flatMap(([sid, cell]) => {
+    const isLeading = cell.kind === "leads" || cell.kind === "elected";
+    const choice =
+      cell.kind === "vote" ? cell.vote.leader : cell.kind === "follows" ? cell.leader : isLeading ? sid : null;
+    return choice === null ? [] : [{ sid, choice, isVote: cell.kind === "vote" }];
+  });
+  const counts = groupBy(choices, ({ choice, isVote }) => `${choice} ${isVote}`).flatMap((same) => {
+    const [{ choice, isVote }] = same;
+    const reaches = view.servers.of(choice, moment)?.reaches;
+    const sids = sidsOf(same).filter((sid) => reaches?.includes(sid) !== false);
+    const support = lists.supportFor(choice, sids, moment);
+    const isLoneVote = isVote && same.length === 1 && !isQuorum(support);
+    return same.some(({ sid }) => sid === choice) && !isLoneVote ? [support] : [];
+  });
+  // A slide breaks long counts at spaces.
+  const check = isSlide ? signs.check : ` ${signs.check}`;
+  const texts = counts.map((one) => `S${one.sid}: ${one.have}/${one.of}${isQuorum(one) ? check : ""}`);
+  return counts.length > 0 && { count: texts.join(", "), decides: counts.some(isQuorum) };
+}

@@ -1,0 +1,86 @@
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import { extractNumbers } from "../../messages/scenario-steps.ts";
+import type { Symbols } from "../../render/style.ts";
+import type { StepAction } from "../../trace/format/events.ts";
+import { groupBy, sidsOf } from "../../trace/lists.ts";
+import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
+import { pairZxid } from "../../zxid.ts";
+import { rangeOf } from "../rounds/zxid-set.ts";
+import { type TransactionLog, transactionCountOf } from "../zab/transaction-log.ts";
+import { uniteLogs } from "./ledger.ts";
+import { formatList } from "./lists.ts";
+import type { ResizeMessages, WriteList } from "./messages.en.ts";
+import type { ResizeOutcome } from "./outcome.ts";
+
+export interface Wording {
+  readonly words: ElectionTableMessages;
+  readonly texts: ResizeMessages;
+  readonly signs: Symbols;
+}
+
+/** The first line names all of them. */
+const maxMissing = 4;
+
+function listWrites(log: TransactionLog): WriteList {
+  const ranges = log.map(({ first, last }) =>
+    first === last ? pairZxid(first) : `${pairZxid(first)}-${pairZxid(last)}`,
+  );
+  return { ranges, count: transactionCountOf(log) };
+}
+
+/** The first line, without a full stop. It puts two leaders and missing writes before who leads. */
+export function describeOutcome(
+  { split, missing, leaders, hasAcknowledged }: ResizeOutcome,
+  { texts }: Wording,
+): string {
+  const sids = split?.quorums.map(({ sid }) => sid) ?? [];
+  const fates = (["lost", "differs"] as const).flatMap((kind) => {
+    const log = uniteLogs(missing.flatMap((writes) => (writes.kind === kind ? [writes.log] : [])));
+    return log.length > 0 ? [texts.fate[kind](listWrites(log))] : [];
+  });
+  const isKept = hasAcknowledged && leaders.length > 0 && fates.length === 0;
+  return texts.clauses([
+    split ? texts.split(sids, split.bothCommit) : texts.leads(leaders[0]),
+    ...(isKept && !split ? [texts.nothingLost] : fates),
+  ]);
+}
+
+/** Returns one paragraph for the quorums, and one for the writes. */
+export function explainOutcome({ split, missing, leaders, risk }: ResizeOutcome, { words, texts }: Wording): string[] {
+  const quorums = split
+    ? [texts.whySplit(split.step, split.quorums), ...(split.bothCommit ? [] : [texts.canCommit])]
+    : risk
+      ? [texts.risk(risk.step, risk.lists.map(formatList))]
+      : [];
+  const writes = [
+    ...missing.slice(0, maxMissing).map((writes) => texts.missing(writes, listWrites(writes.log))),
+    ...(missing.length > maxMissing ? [texts.moreMissing] : []),
+    ...(leaders.length > 1 ? [texts.stillSplit(leaders)] : split ? [texts.sentence(texts.leads(leaders[0]))] : []),
+  ];
+  return [quorums, writes].filter(({ length }) => length > 0).map(words.sentences);
+}
+
+export function describeStep(action: StepAction, { words, texts }: Wording): string {
+  const text = words.step(action, undefined);
+  if (action["members"]) return texts.withList(text, formatList(extractNumbers(action["members"])));
+  if (Array.isArray(action["partition"])) return words.sides(action["partition"].map(extractNumbers));
+  return text;
+}
+
+/** What a step does to the writes, and whether it never ends. */
+export function describeEffects(segment: ZooKeeperSegment, { drops }: ResizeOutcome, { texts }: Wording): string[] {
+  const commits = segment.events.filter((event) => event.type === "commit");
+  const committed = groupBy(commits, ({ sid }) => String(sid)).map((same) => {
+    const ranges = same.map(({ zxid, count }) => rangeOf(zxid, count));
+    return texts.commits(same[0].sid, listWrites(uniteLogs(ranges.map(([first, last]) => [{ first, last }]))));
+  });
+  const dropped = drops.flatMap(({ step, sid, log }) =>
+    step === segment.number ? [{ sid, writes: listWrites(log) }] : [],
+  );
+  const { repeats, replying } = segment.settled?.event ?? {};
+  return [
+    ...(committed.length === 0 && segment.step?.action["write"] ? [texts.notCommitted] : committed),
+    ...groupBy(dropped, ({ writes }) => writes.ranges.join()).map((same) => texts.drops(sidsOf(same), same[0].writes)),
+    ...(repeats === undefined ? [] : [replying ? texts.replyLoop(replying) : texts.livelock(repeats)]),
+  ];
+}
