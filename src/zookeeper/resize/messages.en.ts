@@ -30,7 +30,7 @@ export const texts = {
     `${step === undefined ? "Each" : `In step ${step}, each`} leader has a majority of its own member list: ${quorums.map((one) => `S${one.sid} has ${members(one)} (${shortServers(one.sids)})`).join(", and ")}.`,
   canCommit: "Each can acknowledge writes that the other lacks, so this plan can lose writes.",
   risk: (step: number, lists: readonly string[]) =>
-    `After step ${step}, the lists ${list(lists)} allow two majorities that share no server. A crash or a partition may then give two leaders.`,
+    `${step === 0 ? "At first" : `After step ${step}`}, the lists ${list(lists)} allow two majorities that share no server. A crash or a partition may then give two leaders.`,
   missing: ({ kind, leader, holders, lacking }: MissingWrites, some: WriteList) => {
     const [it, is] = [pluralForm(some.count, "it", "them"), pluralForm(some.count, "is", "are")];
     const subject = capitalize(`${writes(some)}${leader === undefined ? "" : ` of leader S${leader}`}`);

@@ -19,7 +19,7 @@ export const texts: ResizeMessages = {
     `${step === undefined ? "" : `在第 ${step} 步，`}每个 Leader 在自己的成员列表中都过半：${quorums.map((one) => `S${one.sid} 得到${members(one)}的支持`).join("，")}。`,
   canCommit: "它们各自都能确认对方没有的写入，所以这个方案可能丢失写入。",
   risk: (step, lists) =>
-    `第 ${step} 步之后，列表 ${lists.join(" 和 ")} 可以各自过半而没有共同的服务器。此时若有宕机或网络分区，可能出现两个 Leader。`,
+    `${step === 0 ? "起初" : `第 ${step} 步之后`}，列表 ${lists.join(" 和 ")} 可以各自过半而没有共同的服务器。此时若有宕机或网络分区，可能出现两个 Leader。`,
   missing: ({ kind, leader, holders, lacking }, some) => {
     const subject = `${leader === undefined ? "" : `Leader S${leader} 的`}${writes(some)}`;
     if (kind === "differs") return `${subject} 在 ${servers(holders)} 上有，在 ${servers(lacking)} 上没有。`;

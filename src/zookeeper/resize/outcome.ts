@@ -37,7 +37,7 @@ export interface ResizeOutcome {
   readonly hasAcknowledged: boolean;
   /** The acknowledged writes that a server removes from its data, by step number. */
   readonly drops: readonly { readonly step: number; readonly sid: number; readonly log: TransactionLog }[];
-  /** The first step after which the lists of running servers allow two leaders. */
+  /** The first step after which the lists of running servers allow two leaders. It is 0 if they do at first. */
   readonly risk: { readonly step: number; readonly lists: readonly (readonly number[])[] } | undefined;
 }
 
@@ -52,7 +52,11 @@ export function findOutcome(view: ZooKeeperView): ResizeOutcome {
   /** Leaders that committed a write that `rival`, a later leader, lacked. */
   const late: { quorum: OwnSupport; rival: Origin }[] = [];
   const splits: Split[] = [];
-  let risk: ResizeOutcome["risk"];
+  const riskAt = (step: number, moment: number) => {
+    const unsafe = lists.findUnsafePair(moment);
+    return unsafe && { step, lists: unsafe };
+  };
+  let risk = riskAt(0, 0);
 
   for (const { step, number, from, to, events, settled } of view.segments) {
     const before = sids.map((sid) => ledger.writesOf(sid));
@@ -78,8 +82,7 @@ export function findOutcome(view: ZooKeeperView): ResizeOutcome {
       const supportOf = (sid: number) => lists.supportFor(sid, [sid, ...timelineOf(view).followersAt(sid, to)], to);
       splits.push({ step: number, quorums: leaders.map(supportOf), bothCommit: false });
     }
-    const unsafe = risk ? undefined : lists.findUnsafePair(to);
-    if (unsafe) risk = { step: number, lists: unsafe };
+    risk ??= riskAt(number, to);
   }
 
   const [both] = late.flatMap(({ quorum, rival }): Split[] => {

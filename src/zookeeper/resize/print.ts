@@ -1,4 +1,4 @@
-import { InputError } from "../../errors/input-error.ts";
+import { addFileToError, InputError } from "../../errors/input-error.ts";
 import { createMessageLookup, type Language, languages } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import {
@@ -100,6 +100,13 @@ export async function explainResize(
   if (source.kind === "cluster") {
     add(traceHeader(source.cluster));
     add(simulate(source.cluster, add));
-  } else for await (const batch of source.lines) for (const { line } of batch) add(line);
+    return explained;
+  }
+  try {
+    for await (const batch of source.lines) for (const { line } of batch) add(line);
+  } catch (error) {
+    // Only the end of a run shows which writes are lost, so a cut trace is an error too.
+    throw addFileToError(source.name, error);
+  }
   return explained;
 }

@@ -58,6 +58,8 @@ describe("the first line", () => {
 test("a run with one leader warns if its lists allow two", async () => {
   const grow = { servers: 5, members: three, leader: 2, steps: [{ start: [4, 5], members: [1, 2, 3, 4, 5] }] };
   expect(oneLine(await table(grow))).toContain("After step 1, the lists 1-3 and 1-5 allow two majorities");
+  const servers = [{ sid: 1, members: [1] }, 2, 3];
+  expect(await table({ servers, leader: 1 })).toContain("At first, the lists 1 and 1-3 allow");
   expect(await table("grow-one-at-a-time")).not.toContain("allow two");
 });
 
@@ -84,6 +86,12 @@ test.each([
 ])("%s refuses, because it assumes one quorum", async (command) => {
   const { code, out, err } = await run([...command.split(" "), "grow-badly"]);
   expect([code, out, oneLine(err)]).toEqual([2, "", expect.stringContaining("assumes one quorum")]);
+});
+
+test("a cut trace is not explained, because its end decides what is lost", async () => {
+  const { out } = await run(["simulate", "grow-badly", "--json"]);
+  const { code, err } = await run(["explain", "-"], { stdin: `${out.split("\n").slice(0, 200).join("\n")}\n` });
+  expect([code, err]).toEqual([2, expect.stringContaining("cut short")]);
 });
 
 test("the slide and the page show the lists and the lost write", async () => {
