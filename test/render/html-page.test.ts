@@ -76,7 +76,7 @@ test("the lessons page has the same questions as learn in every language", async
   const { lessons = {}, lesson } = readPageData(out);
   expect([lesson, Object.keys(lessons)]).toEqual([2, ["en", "zh-CN", "zh-TW"]]);
   for (const [language, all] of Object.entries(lessons)) {
-    expect(all).toHaveLength(15);
+    expect(all).toHaveLength(16);
     for (const { choices, text } of all.flatMap(({ questions }) => questions)) {
       expect(
         choices.filter(({ isRight }) => isRight),

@@ -208,7 +208,9 @@ function explainLossToLeader(
   const leaderBegan = leaderVote?.event.t;
   // A vote for a server that is down waits in the sender's queue, so it cannot come too early.
   const wasUp = changed?.event.from !== "DOWN";
-  const isEarly = wasUp && leaderBegan !== undefined && began + defaultLatency(cluster) < leaderBegan;
+  // A leader that is now in a later election may have been LOOKING in the loser's.
+  const isLeaderAhead = (leaderVote?.event.electionEpoch ?? 0) > initial.event.electionEpoch;
+  const isEarly = wasUp && !isLeaderAhead && leaderBegan !== undefined && began + defaultLatency(cluster) < leaderBegan;
   if (isEarly) return { ...late, leaderBegan, detail: "early" };
   // Logs do not show sent votes, so this vote may have been lost rather than late.
   return { ...(source === "log" ? { ...partialLoss, criterion: "unknown" } : late), detail: "uncounted" };

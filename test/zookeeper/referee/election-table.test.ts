@@ -26,6 +26,8 @@ test("the election table of a random run matches its trace", async () => {
 test.each([
   ["a server joins at once after a partition", 887],
   ["a server that is still LOOKING is in an older election", 1067],
+  ["the winner was LOOKING in an earlier election when a better vote was cast", 638],
+  ["a better vote is lost before the winner starts a new election", 4824],
 ])("the election table matches the trace if %s", async (_, seed) => {
   expect(findElectionTableFaults(await simulateScenario(randomScenario(seed)))).toEqual([]);
 });

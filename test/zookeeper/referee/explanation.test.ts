@@ -37,3 +37,7 @@ test.each(
     faults.push(...findFaults(name, (await traceLogs(logs, { config })).lines));
   expect(faults).toEqual([]);
 });
+
+test("the winner is not compared with a rival that crashed after voting for it", async () => {
+  expect(findFaults("seed 3525", await simulateScenario(randomScenario(3525)))).toEqual([]);
+});

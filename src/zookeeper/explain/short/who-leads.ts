@@ -84,7 +84,9 @@ function describeLeader(answer: Exclude<Answer, { kind: "none" }>, timeline: Tim
   const isShown = outcome.kind === "leader" && outcome.quorum === "shown";
   const isContested = !isShown && timeline.overlaps.some(({ ended }) => !ended);
   const leads = { kind: "leads", leader, voters, support, hasQuorum, isContested } as const;
-  if (by === null || by === "only") return [leads];
+  // The servers that it beat may have crashed since they voted for it.
+  const hasRival = field.sids.some((sid) => sid !== leader && voters.includes(sid));
+  if (by === null || by === "only" || !hasRival) return [leads];
   const tied = field.highestZxid;
   return [leads, { kind: "won-by", vote, by, tied, isAllTied: voters.every((sid) => tied.includes(sid)) }];
 }
