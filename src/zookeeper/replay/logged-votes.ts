@@ -88,6 +88,18 @@ export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vo
 }
 
 /**
+ * A better vote for a server that the receiver does not list also ends finalizeWait, because QuorumMaj.getWeight is 1 for
+ * any sid. The vote is then ignored. The simulation lets the wait continue.
+ */
+export function interruptsFinalizeWait(
+  { finalizing, proposal, self }: ServerState,
+  { from, vote }: Notification,
+): boolean {
+  if (!finalizing || vote.leader === null || self.verifier.indexOf(from) === undefined) return false;
+  return self.verifier.indexOf(vote.leader) === undefined && compareVotes(vote, proposal, 1).wins;
+}
+
+/**
  * The log does not show how many notifications were in the queue before `requeued`. This tries each position, and
  * returns the first that reproduces the server's logged votes, or 0. `later` has the election's following
  * notifications, including the server's own.

@@ -7,7 +7,7 @@ import type { ElectionEffect } from "../election/effects.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
 import { newServer, proposalNotification, type ServerConfig, type ServerState } from "../election/server-state.ts";
 import { reportRules } from "../election/version-differences.ts";
-import { compareVotes, type Notification, sameVote } from "../election/vote.ts";
+import { compareVotes, type Notification, sameVote, type Vote } from "../election/vote.ts";
 import type { Act, Ballot, ReplayContext } from "./context.ts";
 import {
   countNotificationsAhead,
@@ -15,6 +15,7 @@ import {
   ExpectedVotes,
   endsFinalizeWait,
   inferLoggedDecision,
+  interruptsFinalizeWait,
   VotesBeforeElection,
 } from "./logged-votes.ts";
 import { ballotOf, type Lookahead } from "./lookahead.ts";
@@ -54,6 +55,11 @@ export class Replica {
   #queuedBeforeElection: TimedRecord[] = [];
   /** A vote that ZooKeeper moved to the back of its receive queue, and how many notifications come before it. */
   #requeued: { readonly record: LogRecord; notificationsAhead: number } | null = null;
+  /**
+   * The proposal whose finalizeWait a vote for an unlisted server has interrupted since the last timeout. The log does not
+   * show when the server handled that vote, so it may still decide, or time out.
+   */
+  #interruptedProposal: Vote | null = null;
   readonly #votesBeforeElection = new VotesBeforeElection();
   #lastNotification: TimedRecord | null = null;
   #waitingSinceMs = 0;
@@ -200,6 +206,7 @@ export class Replica {
     this.#pendingJoin = null;
     this.#reportedLeader = null;
     this.#requeued = null;
+    this.#interruptedProposal = null;
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
@@ -297,7 +304,10 @@ export class Replica {
       this.#answer(ms, entry);
       return;
     }
-    const { state, effects } = stepElection(before, { kind: "receive", notification });
+    const isInterrupted = interruptsFinalizeWait(before, notification);
+    if (isInterrupted) this.#interruptedProposal = before.proposal;
+    const receiver = isInterrupted ? { ...before, finalizing: false } : before;
+    const { state, effects } = stepElection(receiver, { kind: "receive", notification });
     this.fle = state;
     this.#pendingJoin = effects.find((effect) => effect.kind === "decided") ?? this.#pendingJoin;
     const others = this.#pendingJoin ? effects.filter((effect) => effect.kind !== "decided") : effects;
@@ -391,12 +401,13 @@ export class Replica {
     const isLate = this.fle.finalizing && (this.#isTimeoutOverdue || quietMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
-    if (this.fle.finalizing && !isLate) {
+    if (this.fle.finalizing && !isLate && this.fle.proposal !== this.#interruptedProposal) {
       const { proposal } = this.fle;
       const state: PeerState = proposal.leader === this.sid ? "LEADING" : "FOLLOWING";
       const expected = { kind: "decide", state, leader: proposal.leader } as const;
       this.#reporter.diverge(expected, { kind: "none" }, this.#reconfigured);
     }
+    this.#interruptedProposal = null;
     this.fle = { ...this.fle, finalizing: false };
     const { maxNotificationInterval } = this.self;
     if (Math.min(this.fle.notTimeout * 2, maxNotificationInterval) !== next) {
@@ -477,8 +488,8 @@ export class Replica {
     const before = this.fle;
     if (!before) return;
     let decided = this.#pendingJoin;
-    if (!decided && before.finalizing) {
-      const result = stepElection(before, { kind: "timeout", delivered: true });
+    if (!decided && (before.finalizing || before.proposal === this.#interruptedProposal)) {
+      const result = stepElection({ ...before, finalizing: true }, { kind: "timeout", delivered: true });
       this.fle = result.state;
       decided = result.effects.find((effect) => effect.kind === "decided") ?? null;
     }
