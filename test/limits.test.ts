@@ -78,7 +78,9 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "`--runs`": [maxRuns],
   "real servers": [lab.maxServers],
   "steps on real servers": [lab.maxSteps],
-  "writes in one step, or the counter of the initial leader's zxid": [maxLabWrites],
+  "writes in one step (in all steps if the member lists differ), or the counter of the initial leader's zxid": [
+    maxLabWrites,
+  ],
   "epoch on real servers": [lab.maxEpoch],
   "`--questions`": [maxQuestions],
   "simulations tried for one server": [maxTrials],

@@ -3,6 +3,8 @@ export type DataField = "epoch" | "zxid" | "acceptedEpoch" | "log" | "snapshot";
 type Refusal =
   | { readonly kind: "other-protocol"; readonly protocol: string }
   | { readonly kind: "too-many"; readonly of: "servers" | "steps" | "writes"; readonly max: number }
+  /** With own member lists, each write is a znode, and the servers have little memory. */
+  | { readonly kind: "too-many-tracked"; readonly max: number }
   | { readonly kind: "fixed-setting"; readonly value: string | number }
   | { readonly kind: "network" | "crash-point" | "other-step" }
   | { readonly kind: "election-epoch" | "large-epoch"; readonly sid: number }

@@ -37,8 +37,9 @@ export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
-/** ZooDefs.OpCode.setData */
+/** ZooDefs.OpCode */
 export const setDataType = 5;
+const [createType, getChildrenType, syncType] = [1, 8, 9];
 
 export function buildConnectRequest(): Uint8Array {
   const [version, lastZxid, timeoutMs, session] = [int32(0), int64(0), int32(30_000), int64(0)];
@@ -46,11 +47,41 @@ export function buildConnectRequest(): Uint8Array {
   return withLength(concat(version, lastZxid, timeoutMs, session, password, isReadOnly));
 }
 
-/** Each request writes to the root znode, and uses exactly one zxid. */
-export function buildWriteRequests(count: number): Uint8Array {
-  // The expected znode version -1 makes ZooKeeper skip the version check.
-  const request = concat(int32(setDataType), withLength("/"), withLength(""), int32(-1));
-  return concat(...Array.from({ length: count }, (_, index) => withLength(concat(int32(index + 1), request))));
+/** Each kind of write uses exactly one zxid. The expected znode version -1 makes ZooKeeper skip the version check. */
+export function buildSetRootRequest(): Uint8Array {
+  return concat(int32(setDataType), withLength("/"), withLength(""), int32(-1));
+}
+
+export function buildCreateRequest(child: string): Uint8Array {
+  const openAcl = concat(int32(1), /* all permissions */ int32(31), withLength("world"), withLength("anyone"));
+  return concat(int32(createType), withLength(`/${child}`), withLength(""), openAcl, /* persistent */ int32(0));
+}
+
+/** The sync makes the server apply all that its leader has committed. The second reply has the root's children. */
+export function buildListRequests(): Uint8Array[] {
+  const noWatch = new Uint8Array(1);
+  return [concat(int32(syncType), withLength("/")), concat(int32(getChildrenType), withLength("/"), noWatch)];
+}
+
+export interface Reply {
+  readonly zxid: bigint;
+  readonly isOk: boolean;
+  readonly body: Uint8Array;
+}
+
+/** A ReplyHeader has the request's number, a zxid and an error code. */
+export function parseReply(packet: Uint8Array): Reply {
+  const view = viewOf(packet);
+  return { zxid: view.getBigUint64(4), isOk: view.getInt32(12) === 0, body: packet.subarray(16) };
+}
+
+export function parseStrings(bytes: Uint8Array): string[] {
+  let end = 4;
+  return Array.from({ length: viewOf(bytes).getInt32(0) }, () => {
+    const start = end + 4;
+    end = start + viewOf(bytes).getInt32(end);
+    return new TextDecoder().decode(bytes.subarray(start, end));
+  });
 }
 
 export type Channel = "election" | "quorum";

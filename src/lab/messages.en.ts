@@ -1,5 +1,6 @@
-import { plural } from "../messages/grammar.en.ts";
+import { plural, pluralForm, servers } from "../messages/grammar.en.ts";
 import type { DataField, LabProblem } from "./errors.ts";
+import type { WriteRow } from "./writes.ts";
 
 const install = "sudo apt-get install default-jre-headless libzookeeper-java";
 const zxidsDiffer =
@@ -15,6 +16,8 @@ function describeProblem(problem: LabProblem): string {
       return `the lab runs only ZooKeeper's own election, not ${problem.protocol}; use zk-elect simulate`;
     case "too-many":
       return `the lab supports at most ${problem.max} ${problem.of}${problem.of === "writes" ? " at once" : ""}`;
+    case "too-many-tracked":
+      return `if the member lists differ, the lab supports at most ${problem.max} writes in all steps together`;
     case "fixed-setting":
       return `the lab supports only the default value (${problem.value}) for this field; remove the field`;
     case "network":
@@ -62,8 +65,19 @@ function describeProblem(problem: LabProblem): string {
   }
 }
 
-const leads = (leader: number | null) => (leader === null ? "no server leads" : `S${leader} leads`);
-const simulated = (leader: number | null) => (leader === null ? "no server does" : `S${leader} does`);
+type Sids = readonly number[];
+
+const leads = (sids: Sids) =>
+  sids.length === 0 ? "no server leads" : `${servers(sids)} ${pluralForm(sids, "leads", "lead")}`;
+const simulated = (sids: Sids) =>
+  sids.length === 0 ? "no server does" : `${servers(sids)} ${pluralForm(sids, "does", "do")}`;
+
+function describeHolders(holders: Sids, serving: Sids, areAllServing: boolean): string {
+  if (serving.length === 0) return "unknown";
+  if (holders.length === 0) return areAllServing ? "lost" : `missing on ${servers(serving)}`;
+  const others = serving.filter((sid) => !holders.includes(sid));
+  return `on ${servers(holders)}${others.length > 0 ? `, but missing on ${servers(others)}` : ""}`;
+}
 
 export const texts = {
   problem: describeProblem,
@@ -71,17 +85,28 @@ export const texts = {
   /** `zxids` lists the real ones, such as `S1 1:8, S2 1:7`. */
   changedZxids: (zxids: string) =>
     `note: the zxids differ from the scenario, because a real leader puts its own epoch into the zxid of each write. The real zxids are: ${zxids}`,
-  prelude: (servers: number, leader: number) => `Starting ${plural(servers, "server")} with S${leader} as the leader`,
+  prelude: (count: number, leader: number) => `Starting ${plural(count, "server")} with S${leader} as the leader`,
   waiting: (seconds: number) => `waiting for the servers: ${seconds} s`,
   onlyPrelude: "The steps caused no election. The logs show only the election of the initial leader.",
-  sameLeader: (leader: number | null) =>
-    leader === null
+  ownLists:
+    "The member lists differ, but a trace of real logs counts all servers as one ensemble. For the election table, use zk-elect simulate.",
+  sameLeader: (leaders: Sids) =>
+    leaders.length === 0
       ? "The real servers and the simulation agree: there is no leader."
-      : `On the real servers ${leads(leader)}, as in the simulation.`,
-  otherLeader: (real: number | null, expected: number | null) =>
+      : `On the real servers ${leads(leaders)}, as in the simulation.`,
+  otherLeader: (real: Sids, expected: Sids) =>
     `On the real servers ${leads(real)}, but in the simulation ${simulated(expected)}.`,
-  firstDifference: (step: number, real: number | null, expected: number | null) =>
+  firstDifference: (step: number, real: Sids, expected: Sids) =>
     `After step ${step}, ${leads(real)} on the real servers, but in the simulation ${simulated(expected)}.`,
+  sameSplit: (step: number, leaders: Sids) =>
+    `After step ${step}, ${leads(leaders)} at the same time on the real servers, as in the simulation.`,
+  realWrites: "Acknowledged writes, read from the real servers at the end:",
+  writeRow: ({ step, zxids, leader, holders }: WriteRow, serving: Sids, areAllServing: boolean) =>
+    `step ${step}, ${zxids} from leader S${leader}: ${describeHolders(holders, serving, areAllServing)}`,
+  noWrites: "No write was acknowledged.",
+  notRead: (sids: Sids) => `${servers(sids)} ${pluralForm(sids, "serves", "serve")} no clients, and cannot be read.`,
+  sameWrites: "In the simulation, these servers have the same writes.",
+  otherWrites: "The simulation has a different result:",
   timing:
     "The real servers voted as the election algorithm requires. Their result probably differs from the simulation because of timing. Another run may have a different result.",
   contradiction:

@@ -1,3 +1,4 @@
+import { servers } from "../messages/grammar.zh-CN.ts";
 import type { DataField, LabProblem } from "./errors.ts";
 import type { LabMessages } from "./messages.en.ts";
 
@@ -15,6 +16,8 @@ function describeProblem(problem: LabProblem): string {
       return `lab 只能运行 ZooKeeper 自身的选举，不能运行 ${problem.protocol}；请改用 zk-elect simulate`;
     case "too-many":
       return `lab 最多支持 ${problem.max} ${units[problem.of]}`;
+    case "too-many-tracked":
+      return `成员列表不同时，lab 在所有步骤中合计最多支持 ${problem.max} 次写入`;
     case "fixed-setting":
       return `lab 只支持默认值 ${problem.value}；请删除这个字段`;
     case "network":
@@ -62,19 +65,38 @@ function describeProblem(problem: LabProblem): string {
   }
 }
 
-const leads = (leader: number | null) => (leader === null ? "没有 Leader" : `的 Leader 是 S${leader}`);
+type Sids = readonly number[];
+
+const leads = (sids: Sids) => (sids.length === 0 ? "没有 Leader" : `的 Leader 是 ${servers(sids)}`);
+
+function describeHolders(holders: Sids, serving: Sids, areAllServing: boolean): string {
+  if (serving.length === 0) return "未知";
+  if (holders.length === 0) return areAllServing ? "已丢失" : `${servers(serving)} 上没有`;
+  const others = serving.filter((sid) => !holders.includes(sid));
+  return `${servers(holders)} 上有${others.length > 0 ? `，但 ${servers(others)} 上没有` : ""}`;
+}
 
 export const texts: LabMessages = {
   problem: describeProblem,
   step: (number) => `第 ${number} 步`,
   changedZxids: (zxids) =>
     `注意：真实的 Leader 会把自己的 epoch 写进每次写入的 zxid，所以 zxid 与场景不同。实际的 zxid 是 ${zxids}`,
-  prelude: (servers, leader) => `启动 ${servers} 台服务器，让 S${leader} 担任 Leader`,
+  prelude: (count, leader) => `启动 ${count} 台服务器，让 S${leader} 担任 Leader`,
   waiting: (seconds) => `正在等待服务器：${seconds} 秒`,
   onlyPrelude: "这些步骤没有引发选举。日志中唯一的一次选举是为了产生初始 Leader。",
-  sameLeader: (leader) => `真实集群${leads(leader)}，与模拟结果一致。`,
+  ownLists:
+    "各服务器的成员列表不同，而真实日志的 trace 把所有服务器算作一个集群。要看选举过程的表格，请用 zk-elect simulate。",
+  sameLeader: (leaders) => `真实集群${leads(leaders)}，与模拟结果一致。`,
   otherLeader: (real, expected) => `真实集群${leads(real)}，而模拟中${leads(expected)}。`,
   firstDifference: (step, real, expected) => `第 ${step} 步之后，真实集群${leads(real)}，而模拟中${leads(expected)}。`,
+  sameSplit: (step, leaders) => `第 ${step} 步之后，真实集群中 ${servers(leaders)} 同时担任 Leader，与模拟结果一致。`,
+  realWrites: "已确认的写入（结束时从真实的服务器读取）：",
+  writeRow: ({ step, zxids, leader, holders }, serving, areAllServing) =>
+    `第 ${step} 步，Leader S${leader} 的 ${zxids}：${describeHolders(holders, serving, areAllServing)}`,
+  noWrites: "没有写入得到确认。",
+  notRead: (sids) => `${servers(sids)} 不提供服务，无法读取。`,
+  sameWrites: "在模拟中，这些服务器持有的写入与此相同。",
+  otherWrites: "模拟的结果不同：",
   timing: "选票都符合算法，所以差异很可能是时序造成的。再运行一次，结果可能不同。",
   contradiction: "真实日志与 zk-elect 的选举模型矛盾。请报告这个问题，并附上用 --keep DIR 保存的文件。",
   unfinished: (step) =>

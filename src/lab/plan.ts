@@ -1,7 +1,8 @@
 import type { Action, Cluster, Server } from "../scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../scenario/model/defaults.ts";
-import { refuseOwnLists } from "../trace/cluster/member-lists.ts";
-import type { ResultEvent } from "../trace/format/events.ts";
+import { hasOwnLists } from "../trace/cluster/member-lists.ts";
+import type { ResultEvent, TraceEvent } from "../trace/format/events.ts";
+import { sidsOf } from "../trace/lists.ts";
 import { buildInitialHistories } from "../zookeeper/simulation/initial-history.ts";
 import { Simulation } from "../zookeeper/simulation/simulate.ts";
 import type { History } from "../zookeeper/zab/transaction-history.ts";
@@ -9,8 +10,9 @@ import { epochOf } from "../zxid.ts";
 import type { Disk } from "./data-files.ts";
 import { LabError, type LabProblem } from "./errors.ts";
 import { checkInitialLeader, hasFollowerThatCatchesUp, maxWrites, type Prelude, planPrelude } from "./prelude.ts";
-import { labTicks, type Member, type Ticks } from "./server-config.ts";
-import { findSettledLeader, type Partition } from "./settled.ts";
+import { labTicks, type Member, type Ticks, withList } from "./server-config.ts";
+import { findSettledLeaders, type Partition } from "./settled.ts";
+import { trackWrites, type WriteReport } from "./writes.ts";
 
 export interface Plan {
   readonly members: readonly Member[];
@@ -24,13 +26,14 @@ export interface Plan {
   /** The zxid of each server, if real servers cannot start with those of the scenario. Otherwise empty. */
   readonly changedZxids: readonly { readonly sid: number; readonly zxid: bigint }[];
   readonly actions: readonly Action[];
-  /** The simulation's leader before the first step, and after each step. */
-  readonly simulatedLeaders: readonly (number | null)[];
+  /** The simulation's leaders before the first step, and after each step. */
+  readonly simulatedLeaders: readonly (readonly number[])[];
+  /** Set if the servers have their own member lists. The lab then tracks the real writes too. */
+  readonly simulatedWrites?: WriteReport;
 }
 
 /** @throws LabError with the reasons why real servers cannot run the scenario */
 export function planLab(cluster: Cluster): Plan {
-  refuseOwnLists(cluster, "lab");
   const leader = cluster.servers.find(({ sid }) => sid === cluster.leader);
   const unsupported = findUnsupported(cluster);
   if (unsupported.length === 0 && leader) unsupported.push(...checkInitialLeader(cluster, leader));
@@ -63,8 +66,21 @@ export function planLab(cluster: Cluster): Plan {
     ...(prelude && { prelude }),
     changedZxids: isChanged ? servers.map(({ sid, zxid }) => ({ sid, zxid })) : [],
     actions: cluster.steps.map(({ action }) => action),
-    simulatedLeaders: [cluster.leader, ...results.map((result) => result.leader)],
+    simulatedLeaders: [cluster, ...results].map(leadersOf),
+    ...(hasOwnLists(cluster) && { simulatedWrites: simulateWrites({ ...cluster, servers }) }),
   };
+}
+
+function leadersOf({ leader, leaders }: Pick<ResultEvent, "leader" | "leaders">): readonly number[] {
+  return leaders ?? (leader === null ? [] : [leader]);
+}
+
+function simulateWrites(cluster: Cluster): WriteReport {
+  const events: TraceEvent[] = [];
+  const result = simulateEachStep(withoutDurations(cluster), (event) => events.push(event)).at(-1);
+  const active = findActiveServers(cluster, cluster.steps.length - 1);
+  const serving = result?.servers.filter(({ sid, state }) => active.includes(sid) && state !== "LOOKING");
+  return trackWrites(events, sidsOf(serving ?? []));
 }
 
 function isEmpty({ zxid, acceptedEpoch }: History): boolean {
@@ -94,6 +110,8 @@ function findUnsupported(cluster: Cluster): LabProblem[] {
   if (protocol !== "zookeeper") return [{ path: "protocol", kind: "other-protocol", protocol }];
   if (servers.length > maxServers) return [{ path: "servers", kind: "too-many", of: "servers", max: maxServers }];
   if (steps.length > maxSteps) return [{ path: "steps", kind: "too-many", of: "steps", max: maxSteps }];
+  const writes = steps.reduce((sum, { action }) => sum + (action.kind === "write" ? action.count : 0), 0);
+  if (hasOwnLists(cluster) && writes > maxWrites) return [{ path: "steps", kind: "too-many-tracked", max: maxWrites }];
   const requireDefault = (path: string, found: string | number, value: string | number): LabProblem[] =>
     found === value ? [] : [{ path, kind: "fixed-setting", value }];
   const { latency, loss, slow = [], cut = [] } = network;
@@ -121,8 +139,12 @@ function checkStep(action: Action, step: number): LabProblem[] {
   return isTooMany ? [{ step, kind: "too-many", of: "writes", max: maxWrites }] : [];
 }
 
-function simulateEachStep(cluster: Cluster): ResultEvent[] {
-  const simulation = new Simulation(cluster);
+function withoutDurations(cluster: Cluster): Cluster {
+  return { ...cluster, steps: cluster.steps.map(({ action }) => ({ action })) };
+}
+
+function simulateEachStep(cluster: Cluster, emit?: (event: TraceEvent) => void): ResultEvent[] {
+  const simulation = new Simulation(cluster, emit);
   return cluster.steps.map((step, index) => {
     simulation.run(step, index);
     return simulation.result();
@@ -135,20 +157,17 @@ function simulateEachStep(cluster: Cluster): ResultEvent[] {
  * the state after each step of the unchanged scenario.
  */
 function checkLabRun(cluster: Cluster, servers: Server[], expected: readonly ResultEvent[]): LabProblem | undefined {
-  const untimed = { ...cluster, steps: cluster.steps.map(({ action }) => ({ action })) };
+  const untimed = withoutDurations(cluster);
   const settled = simulateEachStep(untimed);
   const withLabZxids = simulateEachStep({ ...untimed, servers });
-  const paused = new Set<number>();
+  let members: readonly Member[] = cluster.servers;
   let partition: Partition;
   let lastTimed: LabProblem | undefined;
   for (const [index, { action, forMs }] of cluster.steps.entries()) {
     const step = index + 1;
     if (action.kind === "partition" || action.kind === "heal")
       partition = "groups" in action ? action.groups : undefined;
-    for (const sid of "sids" in action ? action.sids : []) {
-      if (action.kind === "pause") paused.add(sid);
-      else paused.delete(sid);
-    }
+    if ("members" in action && action.members) members = withList(members, action.sids, action.members);
     if (forMs !== undefined) {
       lastTimed = { step, kind: "exact-time", ms: forMs };
       if (forMs < (settled[index]?.t ?? 0) - (settled[index - 1]?.t ?? 0)) return lastTimed;
@@ -157,8 +176,8 @@ function checkLabRun(cluster: Cluster, servers: Server[], expected: readonly Res
     if (rolesOf(withLabZxids[index]) !== rolesOf(expected[index])) {
       return { step, kind: "zxids-change-result", followerCatchesUp: hasFollowerThatCatchesUp(cluster) };
     }
-    const started = cluster.servers.filter(({ sid }) => shouldBeRunning(cluster, sid, index) && !paused.has(sid));
-    if (!isSettled(cluster, started, withLabZxids[index], partition)) return { step, kind: "never-settles" };
+    const active = findActiveServers(cluster, index);
+    if (!isSettled(members, active, withLabZxids[index], partition)) return { step, kind: "never-settles" };
   }
   return undefined;
 }
@@ -168,20 +187,29 @@ function rolesOf(result: ResultEvent | undefined): string {
   return JSON.stringify(roles);
 }
 
-function shouldBeRunning({ leader, steps }: Cluster, sid: number, index: number): boolean {
-  const kinds = steps.map(({ action }) => ("sids" in action && action.sids.includes(sid) ? action.kind : undefined));
-  const last = kinds.slice(0, index + 1).findLast((kind) => kind !== undefined);
-  return last === undefined ? leader !== null && !kinds.includes("start") : last !== "fail" && last !== "wipe";
+/** Returns the servers that should be running, and not paused, after the step at `index`. */
+function findActiveServers({ leader, servers, steps }: Cluster, index: number): number[] {
+  return sidsOf(servers).filter((sid) => {
+    const kinds = steps.map(({ action }) => ("sids" in action && action.sids.includes(sid) ? action.kind : undefined));
+    const last = kinds.slice(0, index + 1).findLast((kind) => kind !== undefined);
+    if (last === undefined) return leader !== null && !kinds.includes("start");
+    return last === "start" || last === "restart" || last === "resume";
+  });
 }
 
 /** `active` lists the servers that should be running. If one of them is down, the result is false. */
-function isSettled(cluster: Cluster, active: readonly Server[], result: ResultEvent | undefined, partition: Partition) {
-  const servers = (result?.servers ?? []).filter(({ sid }) => active.some((server) => server.sid === sid));
+function isSettled(
+  members: readonly Member[],
+  active: readonly number[],
+  result: ResultEvent | undefined,
+  partition: Partition,
+) {
+  const servers = (result?.servers ?? []).filter(({ sid }) => active.includes(sid));
   const learners = servers.filter(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
   const statuses = servers.map(({ sid, state }) => ({
     sid,
     state: state === "DOWN" ? undefined : state,
     learners: learners.filter(({ leader }) => leader === sid).map((learner) => learner.sid),
   }));
-  return findSettledLeader(cluster.servers, statuses, partition) !== undefined;
+  return findSettledLeaders(members, statuses, partition) !== undefined;
 }

@@ -17,7 +17,7 @@ export interface Prelude {
   readonly leader: number;
   /** The data before the election, by sid. Only these servers are started. */
   readonly disks: ReadonlyMap<number, Disk>;
-  /** The other servers that are a quorum by themselves, because of their weight. */
+  /** The other servers that are a quorum by themselves, for example by their weight. */
   readonly rivals: readonly number[];
   /** Only the servers in `reach` get a batch, so the rest lag behind. */
   readonly writes: readonly { readonly count: number; readonly reach: readonly number[] }[];
@@ -31,8 +31,9 @@ function findRunningServers({ servers, steps }: Cluster): Server[] {
 
 export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem[] {
   const running = findRunningServers(cluster);
-  const isQuorum = (servers: readonly Server[]) => formsQuorum(cluster.servers, sidsOf(servers));
-  if (!isQuorum(running)) return [{ path: "leader", kind: "leader-without-quorum" }];
+  const isQuorum = (servers: readonly Server[]) => formsQuorum(cluster.servers, leader.sid, sidsOf(servers));
+  const canAllJoin = running.every(({ sid }) => formsQuorum(cluster.servers, sid, sidsOf(running)));
+  if (!canAllJoin) return [{ path: "leader", kind: "leader-without-quorum" }];
   if (counterOf(leader.zxid) > maxWrites) return [{ path: "leader", kind: "large-counter", max: maxWrites }];
   const findImpossibleField = ({ role, zxid, epoch, acceptedEpoch, log, snapshot }: Server): DataField | undefined => {
     if (log !== undefined) return "log";
@@ -90,7 +91,7 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
     log: [],
   });
   const disks = new Map(running.map(({ sid }) => [sid, diskOf(sid)]));
-  const rivals = sidsOf(running).filter((sid) => sid !== leader.sid && formsQuorum(cluster.servers, [sid]));
+  const rivals = sidsOf(running).filter((sid) => sid !== leader.sid && formsQuorum(cluster.servers, sid, [sid]));
   return { prelude: { leader: leader.sid, disks, rivals, writes }, servers };
 }
 

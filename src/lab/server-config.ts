@@ -2,7 +2,18 @@ import type { Server, Timing } from "../scenario/model/cluster.ts";
 
 export const loopback = "127.0.0.1";
 
-export type Member = Pick<Server, "sid" | "role" | "weight" | "group">;
+export type Member = Pick<Server, "sid" | "role" | "weight" | "group" | "members">;
+
+/** Returns the servers in the zoo.cfg of server `ownerSid`. */
+export function listedBy(members: readonly Member[], ownerSid: number): readonly Member[] {
+  const list = members.find(({ sid }) => sid === ownerSid)?.members;
+  return list ? members.filter(({ sid }) => list.includes(sid)) : members;
+}
+
+/** Returns `members` after the servers `sids` have got a new member list. */
+export function withList(members: readonly Member[], sids: readonly number[], list: number[]): Member[] {
+  return members.map((member) => (sids.includes(member.sid) ? { ...member, members: list } : member));
+}
 
 export type Ticks = Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
 

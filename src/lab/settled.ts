@@ -1,6 +1,7 @@
 import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
 import type { PeerState } from "../trace/format/events.ts";
-import type { Member } from "./server-config.ts";
+import { sidsOf } from "../trace/lists.ts";
+import { listedBy, type Member } from "./server-config.ts";
 
 export interface PeerStatus {
   readonly sid: number;
@@ -17,41 +18,52 @@ export function canReach(partition: Partition, from: number, to: number): boolea
   return partition?.some((group) => group.includes(from) && group.includes(to)) ?? true;
 }
 
-export function formsQuorum(members: readonly Member[], sids: readonly number[]): boolean {
-  const servers = members.map((member) => ({ zxid: 0n, epoch: 0, electionEpoch: 0, ...member }));
+/** Whether `sids` are a quorum by the member list of server `ownerSid`. */
+export function formsQuorum(members: readonly Member[], ownerSid: number, sids: readonly number[]): boolean {
+  const servers = listedBy(members, ownerSid).map(({ members: _, ...member }) => ({
+    zxid: 0n,
+    epoch: 0,
+    electionEpoch: 0,
+    ...member,
+  }));
   return isQuorum(supportOf({ servers }, sids));
 }
 
 /**
- * Checks whether the election is over. Returns:
- *
- * - the leader's sid, if every server that can reach the leader follows it, and the rest are LOOKING;
- * - null, if all servers are LOOKING and none can reach a quorum;
- * - undefined, if the servers need more time.
+ * Returns the leaders if the election is over, or undefined if the servers need more time. It is over if each leader has
+ * a quorum of followers, and no LOOKING server can join a leader or elect one. Only differing lists allow two leaders.
  *
  * @param active the servers that are running and not paused
  */
-export function findSettledLeader(
+export function findSettledLeaders(
   members: readonly Member[],
   active: readonly PeerStatus[],
   partition: Partition,
-): number | null | undefined {
-  const reachableFrom = (from: number) => active.map(({ sid }) => sid).filter((to) => canReach(partition, from, to));
-  const leader = active.find(({ state }) => state === "LEADING");
-  if (!leader) {
-    const isStuck = ({ sid, state }: PeerStatus) => state === "LOOKING" && !formsQuorum(members, reachableFrom(sid));
-    return active.every(isStuck) ? null : undefined;
-  }
-  const reachable = reachableFrom(leader.sid);
-  const hasExpectedState = ({ sid, state }: PeerStatus) =>
-    reachable.includes(sid)
-      ? (state === "FOLLOWING" || state === "OBSERVING") && leader.learners.includes(sid)
-      : state === "LOOKING";
+): number[] | undefined {
+  const leaders = active.filter(({ state }) => state === "LEADING");
+  const learners = active.filter(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
+  const looking = sidsOf(active.filter(({ state }) => state === "LOOKING"));
+  const hasQuorum = (sid: number, supporters: readonly number[]) =>
+    formsQuorum(
+      members,
+      sid,
+      supporters.filter((other) => canReach(partition, sid, other)),
+    );
+  const isEstablished = (leader: PeerStatus) =>
+    leader.learners.every((sid) => sidsOf(learners).includes(sid) && canReach(partition, sid, leader.sid)) &&
+    hasQuorum(leader.sid, [leader.sid, ...leader.learners]);
+  const hasOneLeader = ({ sid }: PeerStatus) => leaders.filter((leader) => leader.learners.includes(sid)).length === 1;
+  const canJoin = (sid: number, leader: PeerStatus) =>
+    canReach(partition, sid, leader.sid) &&
+    sidsOf(listedBy(members, sid)).includes(leader.sid) &&
+    hasQuorum(sid, [leader.sid, ...leader.learners]);
+  const isStuck = (sid: number) => !hasQuorum(sid, looking) && !leaders.some((leader) => canJoin(sid, leader));
   const isSettled =
-    formsQuorum(members, reachable) &&
-    leader.learners.every((sid) => reachable.includes(sid)) &&
-    active.every((server) => server === leader || hasExpectedState(server));
-  return isSettled ? leader.sid : undefined;
+    active.every(({ state }) => state !== undefined) &&
+    leaders.every(isEstablished) &&
+    learners.every(hasOneLeader) &&
+    looking.every(isStuck);
+  return isSettled ? sidsOf(leaders) : undefined;
 }
 
 /**

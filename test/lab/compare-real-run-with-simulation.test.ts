@@ -2,8 +2,11 @@ import { expect, test } from "vitest";
 import { labMessagesOf } from "../../src/lab/translations.ts";
 import { formatVerdict, judgeRun } from "../../src/lab/verdict.ts";
 
-function judge(real: (number | null)[], simulated: (number | null)[], divergences = 0): string[] {
-  const verdict = judgeRun(real, simulated, divergences);
+type Leaders = (number | number[] | null)[];
+
+function judge(real: Leaders, simulated: Leaders, divergences = 0): string[] {
+  const toLists = (steps: Leaders) => steps.map((leaders) => [leaders ?? []].flat());
+  const verdict = judgeRun(toLists(real), toLists(simulated), divergences);
   return [verdict.kind, ...formatVerdict(verdict, "(replay)\n", labMessagesOf("en")).trimEnd().split("\n")];
 }
 
@@ -52,4 +55,11 @@ test("if a run did not settle, the verdict names the step and does not compare t
     expect.stringContaining("during the election of the initial leader"),
     "(replay)",
   ]);
+});
+
+test("two leaders at the same time are named, and are compared like one", () => {
+  expect(judge([2, [2, 3], 3], [2, [2, 3], 3])[1]).toBe(
+    "After step 1, S2 and S3 lead at the same time on the real servers, as in the simulation.",
+  );
+  expect(judge([2, 3], [2, [2, 3]])[1]).toBe("On the real servers S3 leads, but in the simulation S2 and S3 do.");
 });

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import {
-  findSettledLeader,
+  findSettledLeaders,
   isBeforeBroadcast,
   type Partition,
   type PeerStatus,
@@ -15,13 +15,22 @@ const follows = (sid: number): PeerStatus => ({ sid, state: "FOLLOWING", learner
 const looks = (sid: number): PeerStatus => ({ sid, state: "LOOKING", learners: [] });
 const split = [[1], [2, 3]];
 
-test.each<[string, PeerStatus[], Partition, number | null]>([
-  ["all follow the leader", [follows(1), follows(2), leads(3, 1, 2)], undefined, 3],
-  ["the minority is LOOKING", [looks(1), follows(2), leads(3, 2)], split, 3],
-  ["the only running server is LOOKING", [looks(1)], undefined, null],
-  ["no server runs", [], undefined, null],
-])("an ensemble has settled if %s", (_, active, partition, leader) => {
-  expect(findSettledLeader(members, active, partition)).toBe(leader);
+test.each<[string, PeerStatus[], Partition, number[]]>([
+  ["all follow the leader", [follows(1), follows(2), leads(3, 1, 2)], undefined, [3]],
+  ["the minority is LOOKING", [looks(1), follows(2), leads(3, 2)], split, [3]],
+  [
+    "a LOOKING server reaches only the followers",
+    [looks(1), follows(2), leads(3, 2)],
+    [
+      [1, 2],
+      [2, 3],
+    ],
+    [3],
+  ],
+  ["the only running server is LOOKING", [looks(1)], undefined, []],
+  ["no server runs", [], undefined, []],
+])("an ensemble has settled if %s", (_, active, partition, leaders) => {
+  expect(findSettledLeaders(members, active, partition)).toEqual(leaders);
 });
 
 test.each<[string, PeerStatus[], Partition]>([
@@ -34,7 +43,24 @@ test.each<[string, PeerStatus[], Partition]>([
   ["the leader has no quorum", [leads(3)], undefined],
   ["a server has not begun its election", [{ sid: 1, state: undefined, learners: [] }], undefined],
 ])("an ensemble has not settled while %s", (_, active, partition) => {
-  expect(findSettledLeader(members, active, partition)).toBeUndefined();
+  expect(findSettledLeaders(members, active, partition)).toBeUndefined();
+});
+
+/** S1 and S2 list three servers, and the others five. */
+const growing = [1, 2, 3, 4, 5].map((sid) => {
+  return { sid, role: "participant" as const, members: sid < 3 ? [1, 2, 3] : [1, 2, 3, 4, 5] };
+});
+const newGroup = [leads(3, 4, 5), follows(4), follows(5)];
+
+test.each<[string, PeerStatus[], number[] | undefined]>([
+  ["two leaders have quorums", [follows(1), leads(2, 1), ...newGroup], [2, 3]],
+  ["a server lists too few servers of a group to join it", [follows(1), leads(2, 1), looks(3)], [2]],
+  ["a server does not list the leader", [looks(1), follows(2), follows(3), leads(5, 2, 3)], [5]],
+  ["two LOOKING servers can elect a second leader", [looks(1), looks(2), ...newGroup], undefined],
+  ["a server can join", [follows(1), leads(2, 1, 3), follows(3), looks(4)], undefined],
+  ["a leader has only followers that it does not list", [leads(2, 4, 5), follows(4), follows(5)], undefined],
+])("each server is judged by its own member list: %s", (_, active, leaders) => {
+  expect(findSettledLeaders(growing, active, undefined)).toEqual(leaders);
 });
 
 test("a leader's log shows which learners are connected", () => {

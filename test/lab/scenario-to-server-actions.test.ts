@@ -5,8 +5,11 @@ import { loadCluster } from "../../src/app/input/load-scenario.ts";
 import { LabError, type LabProblem } from "../../src/lab/errors.ts";
 import { type Plan, planLab } from "../../src/lab/plan.ts";
 import { buildMemberLines } from "../../src/lab/server-config.ts";
+import { labMessagesOf } from "../../src/lab/translations.ts";
+import { formatWrites } from "../../src/lab/verdict.ts";
+import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { fakeIo } from "../cli/fake-io.ts";
-import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
+import { realWrites } from "./real-writes.ts";
 
 /** Plans a built-in scenario, or one given as data. */
 async function plan(scenario: string | object): Promise<Plan> {
@@ -37,7 +40,7 @@ test("an initial leader is elected first, and its last write does not reach the 
     { count: 1, reach: [1, 2, 3] },
   ]);
   expect(changedZxids.map(({ zxid }) => zxid - 0x1_0000_0000n)).toEqual([8n, 8n, 8n, 7n, 7n]);
-  expect(simulatedLeaders).toEqual([3, 2]);
+  expect(simulatedLeaders).toEqual([[3], [2]]);
 });
 
 test("zxids in the initial leader's own epoch stay as they are", async () => {
@@ -88,6 +91,11 @@ test.each<[string, object, Partial<LabProblem>]>([
   ["another protocol", { servers: 3, protocol: "raft" }, { kind: "other-protocol" }],
   ["13 servers", { servers: 13 }, { kind: "too-many", of: "servers" }],
   ["2,001 writes", { servers: 3, leader: 1, steps: [{ write: 2001 }] }, { kind: "too-many", step: 1 }],
+  [
+    "2,001 writes in all, if the lists differ",
+    { servers: 3, members: [1, 2], steps: [{ start: [1, 2] }, { write: 2000 }, { write: 1 }] },
+    { kind: "too-many-tracked" },
+  ],
   ["until: elected", { servers: 3, until: "elected" }, { path: "until" }],
   ["a non-default finalizeWait", { servers: 3, timing: { finalizeWait: 5 } }, { path: "timing.finalizeWait" }],
   ["message loss", { servers: 3, network: { loss: 0.1 } }, { kind: "network" }],
@@ -130,11 +138,52 @@ test("a follower that catches up is accepted if the result stays the same", asyn
 
 test("docs/live.md lists exactly the built-in ZooKeeper scenarios that the lab refuses", async () => {
   const refused = [];
-  for (const { name } of oneListScenarios) {
+  for (const { name } of builtinScenarios()) {
     const [problem] = await refusals(name);
     if (problem && problem.kind !== "other-protocol") refused.push(name);
   }
   const page = readFileSync(join(import.meta.dirname, "../../docs/live.md"), "utf8");
   const [table = ""] = /^\| Built-in scenario .*\n(?:\|.*\n)+/m.exec(page) ?? [];
   expect(Array.from(table.matchAll(/`([\w-]+)`/g), ([, name]) => name).sort()).toEqual(refused.sort());
+});
+
+/** Returns the lines that the lab prints if the real servers behave as in `real`. */
+async function reportWrites(real: string | object, simulated = real): Promise<string[]> {
+  const [{ simulatedWrites: found }, { simulatedWrites: expected }] = [await plan(real), await plan(simulated)];
+  if (!found || !expected) throw new Error("the plan tracks no writes");
+  const text = formatWrites(found, expected, [1, 2, 3, 4, 5], labMessagesOf("en"));
+  return text.trimEnd().split(/\n */).slice(1);
+}
+
+test.each(
+  Object.entries(realWrites),
+)("the lab expects the writes that real servers had after %s", async (name, rows) => {
+  expect(await reportWrites(name)).toEqual([...rows, "In the simulation, these servers have the same writes."]);
+});
+
+const splitSteps = [
+  { start: [1, 2] },
+  { start: [3, 4, 5], members: [3, 4, 5] },
+  { write: { n: 2, via: 1 } },
+  { fail: [1] },
+];
+
+test("a write is not called lost if a server that may have it cannot be read", async () => {
+  expect((await reportWrites({ servers: 5, members: [1, 2], steps: splitSteps })).slice(0, 2)).toEqual([
+    "step 3, 1:1-1:2 from leader S2: missing on S3, S4 and S5",
+    "S1 and S2 serve no clients, and cannot be read.",
+  ]);
+});
+
+test("wiped servers lose their writes, and a result that differs from the simulation is shown next to it", async () => {
+  const scenario = (...more: object[]) => ({
+    servers: 5,
+    members: [1, 2],
+    steps: [...splitSteps, { fail: [2] }, ...more, { restart: [1, 2] }],
+  });
+  expect(await reportWrites(scenario({ wipe: [1, 2] }), scenario())).toEqual([
+    "step 3, 1:1-1:2 from leader S2: lost",
+    "The simulation has a different result:",
+    "step 3, 1:1-1:2 from leader S2: on S1 and S2, but missing on S3, S4 and S5",
+  ]);
 });

@@ -1,6 +1,6 @@
 import type { Plan } from "../../lab/plan.ts";
 import type { LabRun } from "../../lab/verdict.ts";
-import type { LogWarning } from "../../logs/records.ts";
+import type { LogRecord, LogWarning } from "../../logs/records.ts";
 import type { TraceLine } from "../../trace/format/events.ts";
 import { type ElectionFilter, type ReplayCounters, tallyElections, traceElections } from "./elections.ts";
 import { openLogs } from "./identify-logs.ts";
@@ -14,15 +14,21 @@ interface LabLogs {
 
 export async function readLabLogs(
   plan: Plan,
-  logs: LabRun["logs"],
+  { logs, listChanges }: Pick<LabRun, "logs" | "listChanges">,
   warn: (warning: LogWarning) => void,
 ): Promise<LabLogs> {
   const members = plan.members.map(({ sid, role, weight, group }) => {
     return { sid, role, ...(weight !== undefined && { weight }), ...(group !== undefined && { group }) };
   });
-  const open = (onWarning: typeof warn) => {
+  const listAt = ({ sid, line }: LogRecord) => {
+    const change = listChanges.findLast((each) => each.sid === sid && each.afterLine < line);
+    const list = (change ?? plan.members.find((member) => member.sid === sid))?.members;
+    return list && members.filter((member) => list.includes(member.sid));
+  };
+  const open = async (onWarning: typeof warn) => {
     const sources = logs.map(({ file, text }) => ({ file, chunks: toChunks(text) }));
-    return openLogs(sources, { members, timing: plan.ticks, zone: 0 }, { warn: onWarning });
+    const opened = await openLogs(sources, { members, timing: plan.ticks, zone: 0 }, { warn: onWarning });
+    return { ...opened, known: { ...opened.known, listAt } };
   };
   const tally = await tallyElections(await open(warn), null);
   const isInScenario: ElectionFilter = ({ start }) =>

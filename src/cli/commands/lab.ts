@@ -10,9 +10,11 @@ import { LabError } from "../../lab/errors.ts";
 import { type Plan, planLab } from "../../lab/plan.ts";
 import { labMessagesOf } from "../../lab/translations.ts";
 import type { LabRun } from "../../lab/verdict.ts";
-import { formatVerdict, judgeRun } from "../../lab/verdict.ts";
+import { formatVerdict, formatWrites, judgeRun } from "../../lab/verdict.ts";
 import { tableMessagesOf } from "../../messages/translations.ts";
 import { serializeStep } from "../../scenario/normalize/to-json.ts";
+import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
+import { sidsOf } from "../../trace/lists.ts";
 import { pairZxid } from "../../zxid.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import {
@@ -110,11 +112,20 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   const { io, language } = context;
   const folder = options.keep?.replace(/\/*$/, "/") ?? "";
   const logs = labRun.logs.map((log) => ({ ...log, file: folder + log.file }));
-  const { lines, hasOnlySetupElection, tally } = await readLabLogs(plan, logs, (warning) => notices.warn(warning));
+  const { lines, hasOnlySetupElection, tally } = await readLabLogs(plan, { ...labRun, logs }, (warning) =>
+    notices.warn(warning),
+  );
   const verdict = judgeRun(labRun.leaders, plan.simulatedLeaders, tally.divergences.length);
   const messages = labMessagesOf(language);
-  const intro = hasOnlySetupElection && verdict.kind === "agreement" ? `${messages.onlyPrelude}\n` : "";
-  const report = intro + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
+  // A table would confuse if it counted the wrong quorums, or showed only the election that set up the initial leader.
+  let intro = "";
+  if (hasOwnLists({ servers: plan.members })) intro = `${messages.ownLists}\n\n`;
+  else if (hasOnlySetupElection && verdict.kind === "agreement") intro = `${messages.onlyPrelude}\n`;
+  const writes =
+    labRun.writes && plan.simulatedWrites
+      ? formatWrites(labRun.writes, plan.simulatedWrites, sidsOf(plan.members), messages)
+      : "";
+  const report = intro + writes + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
   const isTable = options.format === "table";
   // In other formats, standard output is reserved for the trace. `--quiet` hides only the report of a match.
   if (!isTable) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
@@ -124,7 +135,6 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   }
   await writeOutput(io, options.output, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
-    // The election that set up the initial leader did not use the scenario's zxids, so its table would confuse.
     const isOmitted = isTable && intro !== "";
     if (!isOmitted) for (const line of lines) printer.line(line);
     if (isTable) output.write(isOmitted ? report : `\n${report}`);

@@ -1,6 +1,6 @@
 /** A minimal ZooKeeper client, for servers on this machine. */
 import { connect, type Socket } from "node:net";
-import { buildConnectRequest, buildWriteRequests } from "../jute.ts";
+import { buildConnectRequest, concat, int32, parseReply, type Reply, withLength } from "../jute.ts";
 import { loopback } from "../server-config.ts";
 
 const answerTimeoutMs = 2000;
@@ -17,23 +17,24 @@ export function sendFourLetterWord(port: number, word: string): Promise<string> 
   });
 }
 
-/** A ZooKeeper client session that sends `count` writes at once. */
-export class Writer {
+/** A ZooKeeper client session that sends all its requests at once. */
+export class Session {
+  /** In the order of the requests. */
+  readonly replies: Reply[] = [];
   readonly #socket: Socket;
-  readonly #count: number;
+  readonly #requests: readonly Uint8Array[];
   #received = Buffer.alloc(0);
-  #replies = 0;
+  #isOpen = false;
 
-  constructor(port: number, count: number) {
-    this.#count = count;
+  constructor(port: number, requests: readonly Uint8Array[]) {
+    this.#requests = requests;
     this.#socket = connect({ host: loopback, port }, () => this.#socket.write(buildConnectRequest()));
-    // Ignore socket errors. The writes then never complete, and the caller reports a timeout.
+    // Ignore socket errors. The requests then never complete, and the caller reports a timeout.
     this.#socket.on("error", () => {}).on("data", (bytes) => this.#receive(bytes));
   }
 
-  /** Whether the ConnectRequest and all `count` writes have a reply. */
   get isAnswered(): boolean {
-    return this.#replies > this.#count;
+    return this.replies.length === this.#requests.length;
   }
 
   close(): void {
@@ -43,8 +44,16 @@ export class Writer {
   #receive(bytes: Buffer): void {
     this.#received = Buffer.concat([this.#received, bytes]);
     while (this.#received.length >= 4 && this.#received.length >= 4 + this.#received.readUInt32BE()) {
-      this.#received = this.#received.subarray(4 + this.#received.readUInt32BE());
-      if (++this.#replies === 1) this.#socket.write(buildWriteRequests(this.#count));
+      const packet = this.#received.subarray(4, 4 + this.#received.readUInt32BE());
+      this.#received = this.#received.subarray(4 + packet.length);
+      if (this.#isOpen) this.replies.push(parseReply(packet));
+      else this.#sendRequests();
     }
+  }
+
+  #sendRequests(): void {
+    this.#isOpen = true;
+    const packets = this.#requests.map((request, index) => withLength(concat(int32(index + 1), request)));
+    this.#socket.write(concat(...packets));
   }
 }

@@ -4,16 +4,19 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { LabError, LabTimeout } from "../errors.ts";
+import { buildCreateRequest, buildListRequests, buildSetRootRequest, parseStrings, type Reply } from "../jute.ts";
 import {
   buildMemberLines,
   buildServerSettings,
   labTicks,
+  listedBy,
   loggingFiles,
   type Member,
   type Ticks,
+  withList,
 } from "../server-config.ts";
-import { canReach, findSettledLeader, isBeforeBroadcast, type Partition } from "../settled.ts";
-import { Writer } from "./client.ts";
+import { canReach, findSettledLeaders, isBeforeBroadcast, type Partition } from "../settled.ts";
+import { Session } from "./client.ts";
 import { findInstallation, type Installation } from "./installation.ts";
 import { type PortBlock, reservePorts } from "./ports.ts";
 import { type Hold, Proxies } from "./proxies.ts";
@@ -38,16 +41,25 @@ export interface EnsembleOptions {
   readonly onWait?: () => void;
 }
 
+interface WriteOptions {
+  /** The server that the client connects to. Default: the leader. */
+  readonly via?: number | undefined;
+  /** Wait only until the leader and these servers have logged the writes. Others get them too, unless you call `hold`. */
+  readonly reach?: readonly number[] | undefined;
+  /** Names the child of the root that each write creates. Without it, the writes set the root's data. */
+  readonly znodeOf?: ((index: number) => string) | undefined;
+}
+
 const pollEveryMs = 25;
 /** Added to ZooKeeper's own timeouts. JVMs can start very slowly on a busy machine. */
 const extraTimeoutMs = 90_000;
-/** The wait before concluding that there is no leader. Votes may still be on their way. */
+/** The wait before concluding that a server stays LOOKING. Votes may still be on their way. */
 const voteExchangeMs = 300;
 
 export class Ensemble {
   readonly folder: string;
   readonly servers: readonly LabServer[];
-  readonly #members: readonly Member[];
+  #members: readonly Member[];
   readonly #options: EnsembleOptions;
   readonly #installation: Installation;
   readonly #ports: PortBlock;
@@ -114,7 +126,7 @@ export class Ensemble {
 
   /** Returns the `server`, `group` and `weight` lines for the zoo.cfg of server `ownerSid`. */
   memberLines(ownerSid: number): string[] {
-    return buildMemberLines(this.#members, (sid) => {
+    return buildMemberLines(listedBy(this.#members, ownerSid), (sid) => {
       const { ports } = this.server(sid);
       return this.#proxies && sid !== ownerSid ? { ...ports, ...ports.proxy } : ports;
     });
@@ -125,6 +137,12 @@ export class Ensemble {
     const own = buildServerSettings(server.ports, this.#options.ticks ?? labTicks);
     const all = [...own, ...lines, ...(this.#options.settings?.(server) ?? [])];
     fs.writeFileSync(server.configFile, `${all.join("\n")}\n`);
+  }
+
+  /** Gives the servers a new member list, which they read at their next start. */
+  setMembers(sids: readonly number[], list: number[]): void {
+    this.#members = withList(this.#members, sids, list);
+    for (const sid of sids) this.configure(sid);
   }
 
   /** Does not wait for an election. Use it for a standalone server, or one that is expected to exit. */
@@ -183,46 +201,70 @@ export class Ensemble {
     return this.#proxies.hold(hold);
   }
 
-  /**
-   * Sends writes to the leader, if there is one, and waits for the commit. Each write uses one zxid. With `reach`, it
-   * waits only until the leader and these servers have logged the writes. Other servers still receive them, unless you
-   * call `hold`.
-   */
-  async write(count: number, reach?: readonly number[]): Promise<void> {
-    const status = this.#readStatuses().find(({ state }) => state === "LEADING");
-    if (!status || count === 0) return;
-    const leader = this.server(status.sid);
+  /** Returns the leader that gets the writes of a client of server `via`. Default: the leader with the highest epoch and sid. */
+  findLeader(via?: number): number | undefined {
+    const leaders = this.#readStatuses().filter(({ state }) => state === "LEADING");
+    if (via !== undefined) return leaders.find(({ sid, learners }) => sid === via || learners.includes(via))?.sid;
+    const epochOf = (sid: number) => this.server(sid).readCurrentEpoch();
+    return leaders.sort((a, b) => epochOf(b.sid) - epochOf(a.sid) || b.sid - a.sid)[0]?.sid;
+  }
+
+  /** Writes if there is a leader, and waits for the commit. Each write uses one zxid. Returns the replies. */
+  async write(count: number, { via, reach, znodeOf }: WriteOptions = {}): Promise<Reply[]> {
+    const leaderSid = this.findLeader(via);
+    if (leaderSid === undefined || count === 0) return [];
+    const leader = this.server(leaderSid);
     // Right after an election, the last logged zxid is from the previous epoch, so ask `srvr` too.
     const zxidMatch = await this.waitWhileAllRun("the leader's zxid", async () =>
       /^Zxid: (\w+)/m.exec(await leader.sendCommand("srvr")),
     );
     const [committed, logged] = [BigInt(zxidMatch[1] ?? 0), leader.readLastLoggedZxid()];
     const last = (logged > committed ? logged : committed) + BigInt(count);
-    const receivers = [leader.sid, ...status.learners.filter((sid) => reach?.includes(sid) ?? true)];
+    const receivers = [leader.sid, ...leader.readStatus().learners.filter((sid) => reach?.includes(sid) ?? true)];
     const isLogged = () => receivers.every((sid) => this.server(sid).readLastLoggedZxid() >= last);
-    const writer = new Writer(leader.ports.client, count);
+    const requests = Array.from({ length: count }, (_, index) =>
+      znodeOf ? buildCreateRequest(znodeOf(index)) : buildSetRootRequest(),
+    );
+    // The hold that goes with `reach` would also stop a follower from forwarding the writes.
+    const entry = reach ? leader.sid : (via ?? leader.sid);
+    return this.#send(entry, requests, ({ isAnswered }) => (reach !== undefined || isAnswered) && isLogged());
+  }
+
+  /** Returns the children of the root on each server that serves clients. Call it when the servers have settled. */
+  async readZnodes(): Promise<Map<number, Set<string>>> {
+    const znodes = new Map<number, Set<string>>();
+    for (const { sid } of this.#readStatuses().filter(({ state }) => state !== "LOOKING")) {
+      const [, children] = await this.#send(sid, buildListRequests(), ({ isAnswered }) => isAnswered);
+      if (children?.isOk) znodes.set(sid, new Set(parseStrings(children.body)));
+    }
+    return znodes;
+  }
+
+  async #send(sid: number, requests: readonly Uint8Array[], isDone: (session: Session) => boolean): Promise<Reply[]> {
+    const session = new Session(this.server(sid).ports.client, requests);
     try {
-      await this.waitWhileAllRun("the writes", () => (reach !== undefined || writer.isAnswered) && isLogged());
+      await this.waitWhileAllRun("the client's requests", () => isDone(session));
+      return session.replies;
     } finally {
-      writer.close();
+      session.close();
     }
   }
 
-  /**
-   * Waits until the election is over: the leader and its followers serve clients, and all other servers are LOOKING.
-   *
-   * @returns the leader's sid, or null if no server can reach a quorum
-   */
+  /** Like `settleLeaders`, for servers with one member list. Returns null if no server can reach a quorum. */
   async settle(): Promise<number | null> {
-    const findLeader = () => findSettledLeader(this.#members, this.#readStatuses(), this.#partition);
-    const { leader } = await this.waitWhileAllRun("the election", async () => {
-      const leader = findLeader();
-      if (leader === undefined) return undefined;
-      if (leader === null) await this.sleep(voteExchangeMs);
-      else if (!(await this.#areServing([leader, ...this.server(leader).readStatus().learners]))) return undefined;
-      return findLeader() === leader && { leader };
+    return (await this.settleLeaders())[0] ?? null;
+  }
+
+  /** Waits until the election is over: the leaders and their followers serve clients, and all other servers are LOOKING. */
+  settleLeaders(): Promise<number[]> {
+    const findLeaders = () => findSettledLeaders(this.#members, this.#readStatuses(), this.#partition);
+    return this.waitWhileAllRun("the election", async () => {
+      const leaders = findLeaders();
+      if (!leaders) return undefined;
+      const serving = leaders.flatMap((sid) => [sid, ...this.server(sid).readStatus().learners]);
+      if (serving.length < this.#readStatuses().length) await this.sleep(voteExchangeMs);
+      return (await this.#areServing(serving)) && findLeaders()?.join() === leaders.join() && leaders;
     });
-    return leader;
   }
 
   /**

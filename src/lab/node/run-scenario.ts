@@ -4,6 +4,7 @@ import { LabError, LabTimeout } from "../errors.ts";
 import type { Plan } from "../plan.ts";
 import type { Prelude } from "../prelude.ts";
 import type { LabRun } from "../verdict.ts";
+import { type Write, type WriteReport, znodeOf } from "../writes.ts";
 import { Ensemble, type EnsembleOptions } from "./ensemble.ts";
 
 /** Starts no server. The caller must call `dispose` on the result. */
@@ -17,30 +18,41 @@ export async function createEnsembleFor(
 
 /** The servers keep running afterwards. After a timeout, returns the results so far. `onStep` counts from 0. */
 export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: number) => void): Promise<LabRun> {
-  const leaders: (number | null)[] = [];
+  const leaders: number[][] = [];
+  const acknowledged: Write[] = [];
+  const listChanges: LabRun["listChanges"][number][] = [];
+  let writes: WriteReport | undefined;
   let preludeLines = new Map<number, number>();
   for (const [sid, disk] of plan.disks) ensemble.server(sid).writeDisk(disk);
   try {
     let release = plan.prelude ? await runPrelude(ensemble, plan.prelude) : () => {};
-    leaders.push(plan.prelude?.leader ?? null);
-    preludeLines = new Map(ensemble.servers.map((server) => [server.sid, server.readLog().split("\n").length - 1]));
+    leaders.push(plan.prelude ? [plan.prelude.leader] : []);
+    preludeLines = new Map(ensemble.servers.map((server) => [server.sid, server.countLogLines()]));
     for (const [index, action] of plan.actions.entries()) {
       onStep(index);
+      if ("members" in action && action.members) {
+        const { sids, members } = action;
+        ensemble.setMembers(sids, members);
+        listChanges.push(...sids.map((sid) => ({ sid, afterLine: ensemble.server(sid).countLogLines(), members })));
+      }
       if (action.kind === "write" && action.reach) {
         release();
-        const leader = await ensemble.settle();
-        release = await writeWithoutCommit(ensemble, leader, action.count, action.reach);
-        leaders.push(leader);
+        const before = await ensemble.settleLeaders();
+        release = await writeWithoutCommit(ensemble, action.count, action.reach, action.via);
+        leaders.push(before);
         continue;
       }
       // Apply a fault before delivering held-back writes, so that it can destroy them, as in the simulation.
       const isFault = action.kind === "fail" || action.kind === "pause" || action.kind === "partition";
       if (!isFault) release();
-      await perform(ensemble, action);
+      if (action.kind === "write" && plan.simulatedWrites) {
+        acknowledged.push(...(await writeZnodes(ensemble, index + 1, action.count, action.via)));
+      } else await perform(ensemble, action);
       release();
-      leaders.push(await ensemble.settle());
+      leaders.push(await ensemble.settleLeaders());
     }
     release();
+    if (plan.simulatedWrites) writes = { acknowledged, znodes: await ensemble.readZnodes() };
   } catch (error) {
     if (!(error instanceof LabTimeout)) throw error;
   }
@@ -50,7 +62,7 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
     text: server.readLog().replace(/(?<=^|\n)[^\n]+$/, ""),
     preludeLines: preludeLines.get(server.sid) ?? 0,
   }));
-  return { leaders, logs: logs.filter(({ text }) => text !== "") };
+  return { leaders, writes, listChanges, logs: logs.filter(({ text }) => text !== "") };
 }
 
 const maxElectionAttempts = 5;
@@ -92,7 +104,7 @@ async function runPrelude(ensemble: Ensemble, prelude: Prelude): Promise<() => v
   for (const { count, reach } of writes) {
     const reachesAll = reach.length === disks.size;
     releases.push(ensemble.hold((channel, from, to) => channel === "quorum" && from === leader && !reach.includes(to)));
-    await ensemble.write(count, reachesAll ? undefined : reach);
+    await ensemble.write(count, reachesAll ? {} : { reach });
   }
   return () => {
     for (const release of releases) release();
@@ -100,12 +112,26 @@ async function runPrelude(ensemble: Ensemble, prelude: Prelude): Promise<() => v
 }
 
 /** Only the leader and `reach` receive the writes, which stay uncommitted until the returned function is called. */
-async function writeWithoutCommit(ensemble: Ensemble, leader: number | null, count: number, reach: readonly number[]) {
+async function writeWithoutCommit(
+  ensemble: Ensemble,
+  count: number,
+  reach: readonly number[],
+  via: number | undefined,
+) {
+  const leader = ensemble.findLeader(via);
   const release = ensemble.hold(
     (channel, from, to) => channel === "quorum" && (from !== leader || !reach.includes(to)),
   );
-  await ensemble.write(count, reach);
+  await ensemble.write(count, { via, reach });
   return release;
+}
+
+/** Returns the writes that were acknowledged. */
+async function writeZnodes(ensemble: Ensemble, step: number, count: number, via: number | undefined): Promise<Write[]> {
+  const leader = ensemble.findLeader(via);
+  if (leader === undefined) return [];
+  const replies = await ensemble.write(count, { via, znodeOf: (index) => znodeOf({ step, index }) });
+  return replies.flatMap(({ isOk, zxid }, index) => (isOk ? [{ step, index, leader, zxid }] : []));
 }
 
 async function perform(ensemble: Ensemble, action: Action): Promise<void> {
@@ -127,7 +153,8 @@ async function perform(ensemble: Ensemble, action: Action): Promise<void> {
     case "heal":
       return ensemble.heal();
     case "write":
-      return ensemble.write(action.count);
+      await ensemble.write(action.count, { via: action.via });
+      return;
     case "wait":
       return ensemble.sleep(action.ms);
     case "cut":

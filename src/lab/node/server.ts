@@ -63,6 +63,10 @@ export class LabServer {
     return fs.readFileSync(this.logFile).toString("utf8", part === "all" ? 0 : this.#logOffset);
   }
 
+  countLogLines(): number {
+    return this.readLog().split("\n").length - 1;
+  }
+
   clearLog(): void {
     fs.rmSync(this.logFile, { force: true });
   }
@@ -77,6 +81,10 @@ export class LabServer {
     const logs = fs.readdirSync(folder).filter((name) => /^log\.[\da-f]+$/.test(name));
     const zxids = logs.map((name) => parseLastLoggedZxid(fs.readFileSync(join(folder, name))));
     return zxids.reduce((last, zxid) => (zxid > last ? zxid : last), 0n);
+  }
+
+  readCurrentEpoch(): number {
+    return Number(fs.readFileSync(join(this.dataDir, "version-2/currentEpoch"), "utf8"));
   }
 
   sendCommand(word: string): Promise<string> {

@@ -8,6 +8,8 @@ export interface Ensemble {
   readonly members: readonly Member[];
   /** By sid: the members in each server's own configuration, if the configurations differ. */
   readonly ownLists?: ReadonlyMap<number, readonly ConfiguredMember[]> | undefined;
+  /** The list with which a record's server was running. Only the lab knows it, because logs do not show it. */
+  readonly listAt?: (record: LogRecord) => readonly ConfiguredMember[] | undefined;
   /** Set if reconfigurations change the membership. */
   readonly history?: MemberHistory | undefined;
   /** In a reconfigured ensemble: the sid of each server that stopped, by the leader's record of the disconnection. */

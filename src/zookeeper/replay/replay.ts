@@ -37,7 +37,8 @@ export interface ReplayListener {
 export class Replay {
   /** All past, present and future members, each with its current role. */
   #members: readonly Member[];
-  readonly #ownLists: Ensemble["ownLists"];
+  readonly #ownLists: Map<number, readonly ConfiguredMember[]>;
+  readonly #listAt: Ensemble["listAt"];
   /** By the record at which they take effect. */
   readonly #changes: ReadonlyMap<LogRecord, Membership>;
   readonly #departures: ReadonlyMap<LogRecord, number>;
@@ -55,7 +56,7 @@ export class Replay {
   readonly #lastRecordMs = new Map<Replica, number>();
 
   constructor(
-    { members: all, ownLists, history, departures }: Ensemble,
+    { members: all, ownLists, listAt, history, departures }: Ensemble,
     logged: ReadonlySet<number>,
     waits: ElectionTimeouts,
     listener: ReplayListener,
@@ -63,7 +64,8 @@ export class Replay {
     const members = history ? applyMembership(all, history.first) : all;
     this.#members = members;
     // After a reconfiguration, the logs say more about the members than a file does.
-    this.#ownLists = history ? undefined : ownLists;
+    this.#ownLists = new Map(history ? undefined : ownLists);
+    this.#listAt = listAt;
     this.#departures = departures ?? new Map();
     this.#changes = new Map(history?.changes.map((change) => [change.record, change]));
     this.#logged = logged;
@@ -111,6 +113,8 @@ export class Replay {
       const ms = this.#timeOf(head, next.replica);
       const timed = ms === head.ms ? head : { ...head, ms };
       this.#lastRecordMs.set(next.replica, timed.ms);
+      const ownList = this.#listAt?.(timed.record);
+      if (ownList) this.#ownLists.set(timed.record.sid, ownList);
       this.#inferFromNotification(timed);
       this.#applyMembershipChange(timed);
       if (timed.died) for (const sid of timed.died) this.#markDown(sid, timed);
@@ -165,7 +169,7 @@ export class Replay {
   }
 
   #electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote"> {
-    const ownList = this.#ownLists?.get(sid);
+    const ownList = this.#ownLists.get(sid);
     const verifier = ownList ? verifierOf(ownList) : this.#context.verifier;
     const isNonMember = this.#members.some((one) => one.sid === sid && one.member === false);
     if (!isNonMember) return { verifier, canVote: verifier.indexOf(sid) !== undefined };
