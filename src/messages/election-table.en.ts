@@ -398,7 +398,7 @@ export const texts = {
     leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,
   noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,
   noServiceNow: "Clients cannot write now.",
-  noServiceAnyMore: "From then on clients cannot write.",
+  noServiceAnyMore: "In the end, clients cannot write.",
 };
 
 export type ElectionTableMessages = typeof texts;

@@ -279,5 +279,5 @@ export const texts: ElectionTableMessages = {
   expected: (leader) => `预期的是${leader === null ? "没有 Leader" : ` S${leader}`}。`,
   noService: (outages) => `${service.noService(outages)}。`,
   noServiceNow: "此时客户端无法写入。",
-  noServiceAnyMore: "此后客户端一直无法写入。",
+  noServiceAnyMore: "最终客户端无法写入。",
 };

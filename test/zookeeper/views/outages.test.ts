@@ -19,7 +19,7 @@ async function findOutageSentences(trace: string, ...more: string[]): Promise<[s
   const service = [...inOneLine(explanation).matchAll(/Clients could not write.*?\./g)].map(([text]) => text);
   return [
     inOneLine(electionTable)
-      .match(/(Clients could not|From then on clients) .*?\./)?.[0]
+      .match(/(Clients could not|In the end, clients) .*?\./)?.[0]
       .trim(),
     service,
   ];
@@ -57,7 +57,7 @@ test("no duration is given for an outage whose end is not in the trace", async (
   const cut = whole.slice(0, whole.indexOf('{"type":"decide"'));
   expect(await findOutageSentences(cut)).toEqual([undefined, []]);
   expect(await findOutageSentences(await runSimulate("[{ fail: [3, 4, 5] }]", "--json"))).toEqual([
-    "From then on clients cannot write.",
+    "In the end, clients cannot write.",
     [],
   ]);
 });
