@@ -4,6 +4,7 @@ import { findingKinds } from "../../diagnose/model/finding-kinds.ts";
 import { formatDiagnosis } from "../../diagnose/report/format.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError, summarizeErrors } from "../../errors/input-error.ts";
+import type { LogWarning } from "../../logs/records.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
@@ -45,21 +46,51 @@ function parseKinds(text: string, before: readonly string[] = []): string[] {
 async function run(paths: readonly string[], options: Options, context: CommandContext): Promise<number> {
   const { io } = context;
   if (paths.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
-  const notices = new LogNotices(context);
+  const notices = new DiagnoseNotices(context);
   const inputs = await findDiagnosisInputs(paths.length === 0 ? ["-"] : paths, io, notices);
   const selection = {
     ignored: new Set(options.ignore),
     since: parseTimeOption("since", options.since, options.tz),
     until: parseTimeOption("until", options.until, options.tz),
   };
-  const {
-    diagnosis,
-    unusableFileErrors,
-    faults: readErrors,
-  } = await diagnoseInputs(inputs, options.tz ?? 0, selection, notices);
-  for (const error of summarizeErrors([...readErrors, ...unusableFileErrors])) notices.reportError(error);
-  await writeOutput(io, options.output, (output) =>
-    output.write(formatDiagnosis(diagnosis, options.format, () => resolveStyle(options, context))),
-  );
-  return readErrors.length > 0 ? exitCode.badInput : verdictCode[diagnosis.verdict.kind];
+  try {
+    const {
+      diagnosis,
+      unusableFileErrors,
+      faults: readErrors,
+    } = await diagnoseInputs(inputs, options.tz ?? 0, selection, notices);
+    for (const error of summarizeErrors([...readErrors, ...unusableFileErrors])) notices.reportError(error);
+    await writeOutput(io, options.output, (output) =>
+      output.write(formatDiagnosis(diagnosis, options.format, () => resolveStyle(options, context))),
+    );
+    return readErrors.length > 0 ? exitCode.badInput : verdictCode[diagnosis.verdict.kind];
+  } finally {
+    notices.printLayoutNotes();
+  }
+}
+
+/** Part of the log could not be used. */
+const lossKinds: ReadonlySet<LogWarning["kind"]> = new Set([
+  "half-line",
+  "long-line",
+  "no-server",
+  "no-time",
+  "unknown-notification",
+]);
+
+/** Holds back the notes about a log's layout, so that the report starts with the findings. */
+class DiagnoseNotices extends LogNotices {
+  readonly #held: LogWarning[] = [];
+
+  override warn(warning: LogWarning): void {
+    if (warning.kind === "guessed" || lossKinds.has(warning.kind)) this.#held.push(warning);
+    else super.warn(warning);
+  }
+
+  /** An unknown layout is worth a note only if something was lost. */
+  printLayoutNotes(): void {
+    const lossy = new Set(this.#held.flatMap(({ kind, file }) => (lossKinds.has(kind) ? [file] : [])));
+    for (const warning of this.#held) if (lossy.has(warning.file)) super.warn(warning);
+    this.end();
+  }
 }

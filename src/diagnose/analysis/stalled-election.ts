@@ -5,7 +5,7 @@ import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { maxFragmentLines } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import { versionOf } from "../evidence/zoo-cfg.ts";
-import { isServerGone } from "../facts/down-servers.ts";
+import { isServerGone, isSilentSinceTimeout } from "../facts/down-servers.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import { lastLogs } from "../facts/logs.ts";
@@ -43,7 +43,11 @@ export function findStalledElections(facts: Facts): Finding[] {
     .filter(({ sid }) => members.participants.includes(sid) || !isKnownSid(sid));
   // A server that was removed from the ensemble can stay FOLLOWING after its leader has stepped down.
   const serving = current.filter(
-    ({ sid, state }) => state !== "LOOKING" && !isServerGone(sid, facts) && !facts.lists.isNonMember(sid),
+    ({ sid, state }) =>
+      state !== "LOOKING" &&
+      !isServerGone(sid, facts) &&
+      !isSilentSinceTimeout(sid, facts) &&
+      !facts.lists.isNonMember(sid),
   );
   const leading = serving.filter(({ state }) => state === "LEADING");
   const loggedLeader =

@@ -29,6 +29,8 @@ type Tag =
   | "config-error"
   /** Wrong or missing lines in a configuration. */
   | "config-line"
+  /** Files differ from each other. That this does harm is only inferred. */
+  | "difference"
   /** Can quote an error that a server logs at startup. */
   | "startup-complaint"
   /** A fact about a server that several inputs can show. The duplicates are merged. */

@@ -22,7 +22,7 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
   return (a, b) => urgency(a) - urgency(b) || weight(a) - weight(b) || depth(a) - depth(b) || time(a) - time(b);
 }
 
-/** For each server, moves proven causes before findings that are only inferred. */
+/** For each server, moves proven causes before findings that are only inferred. Logged errors also precede differences. */
 export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSet): Finding[] {
   const isObservedCause = (finding: Finding) =>
     // A warning about a configuration file describes only a risk, not something that happened.
@@ -30,7 +30,16 @@ export function putObservedCausesFirst(sorted: readonly Finding[], rules: RuleSe
     rules.basis(finding) === "observed" &&
     rules.rank(finding) !== "symptom" &&
     !rules.hasTag(finding, "symptom-only");
+  const lastLoggedError = sorted.findLastIndex(
+    (one) =>
+      one.severity === "error" &&
+      one.first !== null &&
+      rules.basis(one) === "observed" &&
+      !rules.hasTag(one, "symptom-only"),
+  );
   const placed = sorted.map((finding, index) => {
+    if (rules.hasTag(finding, "difference") && finding.first === null)
+      return { finding, position: Math.max(index, lastLoggedError + 0.25) };
     if (rules.basis(finding) === "observed") return { finding, position: index };
     const servers = rules.involved(finding);
     const lastCause = sorted.findLastIndex((one) => isObservedCause(one) && includesAny(rules.involved(one), servers));

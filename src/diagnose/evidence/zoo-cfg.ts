@@ -73,6 +73,7 @@ export interface ConfigFile {
   readonly isPartial?: boolean;
   readonly container?: {
     readonly name: string;
+    readonly image: string;
     readonly evidence: Evidence;
     /** Only for a Compose service. */
     readonly profiles: readonly string[] | undefined;

@@ -44,6 +44,13 @@ export function isServerGone(sid: number, facts: Facts): boolean {
   });
 }
 
+/** A leader timed out on the server, and no log shows a sign of life since. The process may be frozen. */
+export function isSilentSinceTimeout(sid: number, { logs }: Facts): boolean {
+  const timeoutMs = Math.max(...logs.flatMap(({ roles }) => roles.timedOutMs.get(sid) ?? []));
+  const lastSigns = logs.flatMap((log) => (log.sid === sid ? log.until : (log.heard.get(sid)?.last ?? [])));
+  return logs.some((log) => log.sid === sid) && lastSigns.every((ms) => ms < timeoutMs);
+}
+
 function continuesAfter({ until, last }: ServerLog, { ms, file, line }: Evidence): boolean {
   return until > (ms ?? 0) || (until === ms && last.file === file && last.line > line);
 }

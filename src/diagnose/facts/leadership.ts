@@ -2,7 +2,7 @@ import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { Leadership } from "../model/diagnosis.ts";
 import { isKnownSid } from "../model/member.ts";
-import { findServerAbsence, isServerGone, maxClockSkewMs } from "./down-servers.ts";
+import { findServerAbsence, isServerGone, isSilentSinceTimeout, maxClockSkewMs } from "./down-servers.ts";
 import { type Facts, graceMs } from "./facts.ts";
 import { lastLogs } from "./logs.ts";
 import { currentResponses } from "./responses.ts";
@@ -52,6 +52,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
       (roles.isSynchronised || (leading !== undefined && roles.failures < minRepeatedFailures)) &&
       until >= sinceMs &&
       !isServerGone(sid, facts) &&
+      !isSilentSinceTimeout(sid, facts) &&
       (leading !== undefined || wouldExitBeNoticed(sid, current)),
   );
   const byLeader = groupBy(

@@ -6,6 +6,7 @@ import type { Zone } from "../../logs/time/time-zone.ts";
 import { MonotonicClock } from "../../logs/timeline/timed-record.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import { findCheckableManifests } from "../analysis/pod-names.ts";
+import { describeSituation } from "../engine/situation.ts";
 import { type ClientLog, type ExpiredSession, readExpiredSessions } from "../evidence/client-log.ts";
 import { mergeObservations, type Observations, sourceFilesOf } from "../evidence/parsers.ts";
 import type { Document } from "../evidence/pasted-text/document.ts";
@@ -20,6 +21,7 @@ import { selectActiveConfigs } from "../evidence/zoo-cfg.ts";
 import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, graceMs, hasNoServerEvidence, type LogTail } from "../facts/facts.ts";
 import { groupLogsByEnsemble } from "../facts/group-logs.ts";
+import { envVariablesBySetting } from "../facts/image-settings.ts";
 import { findLeaderChanges } from "../facts/leader-changes.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import {
@@ -36,8 +38,8 @@ import type { Assumed, Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { isKnownSid, type Member, placeholderSid } from "../model/member.ts";
 import { arrangeForReport, runRules, runRulesOnMixedLogs } from "../pipeline.ts";
-import { envVariablesBySetting } from "../report/env-variables.ts";
 import { decideVerdict } from "../report/verdict.ts";
+import { rules } from "../rules/index.ts";
 import { ConfigStore } from "./config-store.ts";
 import type { Input } from "./read-input.ts";
 
@@ -262,6 +264,9 @@ export class Collector {
         ? { kind: "undecided", doubt: { why: "mixed", groups: ensembles } }
         : decideVerdict(facts, findings, service, quiet),
       service,
+      ...(findings.length > 0 && {
+        situation: describeSituation([...linked.causes, ...linked.explained], facts, rules),
+      }),
       names: collectServerNames(facts),
       ...(variables && { variables }),
       ...(this.given.unchecked.length > 0 && { unchecked: this.given.unchecked }),

@@ -118,7 +118,7 @@ export class ConfigStore {
 }
 
 function containerConfig(server: ComposeServer, source: SourceText, origin: string): ConfigFile {
-  const { name, neighbours, published, forwarded, version, profiles, onOtherNetworks = [] } = server;
+  const { name, image, neighbours, published, forwarded, version, profiles, onOtherNetworks = [] } = server;
   const line = server.settings[0]?.line ?? 1;
   // A container has no name after `docker run` without --name.
   const label = name === "" ? `${origin}:${line}` : `${origin} (${name})`;
@@ -127,7 +127,7 @@ function containerConfig(server: ComposeServer, source: SourceText, origin: stri
     ...{ origin, neighbours, published, forwarded },
     isOpen: server.isOpen === true,
     isPartial: server.unevaluated.length > 0,
-    container: { name, evidence: source.quote(line), profiles, onOtherNetworks },
+    container: { name, image, evidence: source.quote(line), profiles, onOtherNetworks },
     image: version && { version: version.text, evidence: source.quote(version.line) },
     ignored: server.ignored.map((one) => ({ ...one, evidence: source.quote(one.line) })),
   };

@@ -5,7 +5,7 @@ export type Messages<Kinds extends Kind = Kind> = {
     /** The heading: the problem, and the servers that have it. */
     readonly what: (finding: FindingOf<K>) => string;
     readonly effect: (finding: FindingOf<K>) => string;
-    /** Use `numberSteps` to get a numbered list. */
-    readonly fix: (finding: FindingOf<K>) => string;
+    /** Use `numberSteps` to get a numbered list. `running` are the servers that are known to run. */
+    readonly fix: (finding: FindingOf<K>, running: readonly number[]) => string;
   };
 };

@@ -34,8 +34,24 @@ export function loopbackOf(address: string): string | undefined {
   return /^(?!localhost)[a-z][^/]*\/(127\.[\d.]+)/i.exec(address)?.[1];
 }
 
-/** A server that connects to such an address reaches its own host. */
-export const wildcardAddress = /(?:^|\/)(?:0\.0\.0\.0|\[::\]|\[0(?::0){7}\]):/;
+/** Returns the loopback host that a server line is known to have, such as "localhost". */
+export function listedLoopbackOf({ addresses, evidence }: FindingOf<"loopback">): string | undefined {
+  const isFromServerLine = evidence.some(({ text }) => /server\.\d+ *=|SERVERS/.test(text));
+  // Java prints an address without a name, as in "/127.0.0.1:3888", only if it was configured like that.
+  const listed = addresses.find((one) => /^(?:localhost\b|\/)/.test(one) || (isFromServerLine && !loopbackOf(one)));
+  return listed?.replace(/^\/|\/.*$|:\d+$/g, "");
+}
+
+/** Returns the wildcard address as the quoted lines have it. */
+export function wildcardOf({ evidence }: Finding): string {
+  return evidence.some(({ text }) => text.includes("[::]")) ? "[::]" : "0.0.0.0";
+}
+
+/** The servers that a fix for a missing quorum may start. The others run, or did not refuse a connection. */
+export function findStartable({ missing }: FindingOf<"no-quorum">, running: readonly number[]): number[] {
+  const mayRun = ["silent", "mute", "unheard", "tls"];
+  return missing.flatMap(({ sid, why }) => (running.includes(sid) || mayRun.includes(why) ? [] : [sid]));
+}
 
 /** For a `server.N` line that has `port` twice. */
 export function suggestPortPair(port: number): string {

@@ -27,9 +27,7 @@ export const oneAtATime =
 /** The caller must add the final ".". */
 export function restart(sids: readonly number[]): string {
   const name = nameServers(sids);
-  return sids.length > 1
-    ? `restart ${name} ${oneAtATime}`
-    : `restart ${name}. Caution: if ${name} is serving clients, make sure that the other servers form a quorum before you restart`;
+  return sids.length > 1 ? `restart ${name} ${oneAtATime}` : `restart ${name}`;
 }
 
 /** The ensemble keeps serving meanwhile. `change` is a step to take while the server is stopped. */
@@ -85,7 +83,7 @@ export function joinServers(change: string): string {
 }
 
 export function addStepsForExistingData(fix: string): string {
-  return `${fix}\nIf the servers already hold data, do not simply change the configuration and restart. ${joinServers("Change the configuration as described above.")}`;
+  return `If the servers already hold data, do not simply change the configuration and restart: follow the numbered steps.\n${fix}\n${joinServers("Change the configuration as described above.")}`;
 }
 
 export function restoreLostData(): string {

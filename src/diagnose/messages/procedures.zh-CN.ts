@@ -17,9 +17,7 @@ export const oneAtATime = "（集群有 Leader 时，等上一台重新加入后
 
 export function restart(sids: readonly number[]): string {
   const name = nameServers(sids);
-  return sids.length > 1
-    ? `逐台重启${name.trimEnd()}${oneAtATime}`
-    : `重启${name.trimEnd()}（如果${name}正在提供服务，先确认其余服务器仍然过半）`;
+  return sids.length > 1 ? `逐台重启${name.trimEnd()}${oneAtATime}` : `重启${name.trimEnd()}`;
 }
 
 export function resyncFromLeader(
@@ -63,7 +61,7 @@ export function joinServers(change: string): string {
 }
 
 export function addStepsForExistingData(fix: string): string {
-  return `${fix}\n如果这些服务器上已有数据，不要改完配置就直接重启。${joinServers("按上面的说明修改配置。")}`;
+  return `如果这些服务器上已有数据，不要改完配置就直接重启，请按下面的编号步骤操作。\n${fix}\n${joinServers("按上面的说明修改配置。")}`;
 }
 
 export function restoreLostData(): string {

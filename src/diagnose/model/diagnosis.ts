@@ -19,6 +19,11 @@ export interface Diagnosis {
     readonly servers: readonly number[];
     readonly elections: number;
   };
+  /**
+   * Present if one file holds several of the things that `looked` counts, as a Compose file does. `files` is the number
+   * of files that were used. `myids` leaves out the ids that come from container variables.
+   */
+  readonly given?: { readonly files: number; readonly myids: number };
   readonly verdict: Verdict;
   /** The pod or host names of servers whose ids were only guessed. The report shows these names instead of the ids. */
   readonly names: readonly ServerName[];
@@ -33,6 +38,8 @@ export interface Diagnosis {
   readonly unchecked?: readonly Unevaluated[];
   /** The leader and its followers at the end of the logs. */
   readonly service: Leadership;
+  /** The facts that the suggested fixes take into account. Present if there are findings for one ensemble. */
+  readonly situation?: Situation;
   /**
    * The problems and notes to report, with the most important first. Among equally serious findings, causes come before
    * symptoms, and earlier findings before later ones.
@@ -141,6 +148,22 @@ export interface Leadership {
   readonly missingSince: string | null;
   /** Members for which no log was given. A member is not listed if a status response shows that it leads or follows. */
   readonly unlogged: readonly number[];
+}
+
+/** The state of the servers at the end of the input, as far as it matters for a fix. */
+export interface Situation {
+  /** The servers that are known to run. A fix does not start them. */
+  readonly running: readonly number[];
+  /** The voting servers without which no quorum is left. A fix warns before it stops one of them. */
+  readonly needed: readonly number[];
+  /** The servers that can be stopped safely: they serve no clients, or the others are a quorum. */
+  readonly spare: readonly number[];
+  /** True if the members are known, and the ensemble is seen to work. Otherwise `needed` is an estimate. */
+  readonly isCertain: boolean;
+  /** The servers that reject their leader's lower epoch. In a new election, they could overwrite the others' data. */
+  readonly higherEpoch: readonly number[];
+  /** The zoo.cfg settings that fixes may suggest, but for which the Docker image in use has no variable. */
+  readonly unsettable: readonly string[];
 }
 
 /**

@@ -75,3 +75,6 @@ export function isLoopbackHost(host: string): boolean {
 
 /** As netstat, ss and lsof print it. */
 export const loopbackListener = /^(?:127\.|\[?::1\]?$|localhost$|\[?::ffff:127\.)/;
+
+/** A server that connects to such an address reaches its own host. */
+export const wildcardAddress = /(?:^|\/)(?:0\.0\.0\.0|\[::\]|\[0(?::0){7}\]):/;

@@ -1,17 +1,12 @@
 import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
-import { createMessageLookup } from "../../messages/languages.ts";
 import { renderBlocks } from "../../render/print.ts";
 import type { Style } from "../../render/style.ts";
 import { replaceIdsWithNames } from "../facts/server-names.ts";
 import type { Diagnosis, EnsembleDiagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
-import { replaceSettingsWithVariables } from "./env-variables.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
-import * as en from "./messages.en.ts";
-import * as zhCN from "./messages.zh-CN.ts";
 import { buildDiagnosisBlocks, describeFinding, sanitizeDeep } from "./render-report.ts";
-
-export const diagnoseMessagesOf = createMessageLookup({ en, "zh-CN": zhCN });
+import { diagnoseMessagesOf } from "./translations.ts";
 
 type JsonForm<T> = Omit<T, "findings" | "explained"> & {
   /** Whether the input shows that the ensemble is healthy. There may still be notes. */
@@ -65,11 +60,11 @@ function renderGithubAnnotations(diagnosis: Diagnosis, words: DiagnoseMessages):
   if (ensembles) return ensembles.map((one) => renderGithubAnnotations(one, words)).join("");
   const lines = findings.map((raw) => {
     const finding = sanitizeDeep(raw);
-    const { what, effect, fix } = describeFinding(finding, words);
+    const { what, effect, fix } = describeFinding(finding, words, diagnosis);
     const [shown] = finding.evidence;
     const place = shown ? [`file=${escapeProperty(shown.file)}`, `line=${shown.line}`] : [];
     const message = replaceIdsWithNames(
-      [what, words.effect(effect), words.fix(replaceSettingsWithVariables(fix, diagnosis.variables))].join("\n"),
+      [what, words.effect(effect), words.fix(fix)].join("\n"),
       sanitizeDeep(diagnosis.names),
     );
     return `::${levels[finding.severity]} ${[...place, `title=${finding.kind}`].join(",")}::${escapeData(message)}`;

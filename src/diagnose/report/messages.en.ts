@@ -63,6 +63,20 @@ export const texts = {
   },
   effect: (text: string) => `Effect: ${text}`,
   fix: (text: string) => `Fix: ${text}`,
+  checks: {
+    higherEpoch: (sids: readonly number[]) =>
+      `Do not restart any server yet. First follow the fix for the higher epoch of ${servers(sids)}, because a new election could overwrite data.`,
+    endsQuorum: (sids: readonly number[], isCertain: boolean) =>
+      `Caution: ${isCertain ? "the ensemble has" : "the ensemble may have"} no voting server to spare. ${isCertain ? "A" : "In that case, a"} step that stops ${pluralForm(sids, "", "one of ")}${servers(sids)} ends the quorum, and no client is served until that server is back.`,
+    mayServe: (sids: readonly number[]) =>
+      `Caution: if ${sids.length === 0 ? "the server" : servers(sids)} is serving clients, make sure that the other servers form a quorum before you restart.`,
+    unsettable: (setting: string) =>
+      `This version of the image has no variable for ${setting}. To use that setting, mount your own zoo.cfg at /conf/zoo.cfg, or use a newer image.`,
+    /** A regular expression that captures `list`. */
+    startStep: (list: string) => String.raw`(?<!not )\b[Ss]tart (${list})(?!\d)(?: again|, if not running)?`,
+    restartInstead: (step: string, up: readonly number[], down: readonly number[]) =>
+      `${step.startsWith("S") ? "R" : "r"}estart ${servers(up)}${down.length === 0 ? "" : `, and start ${servers(down)}`}`,
+  },
   notes: "Notes",
   /** `seen` is "" if the time is unknown. `others` are the other servers that report the problem. */
   weight: (severity: Severity, seen: string, others: readonly number[]) => {
@@ -73,10 +87,11 @@ export const texts = {
   },
   seen: (from: string, to: string, count: number) =>
     count === 1 ? `at ${from}` : `${count} times from ${from} to ${to}`,
-  /** `problems` is null if the diagnosis is inconclusive. */
+  /** `problems` is null if the diagnosis is inconclusive. `files` is set if there are fewer files than counted things. */
   looked: (
     problems: number | null,
     { logs, configs, myids, answers, dataFiles, servers: sids, elections }: Diagnosis["looked"],
+    files?: number,
   ) => {
     const parts = [
       ...(logs > 0 ? [`${plural(logs, "log")}${sids.length > 0 ? ` of ${plural(sids.length, "server")}` : ""}`] : []),
@@ -86,7 +101,7 @@ export const texts = {
       ...(dataFiles > 0 ? [plural(dataFiles, "data file")] : []),
     ];
     const what = problems === 0 ? "No problem" : plural(problems ?? 0, "problem");
-    return `${problems === null ? "Checked" : `${what} found in`} ${list(parts) || "the input"}${elections > 0 ? ` (${plural(elections, "election")})` : ""}.`;
+    return `${problems === null ? "Checked" : `${what} found in`} ${files === undefined ? "" : `${plural(files, "file")} with `}${list(parts) || "the input"}${elections > 0 ? ` (${plural(elections, "election")})` : ""}.`;
   },
   ensembles: (names: readonly string[]) =>
     `The input covers ${names.length} ensembles, which are diagnosed separately: ${list(names.map((name) => `"${name}"`))}.`,

@@ -61,13 +61,25 @@ export const texts: DiagnoseMessages = {
   },
   effect: (text) => `影响：${text}`,
   fix: (text) => `解决方法：${text}`,
+  checks: {
+    higherEpoch: (sids) =>
+      `暂时不要重启任何服务器。${servers(sids)} 的 epoch 更高，重新选举可能覆盖数据，请先解决那个问题。`,
+    endsQuorum: (sids, isCertain) =>
+      `注意：集群${isCertain ? "已经" : "可能"}没有多余的投票服务器。${isCertain ? "" : "如果是这样，"}只要停止 ${servers(sids)}${sids.length > 1 ? " 中的任何一台" : ""}，集群就不再过半，在该服务器恢复之前无法提供服务。`,
+    mayServe: (sids) =>
+      `注意：如果${sids.length === 0 ? "该服务器" : ` ${servers(sids)} `}正在提供服务，重启之前先确认其余服务器仍然过半。`,
+    unsettable: (setting) =>
+      `这个版本的镜像没有对应 ${setting} 的环境变量。要使用该设置，请把自己的 zoo.cfg 挂载到 /conf/zoo.cfg，或换用更新的镜像。`,
+    startStep: (list) => `(?:如果 [^，]+ 没有运行，|再次|(?<!重新))启动 (${list})`,
+    restartInstead: (_step, up, down) => `重启 ${servers(up)}${down.length === 0 ? "" : `，并启动 ${servers(down)}`}`,
+  },
   notes: "提示",
   weight: (severity, seen, others) => {
     const weight = [{ error: "错误", warning: "警告", note: "提示" }[severity], seen].filter(Boolean).join("，");
     return others.length === 0 ? weight : `${weight}；${servers(others)} 也报告了同样的问题`;
   },
   seen: (from, to, count) => (count === 1 ? `时间 ${from}` : `首次 ${from}，末次 ${to}，共 ${count} 次`),
-  looked: (problems, { logs, configs, myids, answers, dataFiles, servers: sids, elections }) => {
+  looked: (problems, { logs, configs, myids, answers, dataFiles, servers: sids, elections }, files) => {
     const parts = [
       ...(logs > 0 ? [`${sids.length > 0 ? `${sids.length} 台服务器的 ` : ""}${logs} 份日志`] : []),
       ...(configs > 0 ? [`${configs} 份配置`] : []),
@@ -76,8 +88,9 @@ export const texts: DiagnoseMessages = {
       ...(dataFiles > 0 ? [`${dataFiles} 个数据文件`] : []),
     ];
     const what = problems === 0 ? "没有发现问题" : `发现 ${problems} 个问题`;
-    if (problems === null) return parts.length === 0 ? "已检查输入。" : `已检查 ${list(parts)}。`;
-    return `在${parts.length === 0 ? "输入" : ` ${list(parts)}`}${elections > 0 ? `（${elections} 次选举）` : ""}中${what}。`;
+    const all = `${files === undefined ? "" : `${files} 个文件所含的 `}${list(parts)}`;
+    if (problems === null) return parts.length === 0 ? "已检查输入。" : `已检查 ${all}。`;
+    return `在${parts.length === 0 ? "输入" : ` ${all}`}${elections > 0 ? `（${elections} 次选举）` : ""}中${what}。`;
   },
   ensembles: (names) => `输入涉及 ${names.length} 个集群，下面分别诊断：${list(names)}。`,
   ensemble: (name) => `集群 ${name}`,

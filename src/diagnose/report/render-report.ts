@@ -1,10 +1,11 @@
 import type { Block } from "../../render/document.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { replaceIdsWithNames } from "../facts/server-names.ts";
-import type { Diagnosis } from "../model/diagnosis.ts";
+import type { Diagnosis, Situation } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { unknownSid } from "../model/member.ts";
 import { rules } from "../rules/index.ts";
+import { checkFix, unknownSituation } from "./check-fix.ts";
 import { replaceSettingsWithVariables } from "./env-variables.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 
@@ -21,15 +22,15 @@ export function buildDiagnosisBlocks(diagnosis: Diagnosis, words: DiagnoseMessag
 }
 
 function ensembleBlocks(diagnosis: Diagnosis, words: DiagnoseMessages): Block[] {
-  const { findings, changes, variables } = diagnosis;
+  const { findings, changes } = diagnosis;
   const problems = findings.filter(({ severity }) => severity !== "note");
   const notes = findings.filter(({ severity }) => severity === "note");
   const heading: Block[] = notes.length === 0 ? [] : [{ kind: "heading", text: words.notes }];
   const blocks = [
     ...doubtBlocks(diagnosis, words),
-    ...problems.flatMap((finding) => findingBlocks(finding, words, variables)),
+    ...problems.flatMap((finding) => findingBlocks(finding, words, diagnosis)),
     ...heading,
-    ...notes.flatMap((finding) => findingBlocks(finding, words, variables)),
+    ...notes.flatMap((finding) => findingBlocks(finding, words, diagnosis)),
     summaryBlock(diagnosis, problems.length, words),
     ...uncheckedBlocks(diagnosis, words),
     ...changeBlocks(changes, words),
@@ -69,15 +70,17 @@ function doubtBlocks({ verdict, service }: Diagnosis, words: DiagnoseMessages): 
 }
 
 function summaryBlock(
-  { verdict, looked, service, findings }: Diagnosis,
+  { verdict, looked, given, service, findings }: Diagnosis,
   problems: number,
   words: DiagnoseMessages,
 ): Block {
-  if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, looked), tone: "quiet" };
+  const counts = { ...looked, myids: given?.myids ?? looked.myids };
+  if (verdict.kind === "undecided")
+    return { kind: "line", text: words.looked(null, counts, given?.files), tone: "quiet" };
   const namesLeader =
     looked.servers.length > 0 &&
     findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));
-  const texts = [words.looked(problems, looked), ...(namesLeader ? [words.service(service)] : [])];
+  const texts = [words.looked(problems, counts, given?.files), ...(namesLeader ? [words.service(service)] : [])];
   return { kind: "line", text: texts.join(words.space), tone: problems === 0 ? "strong" : "quiet" };
 }
 
@@ -85,10 +88,9 @@ function uncheckedBlocks({ unchecked }: Diagnosis, words: DiagnoseMessages): Blo
   return unchecked ? [{ kind: "line", text: words.unchecked(sanitizeDeep(unchecked)), tone: "quiet" }] : [];
 }
 
-function findingBlocks(raw: Finding, words: DiagnoseMessages, variables: Diagnosis["variables"]): Block[] {
+function findingBlocks(raw: Finding, words: DiagnoseMessages, diagnosis: Diagnosis): Block[] {
   const finding = sanitizeDeep(raw);
-  const { what, effect, fix: rawFix } = describeFinding(finding, words);
-  const fix = replaceSettingsWithVariables(rawFix, variables);
+  const { what, effect, fix } = describeFinding(finding, words, diagnosis);
   const { evidence, first, last, count, sids, severity } = finding;
   const lines = evidence.map((line): Block => ({ kind: "entry", text: lineText(line), whole: true }));
   const namesFirst = rules.hasTag(finding, "ensemble-wide") || rules.hasTag(finding, "names-first-server");
@@ -132,10 +134,25 @@ function cutTo(length: number, text: string): string {
 
 export function describeFinding(
   finding: Finding,
+  words: DiagnoseMessages,
+  { situation = unknownSituation, variables }: Pick<Diagnosis, "situation" | "variables"> = {},
+): Record<"what" | "effect" | "fix", string> {
+  // If a problem returns, the servers will be in another state than now.
+  const then = finding.past ? { ...unknownSituation, unsettable: situation.unsettable } : situation;
+  const write = (language: DiagnoseMessages) => wordFinding(finding, language, then);
+  const fix = checkFix((language) => write(language).fix, then, words);
+  return { ...write(words), fix: replaceSettingsWithVariables(fix, variables) };
+}
+
+function wordFinding(
+  finding: Finding,
   { findings, nameless, past, over }: DiagnoseMessages,
+  { running }: Situation,
 ): Record<"what" | "effect" | "fix", string> {
   // TypeScript cannot tell that the messages for `finding.kind` accept this finding.
-  const kindMessages = findings[finding.kind] as Record<"what" | "effect" | "fix", (finding: Finding) => string>;
+  const kindMessages = findings[finding.kind] as Record<"what" | "effect", (finding: Finding) => string> & {
+    fix: (finding: Finding, running: readonly number[]) => string;
+  };
   const one = finding.sids.length === 0 && finding.first !== null ? withPlaceholderSid(finding) : finding;
   const replacePlaceholder = (text: string, isFirst = false) => (one === finding ? text : nameless(text, isFirst));
   if (finding.past) {
@@ -146,12 +163,12 @@ export function describeFinding(
     const isFixed = rules.recoversBy(finding, "restarted") || rules.recoversBy(finding, "later-status");
     return isFixed
       ? { ...past, what }
-      : { what, effect: over.effect(one.sids), fix: over.fix(replacePlaceholder(kindMessages.fix(one))) };
+      : { what, effect: over.effect(one.sids), fix: over.fix(replacePlaceholder(kindMessages.fix(one, running))) };
   }
   return {
     what: replacePlaceholder(kindMessages.what(one), true),
     effect: replacePlaceholder(kindMessages.effect(one)),
-    fix: replacePlaceholder(kindMessages.fix(one)),
+    fix: replacePlaceholder(kindMessages.fix(one, running)),
   };
 }
 

@@ -63,6 +63,8 @@ interface ContainerSetting extends Property {
 
 export interface ContainerServer {
   readonly name: string;
+  /** "" if it is not known. */
+  readonly image: string;
   /** `line` points to the setting's variable or, for a default, to the container's definition. */
   readonly settings: readonly ContainerSetting[];
   /** Undefined if it is not known, or if a standalone server has no id. */
@@ -108,6 +110,7 @@ export function buildContainerServer(
       : undefined;
   return {
     name,
+    image: image ?? "",
     settings: [
       { key: "dataDir", value: profile.dataDir, line: variables.definitionLine, column: 1 },
       ...readSettings(profile, variables, externalInfluences.length === 0).map((one) =>

@@ -26,7 +26,7 @@ export interface ImageProfile {
   /** Settings whose variables accept "yes" and "1" as well as "true". Any other value means false. */
   readonly yesNoSettings?: readonly string[];
   /** The variable for extra zoo.cfg lines, which whitespace separates. */
-  readonly extraLines?: string;
+  readonly extraLines?: string | undefined;
   /** With the prefix `ZOO_CFG_`, `ZOO_CFG_a_b` sets `a.b`. */
   readonly extraPrefix?: string;
   /** `ZOOKEEPER_GROUPS=1:2;3:4` becomes `group.1=1:2` and `group.2=3:4`. */
@@ -131,8 +131,12 @@ const standaloneImages: ImageProfile = {
 /** The first match wins, so specific ones come first. */
 const imageProfiles = [bitnamiImage, confluentImage, official34Image, officialImage, standaloneImages];
 
+/** The official image reads ZOO_CFG_EXTRA from 3.4.14, 3.5.8 and 3.6.1. */
+const tagsWithoutExtraLines = /:3\.(?:3|4\.(?:\d|1[0-3])|5\.[0-7]|6\.0)(?!\d)/;
+
 export function findImageProfile(image: string): ImageProfile | undefined {
-  return imageProfiles.find((profile) => profile.image.test(image));
+  const profile = imageProfiles.find((one) => one.image.test(image));
+  return profile && tagsWithoutExtraLines.test(image) ? { ...profile, extraLines: undefined } : profile;
 }
 
 export function variablesOfImage(image: string): ImageVariables | undefined {
@@ -144,6 +148,12 @@ export function findProfileByIdVariable(id: string | undefined): ImageProfile | 
 }
 
 const settingsInFixes = ["tickTime", "initLimit", "syncLimit", "maxClientCnxns", "quorumListenOnAllIPs"];
+
+/** Returns the settings in suggested fixes that no variable of this image and version can set. */
+export function settingsWithoutVariable(image: string): string[] {
+  const profile = findImageProfile(image);
+  return profile?.variables.id && !profile.extraLines ? settingsInFixes.filter((key) => !profile.settings[key]) : [];
+}
 
 /** Maps the settings in suggested fixes to the variables of the image whose id variable is `id`. */
 export function imageSettingsFor(id: string): Readonly<Record<string, string>> | undefined {

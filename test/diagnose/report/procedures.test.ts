@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
-import { diagnoseMessagesOf } from "../../../src/diagnose/report/format.ts";
 import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
+import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 import { run } from "../../cli/fake-io.ts";
 import { logOf } from "../support/log-builder.ts";
 import { samples } from "../support/samples.ts";

@@ -1,7 +1,7 @@
 /** Advice that was checked against ZooKeeper's source. */
 import { describe, expect, test } from "vitest";
-import { diagnoseMessagesOf } from "../../../src/diagnose/report/format.ts";
 import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
+import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 
 const common = { severity: "error", sids: [1], evidence: [], first: null, last: null, count: 1 } as const;
 

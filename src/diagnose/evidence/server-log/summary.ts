@@ -359,7 +359,7 @@ export class ServerLog {
         } else this.looking?.peersWithLeader.delete(entry.from);
         break;
       case "learner":
-        this.#inferLeading();
+        this.#inferLeading(ms, true);
         if (this.#registerPeer(entry.sid)) this.#recordMessage(entry.sid, ms);
         break;
       case "unreachable":
@@ -403,7 +403,8 @@ export class ServerLog {
         }
         if (entry.signature === "smaller-id")
           this.#recordDroppedConnection(Number(entry.args["sid"] ?? entry.args["to"]), evidence);
-        if (entry.signature === "learner-broken" || entry.signature === "learner-closed") this.#inferLeading();
+        if (entry.signature === "learner-broken" || entry.signature === "learner-closed")
+          this.#inferLeading(ms, /Read timed out/.test(cause));
         if (entry.signature === "synchronised" && this.#registerPeer(Number(entry.args["id"]))) {
           this.#recordMessage(Number(entry.args["id"]), ms);
         }
@@ -420,9 +421,20 @@ export class ServerLog {
     if (this.looking) this.looking.hasUnknownSender = true;
   }
 
-  /** For lines that only a leader writes. */
-  #inferLeading(): void {
-    if (!this.looking) this.state ??= "LEADING";
+  /**
+   * For lines that only a leader writes. A former leader still logs that its connections are closing.
+   * @param isConnected whether the line shows that a follower's connection was still open
+   */
+  #inferLeading(ms: number, isConnected: boolean): void {
+    const { looking } = this;
+    if (!looking) {
+      this.state ??= "LEADING";
+      return;
+    }
+    const isTimeoutOverdue = ms - looking.until > 2 * looking.longestWaitMs + maxExtraSilenceMs;
+    if (!isTimeoutOverdue && !(isConnected && ms - looking.until > stateLineDelayMs)) return;
+    this.hasGaps = true;
+    this.#stopLooking("LEADING");
   }
 
   /** Returns false for this server's own id, or if there are too many peers. */

@@ -90,6 +90,11 @@ export type ReplicationFinding =
        */
       readonly elected?: readonly number[];
       readonly ports?: readonly number[];
+      /**
+       * Present if the leader's quorum port may have refused the connections. According to the leader's log, the leader
+       * was "leading" then, so the port is closed, or it was "not-leading". If the input shows neither, it is "unknown".
+       */
+      readonly refused?: "leading" | "not-leading" | "unknown";
     }
   /** The servers were split into groups, and each server received messages only from its own group. */
   | {
@@ -159,7 +164,12 @@ export type ReplicationFinding =
       /** Whether the server keeps running after the disk error and retries, instead of exiting. */
       readonly runs: boolean;
     }
-  | { readonly kind: "ahead-of-leader"; readonly reason: string }
+  | {
+      readonly kind: "ahead-of-leader";
+      readonly reason: string;
+      /** Present if the follower has a later version of the member list. Its data was not compared. */
+      readonly membership?: true;
+    }
   | {
       readonly kind: "members-disagree";
       readonly stranger: number;

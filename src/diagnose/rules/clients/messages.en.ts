@@ -96,11 +96,11 @@ export const messages: Messages<
       fresh
         ? `If you do not need the old data, restart the clients, so that they forget the old zxid. The quoted lines show the clients' addresses (127.0.0.1 is an old client process on the server's own host).\nFollow the steps below only if you need the old data. ${restoreLostData()}`
         : begun
-          ? numberSteps([
+          ? `Do not delete any data.${numberSteps([
               "Find the leader: run echo srvr | nc HOST 2181 for each server.",
               "Read the leader's log, starting at the time when the leader was elected.",
-              "If the clients are still rejected, restart the leader while the other servers are running. Do not delete any data.",
-            ])
+              "If the clients are still rejected, restart the leader while the other servers are running.",
+            ])}`
           : alone
             ? `To keep ${nameServers(sids)} standalone, give each client the address of only one server. Follow the steps below only if you want an ensemble. ${joinServers("Write the same server.N lines into zoo.cfg on all servers, and a myid file into each dataDir.")}`
             : "Check whether data was lost or restored from a backup, or whether the clients used another ensemble before. If the server has the data that you want, restart the clients, so that they forget the old zxid.",

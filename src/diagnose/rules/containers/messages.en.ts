@@ -150,7 +150,7 @@ export const messages: Messages<
       `${Servers(missing)} ${verb(missing, "is", "are")} not running. The StatefulSet ${set} is scaled to ${plural(count, "replica")}, but the configuration lists more servers.`,
     effect: ({ missing, standing }) => withQuorumState(`${servers(missing)} cannot vote`, standing),
     fix: ({ set, namespace, wanted }) =>
-      `Scale the StatefulSet up: kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}. If an operator or a Helm chart manages the StatefulSet, set the same number of replicas there. Do not change the data or the server lines.`,
+      `Do not change the data or the server lines. Scale the StatefulSet up: kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}. If an operator or a Helm chart manages the StatefulSet, set the same number of replicas there.`,
   },
   sidecar: {
     what: () =>

@@ -146,7 +146,7 @@ export const messages: Messages<
       `${servers(missing)} 没有运行：StatefulSet ${set} 的副本数是 ${count}，少于配置中的服务器数。`,
     effect: ({ missing, standing }) => withQuorumState(`${servers(missing)} 不能投票`, standing),
     fix: ({ set, namespace, wanted }) =>
-      `恢复副本数：kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}。如果该 StatefulSet 由 operator 或 Helm chart 管理，在那里也要设成这个数。数据和 server 行都不要动。`,
+      `数据和 server 行都不要动。恢复副本数：kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}。如果该 StatefulSet 由 operator 或 Helm chart 管理，在那里也要设成这个数。`,
   },
   sidecar: {
     what: () =>

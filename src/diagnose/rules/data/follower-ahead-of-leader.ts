@@ -6,7 +6,7 @@ import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
   kind: "ahead-of-leader",
-  summary: "A follower has a newer epoch than its leader.",
+  summary: "A follower has a newer epoch, or a later version of the member list, than its leader.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",
@@ -15,10 +15,12 @@ export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
     const ahead = tallies
       .of("learner-broken", "peer-exception")
       .filter(({ cause }) => /ahead of the leader/.test(cause));
-    return groupBy(ahead, ({ sid }) => String(sid)).map((group) =>
+    const isAboutMembers = (cause: string) => cause.includes("later activated configuration");
+    return groupBy(ahead, ({ sid, cause }) => `${sid} ${isAboutMembers(cause)}`).map((group) =>
       findingFromLogs("error", [group[0].sid], group, {
         kind: "ahead-of-leader",
         reason: exceptionMessageOf(group[0].cause),
+        ...(isAboutMembers(group[0].cause) && { membership: true }),
       }),
     );
   },

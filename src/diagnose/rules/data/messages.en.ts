@@ -31,10 +31,14 @@ export const messages: Messages<
   | "zxid-rollover"
 > = {
   "ahead-of-leader": {
-    what: ({ sids }) => `A follower has newer data than leader S${sids[0]}.`,
-    effect: () => "The leader rejects the follower that has the newer data.",
-    fix: ({ sids }) =>
-      `If you restored data by hand, check that the restored data is the same on all servers. Then force an election:${electNewestData(sids)}`,
+    what: ({ sids, membership }) =>
+      `A follower has ${membership ? "a later version of the member list" : "newer data"} than leader S${sids[0]}.`,
+    effect: ({ membership }) =>
+      `The leader rejects the follower that has the ${membership ? "later member list" : "newer data"}.`,
+    fix: ({ sids, membership }) =>
+      membership
+        ? `Do not change any data. Compare the dynamic configuration files (zoo.cfg.dynamic.*) of all servers: the name of the latest file ends in the highest number. Find out why S${sids[0]} uses an earlier file. For example, a start script may overwrite dynamicConfigFile in zoo.cfg.`
+        : `If you restored data by hand, check that the restored data is the same on all servers. Then force an election:${electNewestData(sids)}`,
   },
   "data-lost": {
     what: ({ sids, lost }) => `${Servers(sids)} restarted with less data than before: ${zxidText(lost)}.`,

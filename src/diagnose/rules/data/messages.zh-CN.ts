@@ -31,9 +31,12 @@ export const messages: Messages<
   | "zxid-rollover"
 > = {
   "ahead-of-leader": {
-    what: ({ sids }) => `有一台跟随者的数据比 Leader S${sids[0]} 的新。`,
+    what: ({ sids, membership }) => `有一台跟随者的${membership ? "成员列表版本" : "数据"}比 Leader S${sids[0]} 的新。`,
     effect: () => "Leader 会拒绝该跟随者。",
-    fix: ({ sids }) => `如果手工恢复过数据，先确认各台服务器上的数据相同。然后触发一次选举：${electNewestData(sids)}`,
+    fix: ({ sids, membership }) =>
+      membership
+        ? `不要改动数据。比较所有服务器的动态配置文件（zoo.cfg.dynamic.*）：文件名末尾数字最大的那份最新。查明 S${sids[0]} 为什么在用较旧的文件，例如启动脚本是否改写了 zoo.cfg 中的 dynamicConfigFile。`
+        : `如果手工恢复过数据，先确认各台服务器上的数据相同。然后触发一次选举：${electNewestData(sids)}`,
   },
   "data-lost": {
     what: ({ sids, lost }) => `${servers(sids)} 重新启动后，数据比原有的少：${zxidText(lost)}。`,

@@ -1,7 +1,7 @@
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/format.ts";
+import { findStartable, numberSteps } from "../../messages/format.ts";
 import {
   countSupport,
   duration,
@@ -83,16 +83,16 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         ? `S${sids[0]} serves no clients and cannot commit writes. There is no split brain, because only the real leader commits writes.`
         : `S${sids[0]} serves no clients and does not count towards a quorum.`;
     },
-    fix: ({ sids, leader, why }) => {
+    fix: ({ sids, leader, why }, running) => {
       switch (why?.is) {
         case "old-list":
           return `S${sids[0]} has an outdated member list.${numberSteps([`Back up the dynamic configuration file of S${sids[0]}.`, `Copy the server lines from the newest dynamic file of a working server into the dynamic file of S${sids[0]}.`, `Restart S${sids[0]}.`])}`;
         case "few":
-          return `${why.unheard.length === 0 ? "" : `Start ${servers(why.unheard)}, or find out why no votes from ${servers(why.unheard)} arrive. `}The next election should resolve the problem, but it starts only after the initLimit timeout. A large initLimit therefore causes a long wait. Usually, initLimit=10 is enough.`;
+          return `${why.unheard.length === 0 ? "" : `${why.unheard.some((sid) => running.includes(sid)) ? "Find" : `Start ${servers(why.unheard)}, or find`} out why no votes from ${servers(why.unheard)} arrive. `}The next election should resolve the problem, but it starts only after the initLimit timeout. A large initLimit therefore causes a long wait. Usually, initLimit=10 is enough.`;
         case "leads":
           return `Wait until the initLimit timeout expires. S${sids[0]} then steps down and follows ${leaderName(leader)}. If that does not happen, restart S${sids[0]}.`;
         case "rounds":
-          return `Restart ${leaderName(leader)} at a quiet time, while all other servers are running. After the election, all servers are in the same election round. Do not change any data. ZooKeeper 3.4.4 and later do not have this bug (ZOOKEEPER-1514).`;
+          return `Do not change any data. Restart ${leaderName(leader)} at a quiet time, while all other servers are running. After the election, all servers are in the same election round. ZooKeeper 3.4.4 and later do not have this bug (ZOOKEEPER-1514).`;
         case "waits":
           return `Wait, or restart S${sids[0]}. When S${sids[0]} last sent its vote, there was no leader yet. S${sids[0]} will send its vote again in ${duration(why.asksInMs)}, and should learn from the replies who the leader is.`;
         default:
@@ -138,39 +138,42 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         ? "There is no leader, so the ensemble serves no clients."
         : `${servers(looking)} ${pluralForm(looking, "serves", "serve")} no clients. There is no leader, unless ${servers(perhaps)} elected a leader without ${servers(looking)}.`;
     },
-    fix: ({ looking, missing, support, voteless, unwalled, pinged, open }) => {
+    fix: (finding, running) => {
+      const { looking, missing, support, voteless, unwalled, pinged, open } = finding;
       const short = support.need - support.have;
       if (support.of === 1 && missing.length === 0)
         return "Check that the other servers are running, and that the election port (3888 by default) is open in both directions. For a better diagnosis, also provide zoo.cfg and the logs of the other servers.";
       const sids = missing.map(({ sid }) => sid);
-      if (support.guessed === "weights" && sids.length > 0)
-        return `Start ${servers(sids)}. The ensemble uses groups or weights, so run diagnose again with zoo.cfg to see which servers are enough for a quorum.`;
-      if (short <= 0)
-        return missing.some(({ why }) => why === "timeout")
-          ? `Start ${servers(sids)}, or upgrade to 3.5.8, 3.6.1 or later. In older releases, a server sends no votes while it is waiting for a connection to a server that does not answer. As a workaround, set the system property zookeeper.cnxTimeout=500.`
+      const down = findStartable(finding, running);
+      if (support.guessed === "weights" && down.length > 0)
+        return `Start ${servers(down)}. The ensemble uses groups or weights, so run diagnose again with zoo.cfg to see which servers are enough for a quorum.`;
+      if (short <= 0 && (support.guessed !== "weights" || sids.length === 0))
+        return missing.some(({ sid, why }) => why === "timeout" && down.includes(sid))
+          ? `Start ${servers(down)}, or upgrade to 3.5.8, 3.6.1 or later. In older releases, a server sends no votes while it is waiting for a connection to a server that does not answer. As a workaround, set the system property zookeeper.cnxTimeout=500.`
           : `Restart ${servers(looking)} one at a time, so that they reconnect and vote again. If that does not help, compare their server lines and versions. If zoo.cfg has groups or weights, run diagnose again with that file.`;
       const isShut = missing.every(({ why }) => why === "timeout" || why === "no-route");
       if (pinged && isShut && !(unwalled && pinged === "all")) return pingHint(sids, pinged, open);
       if (missing.every(({ why }) => why === "no-route")) return noRouteHint(sids, unwalled, open);
       const mute = missing.flatMap(({ sid, why }) => (why === "mute" ? [sid] : []));
       if (mute.length > 0) {
-        const others = sids.filter((sid) => !mute.includes(sid));
-        return `${servers(mute)} may have an outdated server list.${numberSteps([others.length === 0 ? "" : `Start ${servers(others)}.`, "Make the server lines identical on all servers.", `Restart ${servers(mute)}${mute.length === 1 ? "" : " one at a time"}.`, `If the lines were already identical, check that ${servers(mute)} can reach the election port of ${servers(looking)}.`])}`;
+        return `${servers(mute)} may have an outdated server list.${numberSteps([down.length === 0 ? "" : `Start ${servers(down)}.`, "Make the server lines identical on all servers.", `Restart ${servers(mute)}${mute.length === 1 ? "" : " one at a time"}.`, `If the lines were already identical, check that ${servers(mute)} can reach the election port of ${servers(looking)}.`])}`;
       }
       const unheard = missing.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
       if (unheard.length > 0) {
-        const others = sids.filter((sid) => !unheard.includes(sid));
-        return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `\nAlso start ${servers(others)}.`}`;
+        return `${reconnectFix(unheard, looking)}${down.length === 0 ? "" : `\nAlso start ${servers(down)}.`}`;
       }
       // A running host without ZooKeeper would refuse the connection.
       if (missing.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? noFirewallHint(sids)
           : `Check that ${servers(sids)} ${pluralForm(sids, "is", "are")} up, and that no firewall, security group or route blocks the election and quorum ports.`;
-      const some = support.unit === "votes" && short < sids.length ? `at least ${short} of ` : "";
+      const others = sids.filter((sid) => !down.includes(sid));
+      const check = `Find out why no votes from ${servers(others)} reach ${servers(looking)}: read the ${pluralForm(others, "log", "logs")} of ${servers(others)}, and check the election port in both directions.`;
+      if (down.length === 0) return check;
+      const some = support.unit === "votes" && short < down.length ? `at least ${short} of ` : "";
       const isLocal = missing.every(({ why }) => why === "local");
       const elsewhere = ` ${first(looking)} tries to reach ${servers(sids)} at a local address. If ${servers(sids)} should run on another host, put the real addresses in the server lines. If a program such as a sidecar or stunnel should forward the local ports, start that program.`;
-      return `Start ${some}${servers(sids)}.${isLocal ? elsewhere : ""}${voteless ? ` ${addVotersFix(voteless)}` : ""}`;
+      return `Start ${some}${servers(down)}.${others.length === 0 ? "" : ` ${check}`}${isLocal ? elsewhere : ""}${voteless ? ` ${addVotersFix(voteless)}` : ""}`;
     },
   },
   "repeated-elections": {

@@ -2,7 +2,7 @@ import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { numberSteps } from "../../messages/format.ts";
+import { findStartable, numberSteps } from "../../messages/format.ts";
 import {
   duration,
   firstServerName,
@@ -84,16 +84,16 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         ? `S${sids[0]} 不提供服务，也无法提交写入。只有真正的 Leader 能提交写入，所以这不是脑裂。`
         : `S${sids[0]} 不提供服务，也不计入过半。`;
     },
-    fix: ({ sids, leader, why }) => {
+    fix: ({ sids, leader, why }, running) => {
       switch (why?.is) {
         case "old-list":
           return `S${sids[0]} 的成员列表已经过时。${numberSteps([`备份 S${sids[0]} 的动态配置文件。`, `从正常服务器最新的动态配置文件中，把 server 行复制到 S${sids[0]} 的动态配置文件。`, `重启 S${sids[0]}。`])}`;
         case "few":
-          return `${why.unheard.length === 0 ? "" : `启动 ${servers(why.unheard)}，或查明为什么收不到 ${servers(why.unheard)} 的选票。`}下一次选举应该能解决问题，但要等 initLimit 超时后才开始。initLimit 越大，等得越久，通常设为 10 即可。`;
+          return `${why.unheard.length === 0 ? "" : `${why.unheard.some((sid) => running.includes(sid)) ? "" : `启动 ${servers(why.unheard)}，或`}查明为什么收不到 ${servers(why.unheard)} 的选票。`}下一次选举应该能解决问题，但要等 initLimit 超时后才开始。initLimit 越大，等得越久，通常设为 10 即可。`;
         case "leads":
           return `等待 initLimit 个 tick，之后 S${sids[0]} 会退位，转而跟随${leader === null ? "另一台" : ` S${leader}`}。如果没有，重新启动 S${sids[0]}。`;
         case "rounds":
-          return `在空闲时重新启动 ${leaderName(leader)}，其余服务器都要在运行：重新选举之后，各台的轮次就一致了。不要动数据。3.4.4 及以后的版本没有这个问题（ZOOKEEPER-1514）。`;
+          return `不要动数据。在空闲时重新启动 ${leaderName(leader)}，其余服务器都要在运行：重新选举之后，各台的轮次就一致了。3.4.4 及以后的版本没有这个问题（ZOOKEEPER-1514）。`;
         case "waits":
           return `等待，或重启 S${sids[0]}。S${sids[0]} 上次发出选票时还没有 Leader，${duration(why.asksInMs)}后才会再次发送，届时应能从回复中得知谁是 Leader。`;
         default:
@@ -126,39 +126,45 @@ export const messages: Messages<"left-out" | "no-quorum" | "repeated-elections" 
         ? "没有 Leader，整个集群不提供服务。"
         : `${servers(looking)} 不提供服务；除非 ${servers(perhaps)} 自己选出了 Leader，否则整个集群都没有服务。`;
     },
-    fix: ({ looking, missing: away, support, voteless, unwalled, pinged, open }) => {
+    fix: (finding, running) => {
+      const { looking, missing: away, support, voteless, unwalled, pinged, open } = finding;
       const short = support.need - support.have;
       if (support.of === 1 && away.length === 0)
         return "检查其他服务器是否在运行，以及所有服务器之间的选举端口（默认 3888）双向是否都能连通。提供 zoo.cfg 和其他服务器的日志，可以得到更准确的诊断。";
       const sids = away.map(({ sid }) => sid);
-      if (support.guessed === "weights" && sids.length > 0)
-        return `启动 ${servers(sids)}。集群使用了分组或权重，请同时提供 zoo.cfg，以便判断哪几台就够。`;
-      if (short <= 0)
-        return away.some(({ why }) => why === "timeout")
-          ? `启动 ${servers(away.map(({ sid }) => sid))}，或使用 3.5.8、3.6.1 及以后的版本：在更早的版本中，服务器等待连接一台没有应答的服务器时，不会发送任何选票。升级之前，可以设置系统属性 zookeeper.cnxTimeout=500。`
+      const down = findStartable(finding, running);
+      if (support.guessed === "weights" && down.length > 0)
+        return `启动 ${servers(down)}。集群使用了分组或权重，请同时提供 zoo.cfg，以便判断哪几台就够。`;
+      if (short <= 0 && (support.guessed !== "weights" || sids.length === 0))
+        return away.some(({ sid, why }) => why === "timeout" && down.includes(sid))
+          ? `启动 ${servers(down)}，或使用 3.5.8、3.6.1 及以后的版本：在更早的版本中，服务器等待连接一台没有应答的服务器时，不会发送任何选票。升级之前，可以设置系统属性 zookeeper.cnxTimeout=500。`
           : `逐台重新启动 ${servers(looking)}，让它们重新连接和投票。如果问题仍未解决，比较它们的 server 行和版本；zoo.cfg 中有 group 或 weight 时，请同时提供该文件。`;
       const isShut = away.every(({ why }) => why === "timeout" || why === "no-route");
       if (pinged && isShut && !(unwalled && pinged === "all")) return pingHint(sids, pinged, open);
       if (away.every(({ why }) => why === "no-route")) return noRouteHint(sids, unwalled, open);
       const mute = away.flatMap(({ sid, why }) => (why === "mute" ? [sid] : []));
       if (mute.length > 0) {
-        const others = sids.filter((sid) => !mute.includes(sid));
-        return `${servers(mute)} 可能还在使用旧的服务器列表。${numberSteps([others.length === 0 ? "" : `启动 ${servers(others)}。`, "让所有服务器的 server 行一致。", `${mute.length === 1 ? "" : "逐台"}重启 ${servers(mute)}。`, `如果 server 行本来就一致，检查 ${servers(mute)} 能否连到 ${servers(looking)} 的选举端口。`])}`;
+        return `${servers(mute)} 可能还在使用旧的服务器列表。${numberSteps([down.length === 0 ? "" : `启动 ${servers(down)}。`, "让所有服务器的 server 行一致。", `${mute.length === 1 ? "" : "逐台"}重启 ${servers(mute)}。`, `如果 server 行本来就一致，检查 ${servers(mute)} 能否连到 ${servers(looking)} 的选举端口。`])}`;
       }
       const unheard = away.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
       if (unheard.length > 0) {
-        const others = sids.filter((sid) => !unheard.includes(sid));
-        return `${reconnectFix(unheard, looking)}${others.length === 0 ? "" : `\n同时启动 ${servers(others)}。`}`;
+        return `${reconnectFix(unheard, looking)}${down.length === 0 ? "" : `\n同时启动 ${servers(down)}。`}`;
       }
       // A running host without ZooKeeper would refuse the connection.
       if (away.every(({ why }) => why === "timeout" || why === "no-route" || why === "silent"))
         return unwalled
           ? noFirewallHint(sids)
           : `检查 ${servers(sids)} 是否在线，以及途中有没有阻断选举端口和 quorum 端口（防火墙、安全组、路由）。`;
+      const others = sids.filter((sid) => !down.includes(sid));
+      const check =
+        others.length === 0
+          ? ""
+          : `查明 ${servers(looking)} 为什么收不到 ${servers(others)} 的选票：查看 ${servers(others)} 的日志，并检查选举端口是否双向连通。`;
+      if (down.length === 0) return check;
       const start =
-        support.unit === "votes" && short < sids.length
-          ? `在 ${servers(sids)} 中至少再启动 ${short} 台。`
-          : `启动 ${servers(sids)}。`;
+        support.unit === "votes" && short < down.length
+          ? `在 ${servers(down)} 中至少再启动 ${short} 台。${check}`
+          : `启动 ${servers(down)}。${check}`;
       return away.every(({ why }) => why === "local")
         ? `${start}${firstServerName(looking)}用本机地址连接 ${servers(sids)}。如果 ${servers(sids)} 应当在别的主机上运行，在 server 行中写上实际的地址。如果本机端口应当由 sidecar、stunnel 等程序转发，启动该程序。${voteless ? addVotersFix(voteless) : ""}`
         : `${start}${voteless ? addVotersFix(voteless) : ""}`;

@@ -9,7 +9,7 @@ export const tlsDiffersRule: Rule<"tls-differs"> = {
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",
-  tags: ["link-broken"],
+  tags: ["link-broken", "difference"],
   check(facts) {
     const completeConfigs = facts.configs.filter(({ settings }) => settings.has("dataDir"));
     const isOn = ({ settings }: ConfigFile, key: string) => settings.get(key)?.value.toLowerCase() === "true";

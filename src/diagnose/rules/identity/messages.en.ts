@@ -112,7 +112,7 @@ export const messages: Messages<
           ? `The system may have emptied /tmp at boot, which removes both myid and the data.${moveDataDir(sids)}`
           : cut
             ? "In zoo.cfg, separate the folders in the dataDir path with / or \\\\. Java ignores a single backslash, so the server reads a different path."
-            : "Write the server's id into the file myid in its dataDir. If several servers have also lost their data folder (version-2), do not start those servers together. They could elect a leader that has no data.",
+            : "If several servers have also lost their data folder (version-2), do not start those servers together. They could elect a leader that has no data.\nWrite the server's id into the file myid in its dataDir.",
   },
   "myid-not-number": {
     what: ({ sids, found, field, variable }) =>

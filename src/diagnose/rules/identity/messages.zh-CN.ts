@@ -108,7 +108,7 @@ export const messages: Messages<
           ? `系统启动时可能清空了 /tmp，myid 和数据会一起丢失。${moveDataDir(sids)}`
           : cut
             ? "在 zoo.cfg 的 dataDir 中写 / 或 \\\\：单个 \\ 会被 Java 忽略，导致路径错误。"
-            : "在该服务器的 dataDir 中新建文件 myid，写入服务器 ID。如果有多台服务器的 version-2 目录也丢了，不要同时启动它们：它们可能选出没有数据的 Leader。",
+            : "如果有多台服务器的 version-2 目录也丢了，不要同时启动它们：它们可能选出没有数据的 Leader。\n在该服务器的 dataDir 中新建文件 myid，写入服务器 ID。",
   },
   "myid-not-number": {
     what: ({ sids, found, field, variable }) =>

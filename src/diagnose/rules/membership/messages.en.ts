@@ -113,7 +113,7 @@ export const messages: Messages<
         : `With the old member list, ${servers(sids)} ${pluralForm(sids, "counts", "count")} ${servers(strangers)} as ${pluralForm(strangers, "a member that is", "members that are")} down. A quorum may therefore be harder to reach. Votes from new members are ignored.`,
     fix: ({ sids, strangers, how }) =>
       how === "unread"
-        ? `To load the new zoo.cfg, ${restart(sids)}. Do not change any data.`
+        ? `Do not change any data. To load the new zoo.cfg, ${restart(sids)}.`
         : how === "dynamic"
           ? `To remove ${servers(strangers)}, connect zkCli.sh to a current member and run reconfig -remove ${strangers.join(",")}. With reconfigEnabled=true, editing zoo.cfg does not remove a member.`
           : "Upgrade all servers to 3.5.9, 3.6.2 or later. Upgrade one server at a time, and the leader last. Older releases keep the old member list across restarts (ZOOKEEPER-3829). You do not need to change data or host names.",

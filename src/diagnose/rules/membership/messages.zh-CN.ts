@@ -104,7 +104,7 @@ export const messages: Messages<
         : `${servers(sids)} 把 ${servers(strangers)} 算作宕机的成员，因此与按 zoo.cfg 的成员名单计算相比，可能需要更多的服务器在线才能过半。新成员的选票会被忽略。`,
     fix: ({ sids, strangers, how }) =>
       how === "unread"
-        ? `${restart(sids)}，以读取新的 zoo.cfg。数据不用动。`
+        ? `数据不用动。${restart(sids)}，以读取新的 zoo.cfg。`
         : how === "dynamic"
           ? `在任一成员上用 zkCli.sh 移除 ${servers(strangers)}：reconfig -remove ${strangers.join(",")}。reconfigEnabled=true 时，只改 zoo.cfg 不起作用。`
           : "把所有服务器逐台升级到 3.5.9、3.6.2 或更新的版本，Leader 最后：更早的版本重启后仍会保留旧名单（ZOOKEEPER-3829）。不用改数据，也不用改主机名。",
@@ -120,7 +120,7 @@ export const messages: Messages<
         : `成员保持原样${why === "few" ? "" : "。如果这次更改是要加入一台服务器，该服务器没有投票权"}。`,
     fix: ({ why, joins }) =>
       joins && why === "quorum"
-        ? "用原来的数据和成员列表启动不在线的服务器，这样不必更改成员就能恢复过半。如果被拒绝的加入请求来自 Kubernetes operator，另一个办法是升级该 operator。不要删除任何数据。以后每次只删除一个 pod，等它就绪后再删下一个。"
+        ? "不要删除任何数据。用原来的数据和成员列表启动不在线的服务器，这样不必更改成员就能恢复过半。如果被拒绝的加入请求来自 Kubernetes operator，另一个办法是升级该 operator。以后每次只删除一个 pod，等它就绪后再删下一个。"
         : {
             off: `在所有服务器上设置 reconfigEnabled=true，或者修改所有服务器的 server 行。然后逐台重启${oneAtATime}。`,
             few: "至少保留两名有投票权的成员；设置 standaloneEnabled=false 后，一名也可以。",

@@ -13,7 +13,7 @@ export const membersDifferRule: Rule<"members-differ"> = {
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",
-  tags: ["link-broken", "config-line"],
+  tags: ["link-broken", "config-line", "difference"],
   check: (facts) => {
     const listed = facts.configs.filter(({ servers }) => servers.size > 0);
     // Compare only within one version, because `reconfig` changes the list on purpose.

@@ -1,6 +1,6 @@
 import { list, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { isMutual, isPodHost, loopbackOf, numberSteps } from "../../messages/format.ts";
+import { isMutual, isPodHost, listedLoopbackOf, loopbackOf, numberSteps, wildcardOf } from "../../messages/format.ts";
 import {
   cannotVoteText,
   duration,
@@ -17,6 +17,7 @@ import {
   withQuorumState,
 } from "../../messages/phrases.en.ts";
 import { oneAtATime, restart } from "../../messages/procedures.en.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import type { ConnectCause } from "../../model/finding-types/connection-problems.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
@@ -36,6 +37,21 @@ function cannotReachText(sids: readonly number[], peers: readonly number[]): str
   if (isMutual(sids, peers)) return `${servers(sids)} cannot reach each other`;
   const others = peers.filter((peer) => peer !== sids[0]);
   return `${first(sids)} cannot reach ${others.length === 0 ? "a peer" : servers(others)}`;
+}
+
+function loopbackSteps(finding: FindingOf<"loopback">): string[] {
+  const listed = listedLoopbackOf(finding);
+  const resolved = [...new Set(finding.addresses.flatMap((address) => loopbackOf(address) ?? []))];
+  const correctHosts = `/etc/hosts, so that the host's own name does not resolve to ${resolved.join(" or ") || "a loopback address"}. Alternatively, set quorumListenOnAllIPs=true.`;
+  if (listed === undefined && resolved.length === 0)
+    return [
+      "Check the server's own server line. If that line has a loopback address, use the real host name instead.",
+      `If that line has the real host name, correct ${correctHosts}`,
+    ];
+  return [
+    listed === undefined ? "" : `Replace ${listed} in the server lines with the real host name.`,
+    resolved.length === 0 ? "" : `Correct ${correctHosts}`,
+  ];
 }
 
 export const messages: Messages<
@@ -90,14 +106,10 @@ export const messages: Messages<
       unlisted
         ? "If the server line of that host uses this name, the server listens only on that local address. Other hosts then probably cannot connect, so the server receives no votes."
         : "The other servers cannot connect to the address on which the server listens, so their votes do not arrive.",
-    fix: ({ sids, reached }) =>
-      reached
-        ? `Set quorumListenOnAllIPs=true, or use 0.0.0.0 in the server's own server line (only with ZooKeeper 3.5.8, 3.6.1 or later). In Docker Swarm, a third option is endpoint_mode: dnsrr, which makes the service name resolve to the container. After the change, ${restart(sids)}.`
-        : numberSteps([
-            "Replace localhost in the server lines with the real host name.",
-            "Correct /etc/hosts, so that the host's own name does not resolve to 127.0.1.1 or 127.0.0.1. Alternatively, set quorumListenOnAllIPs=true.",
-            `Then ${restart(sids)}.`,
-          ]),
+    fix: (finding) =>
+      finding.reached
+        ? `Set quorumListenOnAllIPs=true, or use 0.0.0.0 in the server's own server line (only with ZooKeeper 3.5.8, 3.6.1 or later). In Docker Swarm, a third option is endpoint_mode: dnsrr, which makes the service name resolve to the container. After the change, ${restart(finding.sids)}.`
+        : numberSteps([...loopbackSteps(finding), `Then ${restart(finding.sids)}.`]),
   },
   "not-listening": {
     what: ({ sids, hosts, ports, isUp }) => {
@@ -168,21 +180,10 @@ export const messages: Messages<
           : peerRuns
             ? withQuorumState(`Votes that are sent over the failed connection do not reach ${servers(peers)}`, standing)
             : cannotVoteText(peers, standing),
-    fix: ({
-      sids,
-      peer,
-      peers,
-      cause,
-      peerRuns,
-      address,
-      movedTo,
-      port,
-      fronted,
-      uncalled,
-      unwalled,
-      pinged,
-      open,
-    }) => {
+    fix: (
+      { sids, peer, peers, cause, peerRuns, address, movedTo, port, fronted, uncalled, unwalled, pinged, open },
+      running,
+    ) => {
       if (fronted)
         return `S${peer} listens on the right address, so something between the servers probably refuses the connection. In Docker Swarm, the cause is the virtual IP address of the service. There are three ways to avoid the virtual address: use 0.0.0.0 in each server's own server line, set quorumListenOnAllIPs=true, or set endpoint_mode: dnsrr. Outside Docker Swarm, look for a firewall that rejects connections to ${address}.`;
       if (port !== undefined)
@@ -195,16 +196,17 @@ export const messages: Messages<
         return `On ${servers(sids)}, check that the host name resolves to the new address. Then ${restart(sids)}. ${cachedAddresses}`;
       if (peerRuns && !mayBeRefused(cause) && isMutual(sids, peers))
         return `The network probably drops the connections. Open the election and quorum ports between all servers (${firewallsFor(address)}).`;
-      if (peerRuns)
+      if (peerRuns || peers.every((sid) => running.includes(sid)))
         return `Allow the other servers to connect to ${address} (${firewallsFor(address)}). Check that server.${peer} in zoo.cfg is the address on which S${peer} listens.`;
       if (pinged && !mayBeRefused(cause) && !(unwalled && pinged === "all")) return pingHint(peers, pinged, open);
       if (unwalled && !mayBeRefused(cause)) return noFirewallHint(peers);
       if (cause === "no-route") return noRouteHint(peers, unwalled, open);
+      const down = peers.filter((sid) => !running.includes(sid));
       const self = loopbackOf(address);
       if (self)
-        return `If S${peer} is on another host, correct /etc/hosts on ${servers(sids)}. The host name of S${peer} currently resolves to the local address ${self}. If all servers share one host, start ${servers(peers)}.`;
+        return `If S${peer} is on another host, correct /etc/hosts on ${servers(sids)}. The host name of S${peer} currently resolves to the local address ${self}. If all servers share one host, start ${servers(down)}.`;
       return mayBeRefused(cause)
-        ? `Start ${servers(peers)}, or check ${pluralForm(peers, "its log", "their logs")} to see why the process exited. If S${peer} is running, check that S${peer} listens on ${address}.`
+        ? `Start ${servers(down)}, or check ${pluralForm(down, "its log", "their logs")} to see why the process exited. If S${peer} is running, check that S${peer} listens on ${address}.`
         : `Check that ${servers(peers)} ${pluralForm(peers, "is", "are")} up, and that no firewall, network policy or route blocks ${address}.`;
     },
   },
@@ -245,10 +247,11 @@ export const messages: Messages<
       peers.length === 0
         ? "If a server has 0.0.0.0 as its own address, servers with a higher id cannot connect back to that server. This affects ZooKeeper 3.5.0 to 3.5.7 and 3.6.0. Later releases are not affected."
         : `S${sids[0]} receives no votes from ${servers(peers)}, and cannot join the ensemble.`,
-    fix: ({ sids, peers, proven }) => {
+    fix: (finding) => {
+      const { sids, peers, proven } = finding;
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
-        ? `In ${verb(sids, "that", "each")} server's own zoo.cfg, replace 0.0.0.0 in ${own} with the real address. If a server cannot listen on that address, also set quorumListenOnAllIPs=true. Or upgrade to 3.5.8, 3.6.1 or later.`
+        ? `In ${verb(sids, "that", "each")} server's own configuration, replace ${wildcardOf(finding)} in ${own} with the real address. If a server cannot listen on that address, also set quorumListenOnAllIPs=true. Or upgrade to 3.5.8, 3.6.1 or later.`
         : `The logs do not show the cause.${numberSteps([`Check whether ${servers(peers)} can connect to the election port of S${sids[0]} (firewall, NAT, network policy).`, `If you run ZooKeeper 3.5.0 to 3.5.7 or 3.6.0, check whether ${own} is 0.0.0.0 in the zoo.cfg of S${sids[0]}. If so, use the real address.`, `If S${sids[0]} has a new address, for example because its pod was recreated, ${restart(peers)}.`])}`;
     },
   },

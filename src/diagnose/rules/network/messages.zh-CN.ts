@@ -1,6 +1,6 @@
 import { list, padBeforeChinese, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { isMutual, isPodHost, loopbackOf, numberSteps } from "../../messages/format.ts";
+import { isMutual, isPodHost, listedLoopbackOf, loopbackOf, numberSteps } from "../../messages/format.ts";
 import {
   allServerNames,
   cannotVoteText,
@@ -16,6 +16,7 @@ import {
   withQuorumState,
 } from "../../messages/phrases.zh-CN.ts";
 import { oneAtATime, restart } from "../../messages/procedures.zh-CN.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import type { ConnectCause } from "../../model/finding-types/connection-problems.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
@@ -32,6 +33,21 @@ function cannotReachText(sids: readonly number[], peers: readonly number[]): str
   if (isMutual(sids, peers)) return `${servers(sids)} 互相连不上`;
   const others = peers.filter((peer) => peer !== sids[0]);
   return `${firstServerName(sids)}连不上${others.length === 0 ? "一台服务器" : ` ${servers(others)}`}`;
+}
+
+function loopbackSteps(finding: FindingOf<"loopback">): string[] {
+  const listed = listedLoopbackOf(finding);
+  const resolved = [...new Set(finding.addresses.flatMap((address) => loopbackOf(address) ?? []))];
+  const correctHosts = `改正 /etc/hosts，使主机自己的名字不指向${resolved.length === 0 ? "回环地址" : ` ${resolved.join(" 或 ")}`}；也可以改为设置 quorumListenOnAllIPs=true。`;
+  if (listed === undefined && resolved.length === 0)
+    return [
+      "检查该服务器自己的 server 行。如果写的是回环地址，改成真实的主机名。",
+      `如果写的已经是真实的主机名，${correctHosts}`,
+    ];
+  return [
+    listed === undefined ? "" : `把 server 行中的 ${listed} 改成真实的主机名。`,
+    resolved.length === 0 ? "" : correctHosts,
+  ];
 }
 
 export const messages: Messages<
@@ -79,14 +95,10 @@ export const messages: Messages<
       unlisted
         ? "服务器监听的是自己 server 行中主机名对应的地址。如果该行写的是上述主机名，其他主机很可能连不上，该服务器就收不到选票。"
         : "其他服务器连不到该地址，选票无法送达。",
-    fix: ({ sids, reached }) =>
-      reached
-        ? `设置 quorumListenOnAllIPs=true，或在该服务器自己的 server 行中写 0.0.0.0（需要 3.5.8、3.6.1 或更高版本）。在 Docker Swarm 中，也可以设置 endpoint_mode: dnsrr，让服务名直接解析到容器。修改之后${restart(sids)}。`
-        : numberSteps([
-            "把 server 行中的 localhost 改成真实的主机名。",
-            "改正 /etc/hosts，使主机自己的名字不指向 127.0.1.1 或 127.0.0.1；也可以改为设置 quorumListenOnAllIPs=true。",
-            `然后${restart(sids)}。`,
-          ]),
+    fix: (finding) =>
+      finding.reached
+        ? `设置 quorumListenOnAllIPs=true，或在该服务器自己的 server 行中写 0.0.0.0（需要 3.5.8、3.6.1 或更高版本）。在 Docker Swarm 中，也可以设置 endpoint_mode: dnsrr，让服务名直接解析到容器。修改之后${restart(finding.sids)}。`
+        : numberSteps([...loopbackSteps(finding), `然后${restart(finding.sids)}。`]),
   },
   "not-listening": {
     what: ({ sids, hosts, ports, isUp }) => {
@@ -149,21 +161,10 @@ export const messages: Messages<
           : peerRuns
             ? withQuorumState(`经由该连接发送的选票到不了 ${servers(peers)}`, standing)
             : cannotVoteText(peers, standing),
-    fix: ({
-      sids,
-      peer,
-      peers,
-      cause,
-      peerRuns,
-      address,
-      movedTo,
-      port,
-      fronted,
-      uncalled,
-      unwalled,
-      pinged,
-      open,
-    }) => {
+    fix: (
+      { sids, peer, peers, cause, peerRuns, address, movedTo, port, fronted, uncalled, unwalled, pinged, open },
+      running,
+    ) => {
       if (fronted)
         return `S${peer} 监听的正是这个地址，所以很可能是中间的设备拒绝了连接。在 Docker Swarm 中，原因是服务的虚拟 IP。要绕过虚拟 IP，可以在每台服务器自己的 server 行里，把自己的名字换成 0.0.0.0（或设置 quorumListenOnAllIPs=true），或为服务设置 endpoint_mode: dnsrr。如果不是 Docker Swarm，检查是否有防火墙拒绝访问 ${address}。`;
       if (port !== undefined)
@@ -176,16 +177,17 @@ export const messages: Messages<
         return `确认在 ${servers(sids)} 上该主机名已解析到新地址，然后${restart(sids)}。Java 和较旧的 ZooKeeper 会缓存地址（networkaddress.cache.ttl）。`;
       if (peerRuns && !mayBeRefused(cause) && isMutual(sids, peers))
         return `连接很可能在网络中被丢弃了。请在所有服务器之间放行选举端口和 quorum 端口（${firewallsFor(address)}）。`;
-      if (peerRuns)
+      if (peerRuns || peers.every((sid) => running.includes(sid)))
         return `让其他服务器能够连到 ${address}（${firewallsFor(address)}），并核对 zoo.cfg 中的 server.${peer} 与 S${peer} 实际监听的地址。`;
       if (pinged && !mayBeRefused(cause) && !(unwalled && pinged === "all")) return pingHint(peers, pinged, open);
       if (unwalled && !mayBeRefused(cause)) return noFirewallHint(peers);
       if (cause === "no-route") return noRouteHint(peers, unwalled, open);
+      const down = peers.filter((sid) => !running.includes(sid));
       const self = loopbackOf(address);
       if (self)
-        return `如果 S${peer} 在另一台机器上，改正 ${servers(sids)} 上的 /etc/hosts：那里把 S${peer} 的主机名写成了 ${self}，也就是本机。如果都在同一台机器上，启动 ${servers(peers)}。`;
+        return `如果 S${peer} 在另一台机器上，改正 ${servers(sids)} 上的 /etc/hosts：那里把 S${peer} 的主机名写成了 ${self}，也就是本机。如果都在同一台机器上，启动 ${servers(down)}。`;
       return mayBeRefused(cause)
-        ? `启动 ${servers(peers)}，或在日志中查看退出的原因；如果 S${peer} 在运行，检查 S${peer} 是否监听 ${address}。`
+        ? `启动 ${servers(down)}，或在日志中查看退出的原因；如果 S${peer} 在运行，检查 S${peer} 是否监听 ${address}。`
         : `检查 ${servers(peers)} 是否在线，以及到 ${address} 的连接是否被防火墙、网络策略或路由阻断。`;
     },
   },
@@ -230,7 +232,7 @@ export const messages: Messages<
     fix: ({ sids, peers, proven }) => {
       const own = `server.${sids.length === 1 ? sids[0] : "N"}`;
       return proven || peers.length === 0
-        ? `在${sids.length > 1 ? "各自" : "该服务器自己"}的 zoo.cfg 里，把 ${own} 写成真实地址。如果服务器无法监听该地址，再设置 quorumListenOnAllIPs=true。也可以升级到 3.5.8、3.6.1 及以后的版本。`
+        ? `在${sids.length > 1 ? "各自" : "该服务器自己"}的配置里，把 ${own} 写成真实地址。如果服务器无法监听该地址，再设置 quorumListenOnAllIPs=true。也可以升级到 3.5.8、3.6.1 及以后的版本。`
         : `日志没有说明原因。${numberSteps([`检查 ${servers(peers)} 能否连上 S${sids[0]} 的选举端口（防火墙、NAT、网络策略）。`, `在 3.5.0 到 3.5.7 以及 3.6.0 中，检查 S${sids[0]} 的 zoo.cfg 里 ${own} 是否为 0.0.0.0；如果是，改成真实地址。`, `如果 S${sids[0]} 换了地址（例如新的 Pod），请${restart(peers)}。`])}`;
     },
   },

@@ -15,7 +15,7 @@ import { type FindingOf, includesAll, sidsAndLeader } from "../../model/finding.
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
 import { isKnownSid } from "../../model/member.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
-import { portOf, resolvedIpv4Address } from "../../parse/addresses.ts";
+import { portOf, resolvedIpv4Address, wildcardAddress } from "../../parse/addresses.ts";
 import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostOf } from "../../parse/java-errors.ts";
 
 export const cannotFollowRule: Rule<"cannot-follow"> = {
@@ -25,7 +25,8 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
     "a large snapshot, a lower epoch, or transactions missing from what the leader sends.",
   severities: ["error"],
   needs: ["server logs"],
-  rank: "symptom",
+  // Restarting a server for another problem could make the server with the higher epoch overwrite data.
+  rank: ({ cause }) => (cause === "leader-older" ? "urgent" : "symptom"),
   tags: ["blocks-leading"],
   recovery: ["serving-at-end", "closing-status"],
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
@@ -36,6 +37,7 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
     return cause === "read-timeout" || cause === "closed" || isSingle;
   },
   servers: { involved: sidsAndLeader },
+  enrich: explainRefusal,
   causedBy: [
     {
       kind: "no-quorum",
@@ -107,6 +109,25 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
     },
   ],
 };
+
+/** Only a leader listens on its quorum port, so a refusal does not prove that the port is blocked. */
+function explainRefusal(finding: FindingOf<"cannot-follow">, { logs, tallies }: Facts): FindingOf<"cannot-follow"> {
+  const { cause, reason, sids, leader, elected = [leader], address, elsewhere, first, last } = finding;
+  const attempts = tallies.of("leader-refused").filter(({ sid }) => sids.includes(sid));
+  const errors = [reason, ...attempts.map((attempt) => attempt.cause)].join();
+  const isDropped = /timed out|No ?route/i.test(errors) && !/refused/i.test(errors);
+  if (cause !== "unreachable" || isDropped || elsewhere || wildcardAddress.test(address)) return finding;
+  const [fromMs, toMs] = [first?.ms ?? Number.NaN, last?.ms ?? Number.NaN];
+  const leaderLogs = logs.filter(({ sid }) => elected.includes(sid));
+  const wasLeading = ({ state, leaderFoundMs, until, roles }: ServerLog) =>
+    (roles.neverSynchronised?.last.ms ?? Number.NaN) >= fromMs ||
+    (state === "LEADING" && leaderFoundMs + maxPortOpeningMs <= toMs && until >= fromMs);
+  const hadSteppedDown = ({ looking, exit, until }: ServerLog) =>
+    (exit?.ms ?? Number.NaN) <= fromMs || ((looking?.since.ms ?? Number.NaN) <= fromMs && until >= toMs);
+  if (leaderLogs.some(wasLeading)) return { ...finding, refused: "leading" };
+  const isShown = elected.length === 1 && leaderLogs.length > 0 && leaderLogs.every(hadSteppedDown);
+  return { ...finding, refused: isShown ? "not-leading" : "unknown" };
+}
 
 function findOlderLeaderEpochs({ tallies }: Facts): FindingOf<"cannot-follow">[] {
   return groupBy(tallies.of("old-epoch"), ({ sid }) => String(sid)).map((group) =>

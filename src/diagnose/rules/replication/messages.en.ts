@@ -1,9 +1,9 @@
 import { list, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { wildcardAddress } from "../../messages/format.ts";
 import { first, leaderName, Servers, verb } from "../../messages/phrases.en.ts";
 import { nameServers, oneAtATime, rebuildFrom, restart, resyncFromLeader } from "../../messages/procedures.en.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
+import { wildcardAddress } from "../../parse/addresses.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return followProblems[cause];
@@ -36,13 +36,13 @@ function syncedText(synced: readonly number[] | null, leader: number | undefined
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `. A quorum needs ${need} servers, including the leader` : "";
 
-function newerEpochFix(sids: readonly number[]): string {
+function newerEpochFix(sids: readonly number[], hint = ""): string {
   const name = nameServers(sids);
   const [only] = sids.length === 1 ? sids : [];
   const rebuild = rebuildFrom(
     only ?? `Choose the server with the newest data among ${name}. This is the source server.`,
   );
-  return `Do not restart the other servers yet: ${name} could win the election and overwrite the data of the other servers. First decide whose data to keep. If the other servers were emptied or restored from an old copy by mistake, keep the data of ${name} (procedure A). If the data on the other servers is right, keep that data (procedure B).\nA: Rebuild the ensemble from the data of ${name}:${rebuild}\nB: ${resyncFromLeader(sids)}`;
+  return `Do not restart the other servers yet: ${name} could win the election and overwrite the data of the other servers.\n${hint}First decide whose data to keep. If the other servers were emptied or restored from an old copy by mistake, keep the data of ${name} (procedure A). If the data on the other servers is right, keep that data (procedure B).\nA: Rebuild the ensemble from the data of ${name}:${rebuild}\nB: ${resyncFromLeader(sids)}`;
 }
 
 const portsInBrackets = (ports: readonly number[] | undefined) =>
@@ -84,14 +84,20 @@ export const messages: Messages<
         : observes
           ? `${Servers(sids)} ${verb(sids, "serves", "serve")} no clients. The other servers are not affected, because ${servers(sids)} ${verb(sids, "is an observer and does", "are observers and do")} not vote.`
           : `${Servers(sids)} ${verb(sids, "starts", "start")} looking for a leader again. If that leaves the leader without a quorum of followers, the leader steps down.`,
-    fix: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
+    fix: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports, refused }) => {
+      if (refused === "not-leading")
+        return `At that time, ${leaderName(leader)} was not leading, and only a leader opens its quorum port. Read the leader's log to see why the leader stepped down or exited.`;
+      const causes =
+        refused === "unknown"
+          ? "A refused connection has two possible causes: the leader has stepped down, or its quorum port is closed. Only a leader opens that port, so first check in the leader's log whether it was leading at that time.\nIf it was leading: "
+          : "";
       if (elected)
-        return `Allow connections to ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers (firewall, security group, network policy). Check that each server listens on the address in its server line.`;
+        return `${causes}Allow connections to ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers (firewall, security group, network policy). Check that each server listens on the address in its server line.`;
       if (elsewhere)
         return `Find the real address of ${elsewhere.name}, and correct /etc/hosts or DNS, starting with ${servers(sids)}. Then ${restart(sids)}.`;
       if (cause === "no-address")
         return wildcard
-          ? `In each server's own zoo.cfg, replace 0.0.0.0 in the server line with the real address. If a server cannot listen on that address, also set quorumListenOnAllIPs=true. Then restart the servers ${oneAtATime}.`
+          ? `In each server's own configuration, replace 0.0.0.0 in the server line with the real address. If a server cannot listen on that address, also set quorumListenOnAllIPs=true. Then restart the servers ${oneAtATime}.`
           : `In ZooKeeper 3.6.0, a follower connects to the leader only if the leader answers a ping. Upgrade to 3.6.1 or later. As a workaround, allow ping (ICMP), or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. If server.${leader ?? "N"} is 0.0.0.0 in any zoo.cfg, use the real address.`;
       if (cause === "unresolved")
         return `Correct server.${leader ?? "N"} in zoo.cfg on ${servers(sids)}, or correct the host's entry in /etc/hosts or DNS.`;
@@ -107,11 +113,14 @@ export const messages: Messages<
       if (cause === "other")
         return "Fix the problem that the exception names, and check what the leader logged at that time.";
       if (cause === "leader-older" && newer)
-        return `The data of ${nameServers(sids)} is newer than the data of ${leaderName(leader)}. ${newerEpochFix(sids)}`;
+        return newerEpochFix(
+          sids,
+          `The data of ${nameServers(sids)} is newer than the data of ${leaderName(leader)}. `,
+        );
       if (cause === "unreachable" && wildcardAddress.test(address))
         return `${address} is a local address on ${servers(sids)}, not the leader's address. Put the real address in server.${leader ?? "N"} in zoo.cfg on all servers, including the leader. If a server has 0.0.0.0 in its own server line, it tells the other servers to connect to 0.0.0.0. This happens in ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0.`;
       if (cause === "unreachable")
-        return `${address === "" ? "Open the leader's quorum port (2888 by default)" : `Allow ${servers(sids)} to connect to ${address} (firewall, security group)`}. Check that the leader's server line is the same on the leader and its followers. The leader's host name must also resolve to the same address on all these servers.`;
+        return `${causes}${address === "" ? "Open the leader's quorum port (2888 by default)" : `Allow ${servers(sids)} to connect to ${address} (firewall, security group)`}. Check that the leader's server line is the same on the leader and its followers. The leader's host name must also resolve to the same address on all these servers.`;
       if (cause === "leader-older") return newerEpochFix(sids);
       return "If the snapshot is large, raise initLimit. Check the leader for a slow disk, a slow network and long GC pauses. To test whether large packets get through, run ping -M do -s 1472. If only small packets get through, correct the MTU of the network.";
     },

@@ -1,9 +1,9 @@
 import { list, servers } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { wildcardAddress } from "../../messages/format.ts";
 import { allServerNames, firstServerName, leaderName, reasonSuffix } from "../../messages/phrases.zh-CN.ts";
 import { nameServers, oneAtATime, rebuildFrom, restart, resyncFromLeader } from "../../messages/procedures.zh-CN.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
+import { wildcardAddress } from "../../parse/addresses.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return followProblems[cause];
@@ -34,11 +34,11 @@ function syncedText(synced: readonly number[] | null, leader: number | undefined
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `；过半需要 ${need} 台（含 Leader）` : "";
 
-function newerEpochFix(sids: readonly number[]): string {
+function newerEpochFix(sids: readonly number[], hint = ""): string {
   const name = nameServers(sids);
   const [only] = sids.length === 1 ? sids : [];
   const rebuild = rebuildFrom(only ?? `在${name}中选出数据最新的一台，下面称为源服务器。`);
-  return `暂时不要重启其他服务器：一旦选举，${name.trimStart()}可能当选并覆盖其他服务器的数据。如果其他服务器被误清空或恢复成了旧数据，按方案 A 处理；如果其他服务器的数据是对的，按方案 B。\nA：用${name}的数据重建集群：${rebuild}\nB：${resyncFromLeader(sids)}`;
+  return `暂时不要重启其他服务器：一旦选举，${name.trimStart()}可能当选并覆盖其他服务器的数据。\n${hint}如果其他服务器被误清空或恢复成了旧数据，按方案 A 处理；如果其他服务器的数据是对的，按方案 B。\nA：用${name}的数据重建集群：${rebuild}\nB：${resyncFromLeader(sids)}`;
 }
 
 function lostFollowers(sids: readonly number[], hosts: readonly string[], none: string): string {
@@ -77,14 +77,20 @@ export const messages: Messages<
         : observes
           ? `${servers(sids)} 不提供服务。${servers(sids)} 是观察者，不参与投票，所以其余服务器不受影响。`
           : `${servers(sids)} 重新开始寻找 Leader。如果剩下的跟随者不足以过半，Leader 就会退位。`,
-    fix: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports }) => {
+    fix: ({ sids, leader, cause, newer, wildcard, address, reason, elsewhere, elected, ports, refused }) => {
+      if (refused === "not-leading")
+        return `当时 ${leaderName(leader)} 并不处于 LEADING 状态，而只有 Leader 才会打开 quorum 端口。请在 Leader 的日志中查看退位或退出的原因。`;
+      const causes =
+        refused === "unknown"
+          ? "连接被拒绝有两种可能：Leader 已经退位，或者其 quorum 端口不通。只有 Leader 才会打开该端口，所以先查看 Leader 的日志，确认当时是否仍是 Leader。\n如果仍是 Leader："
+          : "";
       if (elected)
-        return `在所有服务器之间开放 ${ports?.length ? list(ports.map(String)) : "quorum 端口（默认 2888）"}（防火墙、安全组、网络策略），并确认每台服务器监听的都是自己 server 行中的地址。`;
+        return `${causes}在所有服务器之间开放 ${ports?.length ? list(ports.map(String)) : "quorum 端口（默认 2888）"}（防火墙、安全组、网络策略），并确认每台服务器监听的都是自己 server 行中的地址。`;
       if (elsewhere)
         return `查明 ${elsewhere.name} 的真实地址，改正不一致的记录（/etc/hosts 或 DNS，先查 ${servers(sids)}），然后${restart(sids)}。`;
       if (cause === "no-address")
         return wildcard
-          ? `在每台服务器自己的 zoo.cfg 里，把 server 行中的 0.0.0.0 改成真实地址。如果服务器无法监听该地址，再设置 quorumListenOnAllIPs=true。然后逐台重启${oneAtATime}。`
+          ? `在每台服务器自己的配置里，把 server 行中的 0.0.0.0 改成真实地址。如果服务器无法监听该地址，再设置 quorumListenOnAllIPs=true。然后逐台重启${oneAtATime}。`
           : `在 3.6.0 中，跟随者只有 ping 通 Leader 才会连接。请升级到 3.6.1 或更高版本。在此之前放行 ping（ICMP），或用 -Dzookeeper.multiAddress.reachabilityCheckEnabled=false 启动。如果某个 zoo.cfg 中的 server.${leader ?? "N"} 是 0.0.0.0，请改成真实地址。`;
       if (cause === "unresolved")
         return `在 ${servers(sids)} 上改正 zoo.cfg 中的 server.${leader ?? "N"}，或它在 /etc/hosts 或 DNS 中的记录。`;
@@ -98,11 +104,11 @@ export const messages: Messages<
         return `输入中缺少该行下方的异常。请提供 ${servers(sids)} 的完整日志，以及 ${leaderName(leader)} 在同一时刻的日志。`;
       if (cause === "other") return "解决异常所指的问题；并查看 Leader 在同一时刻的日志。";
       if (cause === "leader-older" && newer)
-        return `${nameServers(sids).trimStart()}的数据比 ${leaderName(leader)} 的新。${newerEpochFix(sids)}`;
+        return newerEpochFix(sids, `${nameServers(sids).trimStart()}的数据比 ${leaderName(leader)} 的新。`);
       if (cause === "unreachable" && wildcardAddress.test(address))
         return `${address} 是 ${servers(sids)} 的本机地址，不是 Leader 的地址。在所有服务器（包括 Leader）的 zoo.cfg 中，给 server.${leader ?? "N"} 写上真实地址。在 3.5.0 至 3.5.7 以及 3.6.0 中，如果服务器自己的 server 行写的是 0.0.0.0，就会让其他服务器去连接 0.0.0.0。`;
       if (cause === "unreachable")
-        return `${address === "" ? "开放 Leader 的 quorum 端口（默认 2888）" : `对 ${servers(sids)} 开放 ${address}（防火墙、安全组）`}。确认 Leader 的 server 行在 Leader 和跟随者上写得一样，并且其主机名在这些服务器上都解析到同一个地址。`;
+        return `${causes}${address === "" ? "开放 Leader 的 quorum 端口（默认 2888）" : `对 ${servers(sids)} 开放 ${address}（防火墙、安全组）`}。确认 Leader 的 server 行在 Leader 和跟随者上写得一样，并且其主机名在这些服务器上都解析到同一个地址。`;
       if (cause === "leader-older") return newerEpochFix(sids);
       return "快照很大时，调大 initLimit；检查 Leader 的磁盘、网络和长时间停顿（GC）。如果小包能通过而大包不能（ping -M do -s 1472），请改正 MTU。";
     },

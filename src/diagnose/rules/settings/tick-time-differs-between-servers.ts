@@ -9,6 +9,7 @@ export const ticksDifferRule: Rule<"ticks-differ"> = {
   summary:
     "Servers have different values of `tickTime`. It is an error if a follower times out between two pings of the leader.",
   severities: ["error", "note"],
+  tags: ["difference"],
   needs: ["zoo.cfg"],
   basis: "observed",
   // A follower waits syncLimit × tickTime for a ping, and a leader pings twice per tick (Leader.lead).

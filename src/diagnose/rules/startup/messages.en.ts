@@ -175,7 +175,7 @@ const cannotBind: Messages["cannot-bind"] = {
     if (why === "unresolved")
       return `A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(sids)}. To prevent this problem, set quorumListenOnAllIPs=true, or upgrade to 3.8.4, 3.9.2 or later.${isPodHost(address) ? "\nIf the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the server lines have a different domain, set clusterDomain to the cluster's domain in ZooKeeper's Helm values. If ZooKeeper is part of another Helm chart, the setting is zookeeper.clusterDomain." : ""}`;
     if (why === "family")
-      return "Remove -Djava.net.preferIPv4Stack=true from the JVM options, or use IPv4 names or addresses in the server lines.";
+      return "If the JVM options have -Djava.net.preferIPv4Stack=true, remove that option. Otherwise, use IPv4 names or addresses in the server lines.";
     if (why === "denied" && privilegedPortOf(address) !== undefined)
       return `Only root may use ports below 1024. Set ${portSettings[port]} in zoo.cfg, or choose any other port from 1024 up. Then start ${name} again.`;
     if (why === "denied")

@@ -153,7 +153,7 @@ export const messages: Messages<
       if (why === "unresolved")
         return `服务器只在启动时解析自己的主机名。等主机名能解析之后，${restart(sids)}。设置 quorumListenOnAllIPs=true，或升级到 3.8.4、3.9.2 及以后的版本，可以避免这个问题。${isPodHost(address) ? "如果主机名一直无法解析，检查 Kubernetes 集群的域名（见任一 Pod 的 /etc/resolv.conf 中的 search 行）是否与 server 行中的不同。如果不同，在 ZooKeeper 的 Helm values 中把 clusterDomain 设为集群的域名；ZooKeeper 是子 chart 时，该设置是 zookeeper.clusterDomain。" : ""}`;
       if (why === "family")
-        return "从 JVM 的选项中去掉 -Djava.net.preferIPv4Stack=true，或在 server 行中写 IPv4 的名称或地址。";
+        return "如果 JVM 的选项中有 -Djava.net.preferIPv4Stack=true，去掉该选项；否则在 server 行中写 IPv4 的名称或地址。";
       if (why === "denied" && privilegedPortOf(address) !== undefined)
         return `在 zoo.cfg 中设置 ${portSettings[port]}，或任何不小于 1024 的端口：更小的端口只有 root 能用。然后重新启动。`;
       if (why === "denied")

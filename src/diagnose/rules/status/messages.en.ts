@@ -91,7 +91,7 @@ export const messages: Messages<
       blocked && sids.length > 0
         ? noRouteHint(sids)
         : left
-          ? `Start ${servers(sids)}. If a server exits immediately, look for the reason at the end of its log. Do not change the server lines, because the stopped servers may have newer data than the running servers.`
+          ? `Do not change the server lines, because the stopped servers may have newer data than the running servers.\nStart ${servers(sids)}. If a server exits immediately, look for the reason at the end of its log.`
           : "On the host that does not respond, check that ZooKeeper is running. Check which ports are set in zoo.cfg. Then read the end of the server's log.",
   },
   "not-ready": {

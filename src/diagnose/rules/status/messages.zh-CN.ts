@@ -75,7 +75,7 @@ export const messages: Messages<
       blocked && sids.length > 0
         ? noRouteHint(sids)
         : left
-          ? `启动 ${servers(sids)}；如果启动后马上退出，到日志末尾查找原因。不要删改 server 行：已停止的服务器上的数据可能更新。`
+          ? `不要删改 server 行：已停止的服务器上的数据可能更新。\n启动 ${servers(sids)}；如果启动后马上退出，到日志末尾查找原因。`
           : "查看该主机上的进程是否在运行、zoo.cfg 中的端口是多少，以及日志的最后几行。",
   },
   "not-ready": {

@@ -1,0 +1,73 @@
+/** Collects the facts that every fix must agree with. `report/check-fix.ts` applies them. */
+
+import { sidsOf, sortUnique } from "../../trace/lists.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import type { StatusResponse } from "../evidence/status-responses.ts";
+import { isServerGone, isSilentSinceTimeout } from "../facts/down-servers.ts";
+import { type Facts, graceMs } from "../facts/facts.ts";
+import { findUnsettableSettings } from "../facts/image-settings.ts";
+import { determineLeadership } from "../facts/leadership.ts";
+import { lastLogs } from "../facts/logs.ts";
+import type { Situation } from "../model/diagnosis.ts";
+import { type Finding, ofKind } from "../model/finding.ts";
+import { isKnownSid } from "../model/member.ts";
+import type { RuleSet } from "./rule.ts";
+
+/** @param findings all findings, including the symptoms */
+export function describeSituation(findings: readonly Finding[], facts: Facts, rules: RuleSet): Situation {
+  const { members } = facts;
+  const problems = findings.filter(({ severity }) => severity !== "note");
+  const { leader, following, isSeen, missing } = determineLeadership(facts);
+  const serving = isSeen ? [...(leader === null ? [] : [leader]), ...following] : [];
+  const failed = problems.filter((finding) => rules.hasTag(finding, "process-down")).flatMap(rules.absent);
+  // Without a known leader, the servers that cannot be reached may be serving among themselves.
+  const absent = isSeen ? [...missing, ...problems.flatMap(rules.absent)] : failed;
+  const idle = members.sids.filter((sid) => !serving.includes(sid) && (absent.includes(sid) || isIdle(sid, facts)));
+  const working = members.participants.filter((sid) => !idle.includes(sid));
+
+  const hasQuorum = (sids: readonly number[], without?: number) => {
+    const { have, need } = members.supportOf(sids.filter((sid) => sid !== without));
+    return have >= need;
+  };
+  const isGuessed = Boolean(members.supportOf(working).guessed);
+  // Guessed members may be too few, so their number alone is no reason for a warning.
+  const isCountable = members.participants.length > 1 && (!isGuessed || idle.length > 0);
+  const isCertain = isSeen && !isGuessed;
+  const behind = ofKind("cannot-follow", problems).filter(({ cause }) => cause === "leader-older");
+  return {
+    running: sortUnique([...serving, ...findRunningServers(facts, failed)]),
+    needed: isCountable && hasQuorum(working) ? working.filter((sid) => !hasQuorum(working, sid)) : [],
+    spare: sortUnique([...idle, ...serving.filter((sid) => isCertain && hasQuorum(serving, sid))]),
+    isCertain,
+    higherEpoch: sortUnique(behind.flatMap(({ sids }) => sids)),
+    unsettable: findUnsettableSettings(facts),
+  };
+}
+
+/** `zkServer.sh status` prints "Error contacting service" for running and stopped servers alike. */
+function showsProcess({ mode, evidence }: StatusResponse): boolean {
+  return mode !== "unreachable" && !evidence.text.startsWith("Error contacting service");
+}
+
+function isIdle(sid: number, facts: Facts): boolean {
+  const log = lastLogs(facts.logs).find((one) => one.sid === sid);
+  const failsToJoin = log && (log.looking !== undefined || (log.roles.failures > 0 && !log.roles.isSynchronised));
+  const mode = facts.answers.findLast((answer) => answer.sid === sid)?.mode;
+  return failsToJoin || mode === "not-serving" || isServerGone(sid, facts) || isSilentSinceTimeout(sid, facts);
+}
+
+/** A server's own log takes precedence, because a status response has no time. */
+function findRunningServers(facts: Facts, failed: readonly number[]): number[] {
+  const { logs, answers, lives, endMs } = facts;
+  const continuesToEnd = ({ sid, stream, state, until }: ServerLog) =>
+    state !== undefined &&
+    endMs - until < graceMs &&
+    !isServerGone(sid, facts) &&
+    !lives.some((one) => one.stream === stream && one.hasExited);
+  // A server that fails to start or to write may be about to exit, so only a later election shows that it runs.
+  const logged = lastLogs(logs).filter((log) => continuesToEnd(log) && (!failed.includes(log.sid) || log.looking));
+  const answering = answers
+    .flatMap((answer) => (showsProcess(answer) ? (answer.sid ?? []) : []))
+    .filter((sid) => !failed.includes(sid) && !logs.some((log) => log.sid === sid));
+  return [...sidsOf(logged), ...answering].filter(isKnownSid);
+}
