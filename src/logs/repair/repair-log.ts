@@ -5,6 +5,7 @@ import { type ExportedRecords, isJsonDocument, parseJsonDocument, readWholeText 
 import { isYamlExport, parseYamlExport } from "../exports/yaml.ts";
 import { shortenLongRuns } from "../long-words.ts";
 import { findTimestamps } from "../time/parse-timestamp.ts";
+import { dayMs } from "../time/time-zone.ts";
 import { mapLines, peek, prependChunk, stripCarriageReturn } from "./chunks.ts";
 import { hasServerHeadings, normalizeServerHeadings } from "./server-headings.ts";
 import { hasSplitHeaders, isJavaUtilLogging, joinSplitHeaders, joinTwoLineEntries } from "./two-line-entries.ts";
@@ -176,11 +177,12 @@ async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number):
   yield Buffer.from(`${last}${line}${"\n".repeat(rest === "" ? breaks : breaks - 1)}`, "latin1");
 }
 
-/** Some log viewers list the newest line first. Fewer backward steps than this may just be clock changes. */
+/** Some log viewers list the newest line first. Among rising times, fewer backward steps may be clock changes. */
 const minBackwardSteps = 4;
 
 function isNewestFirst(lines: readonly string[]): boolean {
   let [backwardSteps, forwardSteps, last] = [0, 0, Number.NaN];
+  let passesMidnight = false;
   for (const [at, line] of lines.entries()) {
     // Stop early if too few lines are left to reach ten backward steps for each forward step.
     if (forwardSteps * 10 > backwardSteps + lines.length - at) return false;
@@ -188,9 +190,17 @@ function isNewestFirst(lines: readonly string[]): boolean {
     if (!stamp) continue;
     if (stamp.local < last) backwardSteps++;
     if (stamp.local > last) forwardSteps++;
+    // Without a date or a year, the time falls by almost a day or a year at midnight.
+    passesMidnight ||= stamp.yearless !== undefined && last - stamp.local > dayMs / 2;
     last = stamp.local;
   }
-  return backwardSteps >= minBackwardSteps && forwardSteps * 10 <= backwardSteps;
+  if (backwardSteps >= minBackwardSteps) return forwardSteps * 10 <= backwardSteps;
+  return backwardSteps > 0 && forwardSteps === 0 && !passesMidnight && lines.every(isLogLine);
+}
+
+/** Reversing a pasted text would move its headings and commands below their logs. */
+function isLogLine(line: string): boolean {
+  return line.trim() === "" || startsEntry(line) || stackTraceLine.test(line);
 }
 
 async function reverseLog(chunks: AsyncIterable<Uint8Array>, file: string): Promise<RepairedLog> {

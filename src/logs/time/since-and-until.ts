@@ -1,5 +1,5 @@
 import { msOfDay, parseZoneOffset } from "./parse-timestamp.ts";
-import { dayMs, daysFromCivil, offsetOf, type Zone } from "./time-zone.ts";
+import { dayMs, daysFromCivil, offsetAtUtc, offsetOf, type Zone } from "./time-zone.ts";
 
 const timeArgumentPattern =
   /^(?:(\d{4})-(\d\d)-(\d\d)(?:[ T]|$))?(?:(\d\d):(\d\d)(?::(\d\d)(?:[.,](\d{1,3}))?)?)?(Z|[+-]\d\d:?\d\d)?$/;
@@ -30,7 +30,6 @@ export function parseTimeArgument(text: string, zone: Zone): TimeArgument | unde
 /** If `moment` has no date, only the time of day is compared. */
 export function isBefore(ms: number, moment: TimeArgument, zone: Zone): boolean {
   if (moment.ms !== undefined) return ms < moment.ms;
-  // `offsetOf` expects a local time but gets UTC, so this can be an hour off around a daylight saving change.
-  const local = ms + offsetOf(zone, ms);
+  const local = ms + offsetAtUtc(zone, ms);
   return ((local % dayMs) + dayMs) % dayMs < moment.ofDay;
 }

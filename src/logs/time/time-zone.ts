@@ -16,22 +16,25 @@ const offsets = new Map<string, Map<number, number>>();
  * @throws RangeError for an unknown time zone
  */
 export function offsetOf(zone: Zone, local: number): number {
+  // Treating the local time as UTC gives an estimate, which then gives the exact offset.
+  return offsetAtUtc(zone, local - offsetAtUtc(zone, local));
+}
+
+/** Returns a time zone's offset at a moment, which is in ms since 1970 (UTC). */
+export function offsetAtUtc(zone: Zone, ms: number): number {
   if (typeof zone === "number") return zone;
   const known = offsets.get(zone) ?? new Map<number, number>();
   offsets.set(zone, known);
-  const quarter = Math.floor(local / quarterMs);
+  const quarter = Math.floor(ms / quarterMs);
   let offset = known.get(quarter);
   if (offset === undefined) {
-    // `offsetAt` takes UTC. Treating the local time as UTC gives an estimate, which then gives the exact offset.
-    const estimatedOffset = offsetAt(zone, quarter * quarterMs);
-    offset = offsetAt(zone, quarter * quarterMs - estimatedOffset);
+    offset = lookUpOffset(zone, quarter * quarterMs);
     known.set(quarter, offset);
   }
   return offset;
 }
 
-/** `ms` is UTC. */
-function offsetAt(zone: string, ms: number): number {
+function lookUpOffset(zone: string, ms: number): number {
   const parts = new Map(
     formatOf(zone)
       .formatToParts(ms)
