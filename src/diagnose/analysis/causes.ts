@@ -156,3 +156,12 @@ function isFromCommandOrManifest(finding: Finding): boolean {
   if (finding.kind === "not-in-list") return finding.pods !== undefined;
   return finding.kind === "firewalled" || finding.kind === "unpublished" || finding.kind === "other-address";
 }
+
+/** A note on a brief failure only keeps the report from calling that failure "no problem". */
+export function isNoteBesideOthers(
+  { severity, past }: Finding,
+  _facts: unknown,
+  reported: readonly Finding[],
+): boolean {
+  return severity === "note" && !past && reported.some((one) => one.severity !== "note" || one.kind === "server-down");
+}

@@ -14,20 +14,35 @@ import { hostNameOf, resolvedAddress } from "../parse/addresses.ts";
 import { classifyTlsError, isKeyStoreError, mayBeRefused } from "../parse/java-errors.ts";
 import { describeKeyStoreError, findCertificateRefusals } from "./handshake-failures.ts";
 import { isServing } from "./silent-peers.ts";
-import { findStalledElections } from "./stalled-election.ts";
+import { findStalledElections, mayBeStarting } from "./stalled-election.ts";
 
 /** The findings have the kinds `unreachable`, `unresolved`, `tls` and `key-store`. */
 export function connectionFindings(facts: Facts): Finding[] {
   return groupByCause(findLastingFailures(facts), facts).map((group) => toConnectionFinding(group, facts));
 }
 
+/** Notes on failed connections that are too brief for an error. A refusal is left out, because it is normal at startup. */
+export function findBriefFailures(facts: Facts): Finding[] {
+  const lasting = findLastingFailures(facts);
+  const brief = listFailures(facts).filter(
+    ({ peer, cause, seen }) =>
+      networkCauses.has(cause) &&
+      facts.members.has(peer) &&
+      !lasting.some((one) => one.peer === peer) &&
+      !isBack(peer, seen.last.ms ?? 0, facts),
+  );
+  return groupByCause(brief, facts).map((group) => ({ ...toConnectionFinding(group, facts), severity: "note" }));
+}
+
+function listFailures({ logs }: Facts): FailedConnection[] {
+  return logs.flatMap((log) => [...log.unreachable].map(([peer, unreachable]) => ({ log, peer, ...unreachable })));
+}
+
 function findLastingFailures(facts: Facts): FailedConnection[] {
   const missing = new Set(
     findingsOf("no-quorum", findStalledElections, facts).flatMap((election) => election.missing.map(({ sid }) => sid)),
   );
-  const failed = facts.logs.flatMap((log) =>
-    [...log.unreachable].map(([peer, unreachable]): FailedConnection => ({ log, peer, ...unreachable })),
-  );
+  const failed = listFailures(facts);
   const lasting = failed.filter((one) => !isCertificateRefusal(one) && isWorthReporting(one, facts, missing));
   // A brief DNS failure is included if another server's failure to resolve the same name is reported.
   const hasSameBadName = (one: FailedConnection) =>
@@ -127,7 +142,8 @@ function isWorthReporting(
   const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
   // The user probably picked the lines of a short excerpt because they show the problem.
   const isChosenExcerpt = mayBeRefused(cause)
-    ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs))
+    ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs)) &&
+      !(log.looking?.timeouts && mayBeStarting(log))
     : isFragment(log);
   // In an excerpt, one failure is enough. If the peer's log is there too, both must be excerpts with a network error.
   const trustsExcerpt =
@@ -207,7 +223,7 @@ function toConnectionFinding(group: Failures, facts: Facts): Finding {
   return mismatch ? { ...quoting(mismatch.seen), port: mismatch.port } : finding;
 }
 
-/** Uses the warning that ZooKeeper 3.4 to 3.6 logs for an unresolved name. An occasional one is ignored. */
+/** Uses the warning that ZooKeeper 3.4 to 3.6 logs for an unresolved name. An occasional one is a note. */
 export function findUnresolvedHosts(facts: Facts): FindingOf<"unresolved">[] {
   const { tallies, members, logs } = facts;
   const reported = findLastingFailures(facts);
@@ -219,15 +235,15 @@ export function findUnresolvedHosts(facts: Facts): FindingOf<"unresolved">[] {
       const isAtEnd = log.state === "LOOKING" && log.until - (last.ms ?? 0) < graceMs;
       return log.stream === stream && (isFragment(log) || isAtEnd);
     });
-  const own = tallies
-    .of("unresolved")
-    .filter((one) => !known.has(String(one.args["host"])) && (one.count >= 3 || isInExcerptOrAtEnd(one)));
+  const all = tallies.of("unresolved").filter((one) => !known.has(String(one.args["host"])));
+  const lasting = all.filter((one) => one.count >= 3 || isInExcerptOrAtEnd(one));
+  const own = lasting.length > 0 || determineLeadership(facts).isSeen ? lasting : all;
   const byHost = groupBy(own, ({ args }) => String(args["host"]));
   return groupBy(byHost, (group) => String(sidsOf(group))).map((groups) => {
     const hosts = groups.map(([{ args }]) => String(args["host"]));
     const listed = hosts.map((host) => serversListedOnHost(host, facts));
     const peers = listed.every(({ length }) => length === 1) ? sortUnique(listed.flat()) : [];
-    return findingFromLogs("error", sidsOf(groups[0]), groups.flat(), {
+    return findingFromLogs(lasting.length > 0 ? "error" : "note", sidsOf(groups[0]), groups.flat(), {
       kind: "unresolved",
       peer: peers[0] ?? null,
       host: hosts[0] ?? "",

@@ -2,7 +2,6 @@ import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import { lookingDurationMs } from "../evidence/server-log/periods.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
-import { maxFragmentLines } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import { versionOf } from "../evidence/zoo-cfg.ts";
 import { isServerGone, isSilentSinceTimeout } from "../facts/down-servers.ts";
@@ -36,10 +35,7 @@ export function findStalledElections(facts: Facts): Finding[] {
   const lookingMs = ({ looking: own }: ServerLog) => (own ? lookingDurationMs(own) : 0);
   const looking = lookingAtEnd.filter((log) => lookingMs(log) >= graceMs);
   const voters = lookingAtEnd
-    .filter(
-      (log) =>
-        lookingMs(log) >= (isNewlyStarted(log) ? startupElectionMs : electionMs) || reportsNotServing(log, facts),
-    )
+    .filter((log) => (lookingMs(log) >= electionMs && !mayBeStarting(log)) || reportsNotServing(log, facts))
     .filter(({ sid }) => members.participants.includes(sid) || !isKnownSid(sid));
   // A server that was removed from the ensemble can stay FOLLOWING after its leader has stepped down.
   const serving = current.filter(
@@ -77,11 +73,18 @@ function hasQuorum({ support }: NoQuorum): boolean {
   return support.have >= support.need;
 }
 
-/** The log ends so soon after the server's start that the other servers may not be up yet. */
-function isNewlyStarted({ start, until, round, heard, length = Number.POSITIVE_INFINITY }: ServerLog): boolean {
-  // Round 1 is a sign that the server has just started.
-  if (!start) return (round ?? Math.max(...Array.from(heard.values(), (peer) => peer.round))) === 1;
-  return until - (start.ms ?? Number.NEGATIVE_INFINITY) < graceMs && length > maxFragmentLines;
+/** The log may end so soon after the server's start that the other servers are not up yet. */
+export function mayBeStarting({ start, until, round, heard, looking, leaderFoundMs, roles }: ServerLog): boolean {
+  if (!looking) return false;
+  // The wait doubles each time, so the waits before an excerpt add up to almost the longest one.
+  const waitedMs = 2 * looking.longestWaitMs - defaultTiming.minNotificationInterval;
+  if (Math.max(lookingDurationMs(looking), waitedMs) >= startupElectionMs) return false;
+  if (start) return until - (start.ms ?? Number.NEGATIVE_INFINITY) < graceMs;
+  // A server starts in round 1.
+  const knownRound = round ?? Math.max(...Array.from(heard.values(), (peer) => peer.round));
+  const hadRole =
+    Number.isFinite(leaderFoundMs) || Boolean(roles.quorumLost ?? roles.leaderTimeouts ?? roles.leaderLost);
+  return Number.isFinite(knownRound) ? knownRound === 1 : !hadRole;
 }
 
 /** Enough servers for a quorum have just started, and have not joined the election yet. */

@@ -18,12 +18,12 @@ export function doubtText(
   switch (doubt.why) {
     case "few-lines":
       return {
-        why: `The input seems to be only the last ${doubt.lines === 1 ? "line" : `${doubt.lines ?? "few"} lines`} of each log. These lines show no problem, but they do not show who the leader is.`,
+        why: `The input seems to be only the last ${doubt.lines === 1 ? "line" : `${doubt.lines ?? "few"} lines`} of each log. These lines do not show who the leader is.`,
         get: `Provide the complete logs. ${howToGetLogs}`,
       };
     case "excerpt":
       return {
-        why: `${elected === null ? "" : `S${elected} was elected. `}These lines show no problem, but they are an excerpt. The omitted lines may show a problem.`,
+        why: `${elected === null ? "" : `S${elected} was elected. `}These lines are an excerpt. The omitted lines may show a problem.`,
         get: `Provide the complete logs. ${howToGetLogs}`,
       };
     case "one-view":
@@ -39,7 +39,7 @@ export function doubtText(
         why:
           elected === null
             ? "The logs end during an election, or just after one."
-            : `S${elected} was elected without a problem. However, the logs end too early to show whether a quorum follows S${elected}.`,
+            : `S${elected} was elected. However, the logs end too early to show whether a quorum follows S${elected}.`,
         get: `Provide up-to-date logs of ${others}. ${howToGetLogs}`,
       };
     case "no-log":
@@ -64,7 +64,7 @@ export function doubtText(
       };
     case "starting":
       return {
-        why: "The log ends during startup, and shows no problem up to that point.",
+        why: "The log ends during startup, before the first election.",
         get: `If the log has more lines, provide the whole log. ${howToGetLogs} If nothing is logged for a minute, run jstack PID to see what the server is waiting for. A server often waits for DNS, a slow disk or random numbers (entropy). If the server waits for random numbers, try the JVM option -Djava.security.egd=file:/dev/./urandom.`,
       };
     case "no-states":

@@ -15,12 +15,12 @@ export function doubtText(
   switch (doubt.why) {
     case "few-lines":
       return {
-        why: `这些看起来只是每份日志的最后${doubt.lines === null ? "几" : ` ${doubt.lines} `}行：其中没有问题，但看不出谁是 Leader。`,
+        why: `这些看起来只是每份日志的最后${doubt.lines === null ? "几" : ` ${doubt.lines} `}行，从中看不出谁是 Leader。`,
         get: `请提供完整的日志。${howToGetLogs}`,
       };
     case "excerpt":
       return {
-        why: `${elected === null ? "" : `S${elected} 已当选。`}这些行中没有问题，但这只是节选，省略的行中可能有问题。`,
+        why: `${elected === null ? "" : `S${elected} 已当选。`}这些行只是节选，省略的行中可能有问题。`,
         get: `请提供完整的日志。${howToGetLogs}`,
       };
     case "one-view":
@@ -39,7 +39,7 @@ export function doubtText(
         why:
           elected === null
             ? "日志结束时，选举还在进行，或刚刚结束。"
-            : `S${elected} 已当选，到此为止没有问题；但日志结束时，还看不出有过半的服务器跟随它。`,
+            : `S${elected} 已当选，但日志结束时，还看不出有过半的服务器跟随它。`,
         get: `请提供${others}的最新日志。${howToGetLogs}`,
       };
     case "no-log":
@@ -64,7 +64,7 @@ export function doubtText(
       };
     case "starting":
       return {
-        why: "日志在服务器启动过程中就结束了，到此为止没有问题。",
+        why: "日志在服务器启动过程中就结束了，还没有开始选举。",
         get: `如果后面还有内容，请一并提供。${howToGetLogs}如果一分钟内都没有新内容，用 jstack PID 查看服务器在等什么。常见原因是 DNS、磁盘慢或随机数熵不足（可以试试 -Djava.security.egd=file:/dev/./urandom）。`,
       };
     case "no-states":

@@ -12,7 +12,8 @@ export const unknownErrorRule: Rule<"unknown-error"> = {
   kind: "unknown-error",
   summary:
     "An error that no rule knows, with its innermost exception. It is reported only if nothing else is found. For " +
-    "a server that serves, only errors since it last found a leader count, if they are near the end of its log.",
+    "a server that serves, only errors since it last found a leader count, if they are near the end of its log. " +
+    "An exception in a log that ends during startup is a note.",
   severities: ["warning", "note"],
   needs: ["server logs"],
   basis: "observed",
@@ -22,7 +23,8 @@ export const unknownErrorRule: Rule<"unknown-error"> = {
     const atEnd = areAllNotes(all) && !hasLeader && !facts.isExcerpt ? findFinalErrors(facts) : [];
     const found = [...atEnd, ...(areAllNotes(all) ? findErrorsWhileServing(facts) : [])];
     const isUnexplained = !hasLeader && areAllNotes([...reported, ...found]);
-    return isUnexplained ? [...found, ...errorsInLogsWithoutElections(facts.logsWithoutElections)] : found;
+    if (isUnexplained) found.push(...errorsInLogsWithoutElections(facts.logsWithoutElections));
+    return isUnexplained && found.length + all.length === 0 ? findStartupException(facts) : found;
   },
 };
 
@@ -64,6 +66,21 @@ function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[]
   });
   return groupBy(last, ({ errorLine, reason }) => `${errorLine.text} ${reason}`).map((group) =>
     toFinding("warning", sidsOf(group), group),
+  );
+}
+
+/** In logs that end during startup, any exception may be the reason. */
+function findStartupException({ logs, logTails, logsWithoutElections }: Facts): FindingOf<"unknown-error">[] {
+  if (logs.some(({ start, isStarting, state }) => !(start || isStarting) || state)) return [];
+  const starting = logsWithoutElections.filter(({ tail }) => tail.text.includes("Reading configuration from: "));
+  return [...logTails, ...starting].flatMap(
+    ({ file, tail, sid = logs.find(({ last }) => last.file === file)?.sid }) => {
+      const lines = tail.isWhole ? tail.text.split(/\r?\n/) : [];
+      const at = lines.findIndex((line) => exceptionLine.test(line));
+      if (at < 0) return [];
+      const error = { errorLine: evidenceAt(file, at, lines[at] ?? ""), reason: null, isFromZooKeeper: true };
+      return [toFinding("note", sid === undefined ? [] : [sid], [error])];
+    },
   );
 }
 

@@ -3,9 +3,10 @@ import {
   disagreeOnOwnAddress,
   hasWrongAddressFor,
   isAcrossPartition,
+  isNoteBesideOthers,
   isSuspectedWildcard,
 } from "../../analysis/causes.ts";
-import { connectionFindings, firewallHints } from "../../analysis/failed-connections.ts";
+import { connectionFindings, findBriefFailures, firewallHints } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf, graceMs } from "../../facts/facts.ts";
 import {
@@ -21,16 +22,22 @@ import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const unreachableRule: Rule<"unreachable"> = {
   kind: "unreachable",
-  summary: "Connections to a peer's election port keep failing: the peer is down, or the port is blocked.",
-  severities: ["error", "warning"],
+  summary:
+    "Connections to a peer's election port keep failing: the peer is down, or the port is blocked. A brief " +
+    "timeout is a note.",
+  severities: ["error", "warning", "note"],
   needs: ["server logs"],
   rank: "link",
   tags: ["link-broken", "symptom-only", "names-first-server"],
   recovery: ["closing-status"],
-  check: (facts) => findingsOf("unreachable", connectionFindings, facts),
+  check: (facts) => [
+    ...findingsOf("unreachable", connectionFindings, facts),
+    ...findingsOf("unreachable", findBriefFailures, facts),
+  ],
+  isRedundant: isNoteBesideOthers,
   basis: "observed",
   // After a brief failure, only the complete log shows whether the peer came back.
-  needsWholeLog: (finding) => durationMs(finding) < graceMs,
+  needsWholeLog: (finding) => finding.severity !== "note" && durationMs(finding) < graceMs,
   servers: { involved: sidsAndPeers, absent: peersOf },
   enrich: (finding, facts, all) => ({
     ...finding,

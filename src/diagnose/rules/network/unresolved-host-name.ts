@@ -1,5 +1,5 @@
-import { isSameServer, sharesServer } from "../../analysis/causes.ts";
-import { connectionFindings, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
+import { isNoteBesideOthers, isSameServer, sharesServer } from "../../analysis/causes.ts";
+import { connectionFindings, findBriefFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
@@ -7,14 +7,19 @@ import { includesAll, peersOf, sidsAndPeers } from "../../model/finding.ts";
 
 export const unresolvedRule: Rule<"unresolved"> = {
   kind: "unresolved",
-  summary: "The host name of a peer does not resolve.",
-  severities: ["error"],
+  summary: "The host name of a peer does not resolve. A brief failure is a note.",
+  severities: ["error", "note"],
   needs: ["server logs"],
   basis: "observed",
   rank: "link",
   tags: ["link-broken", "symptom-only", "names-first-server"],
   recovery: ["closing-status"],
-  check: (facts) => [...findingsOf("unresolved", connectionFindings, facts), ...findUnresolvedHosts(facts)],
+  check: (facts) => [
+    ...findingsOf("unresolved", connectionFindings, facts),
+    ...findingsOf("unresolved", findBriefFailures, facts),
+    ...findUnresolvedHosts(facts),
+  ],
+  isRedundant: isNoteBesideOthers,
   servers: { involved: sidsAndPeers, absent: peersOf },
   causedBy: [
     {
