@@ -6,7 +6,7 @@ import {
   findEnsembleOfLogs,
   separateEnsembles,
 } from "../diagnose/input/separate-ensembles.ts";
-import type { Assumed, Diagnosis } from "../diagnose/model/diagnosis.ts";
+import { type Assumed, countParts, type Diagnosis } from "../diagnose/model/diagnosis.ts";
 import type { Finding } from "../diagnose/model/finding.ts";
 import { findClosestGroup } from "../diagnose/parse/ensemble-names.ts";
 import { combineEnsembles } from "../diagnose/report/combine-reports.ts";
@@ -262,10 +262,8 @@ function downgradeIfFilesNotUnderstood(diagnosis: Diagnosis, others: readonly Lo
   return { ...diagnosis, verdict: { kind: "undecided", doubt: { why: "unread", files } } };
 }
 
-function hasNoDiagnosableInput({
-  looked: { logs, configs, myids, answers, dataFiles },
-}: Pick<Diagnosis, "looked">): boolean {
-  return logs + configs + myids + answers + dataFiles === 0;
+function hasNoDiagnosableInput({ looked }: Pick<Diagnosis, "looked">): boolean {
+  return countParts(looked) === 0;
 }
 
 function hasOnlyDataFiles({ looked }: Diagnosis, count: number): boolean {

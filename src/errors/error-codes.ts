@@ -29,6 +29,8 @@ export type ErrorCode = Readonly<
   | ["isStatus"]
   /** The input configures Kafka without ZooKeeper (KRaft). The error suggests `command`, which simulates Raft. */
   | ["isKraft", command: string]
+  /** The input is a custom resource of a Kubernetes operator. `command` prints the logs of its pods. */
+  | ["isOperatorResource", operator: string, command: string]
   /** A docker-compose file takes its server list from a variable that has no value. */
   | ["unfilledVariable", name: string]
   /** The input is a zoo.cfg template. `place` is its first unfilled placeholder. */

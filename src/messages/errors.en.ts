@@ -117,6 +117,8 @@ export const texts: ErrorMessages = {
   isStatus: "this input is a server's status output, not a scenario; read it with zk-elect diagnose",
   isKraft: (command) =>
     `this input configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: ${command}`,
+  isOperatorResource: (operator, command) =>
+    `this input is a resource of the ${operator} operator, which diagnose does not check; pass the logs of its pods instead: ${command} | zk-elect diagnose -`,
   unfilledVariable: (name) =>
     `this input reads its server list from the variable ${name}, but no .env file in the same folder sets this variable; pass the output of docker compose config instead`,
   isTemplate: (place) =>

@@ -136,6 +136,8 @@ export const texts: ErrorMessages = {
   isStatus: "是服务器的状态输出，不是场景描述；请用 zk-elect diagnose 诊断",
   isKraft: (command) =>
     `是 KRaft 模式的 Kafka 配置，它使用 Raft 而不是 ZooKeeper；要查看 Raft 选举，请运行：${command}`,
+  isOperatorResource: (operator, command) =>
+    `是 ${operator} operator 的资源，diagnose 不检查这类文件；请改为提供其 Pod 的日志：${command} | zk-elect diagnose -`,
   unfilledVariable: (name) =>
     `服务器列表来自变量 ${name}，同目录的 .env 没有设置它；请给出 docker compose config 的输出`,
   isTemplate: (place) =>

@@ -1,6 +1,7 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { maxTasks } from "../../formats/containers/compose-project.ts";
+import { findOperatorResource } from "../../formats/containers/operators.ts";
 import { findLongLoops, maxLoopItems } from "../../formats/shell-commands.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import type { LogWarning } from "../../logs/records.ts";
@@ -25,7 +26,7 @@ interface ClassifiedFiles {
   readonly faults: LocatedError[];
   /** For snapshots and transaction logs, which users may mistake for server logs. */
   readonly dataFileErrors: LocatedError[];
-  /** For unrendered templates, and for data files whose name no longer contains a zxid. */
+  /** For unrendered templates, resources of operators, and data files whose name no longer contains a zxid. */
   readonly unusable: LocatedError[];
 }
 
@@ -56,6 +57,13 @@ export async function classifyFiles(
       continue;
     }
     for (const pod of readPodNames(head.head)) result.pods.add(pod);
+    const resource = hasServerLines(head.head) ? undefined : await findOperatorResource(head.head);
+    if (resource) {
+      const fault: ErrorCode = ["isOperatorResource", resource.operator, resource.command];
+      if (!guessed.has(file) || areAllGuessed) result.unusable.push({ file, fault });
+      await head.close();
+      continue;
+    }
     const readText = () => readWithWarning({ file, chunks: head.allBytes }, warn);
     const inputs = await readInputs(file, head.head, readText, siblingReader(file, open, warn));
     if (inputs) {

@@ -34,7 +34,7 @@ import {
 import { determineMembers, findLatestMemberList, type Members } from "../facts/membership.ts";
 import { identifyNonServingLeader, mergeHostAliases } from "../facts/responses.ts";
 import { collectServerNames } from "../facts/server-names.ts";
-import type { Assumed, Diagnosis } from "../model/diagnosis.ts";
+import { type Assumed, countParts, type Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { isKnownSid, type Member, placeholderSid } from "../model/member.ts";
 import { arrangeForReport, runRules, runRulesOnMixedLogs } from "../pipeline.ts";
@@ -259,6 +259,24 @@ export class Collector {
     const starts = observations.thrown.filter(({ from }) => from === "start");
     // These files count as examined only if there is no other information about the servers.
     const addressOnlyFiles = new Set([...observations.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
+    const looked = {
+      logs: new Set([
+        ...this.#files,
+        ...[...this.#logsWithoutElections, ...this.#clients.map(({ evidence }) => evidence)].map(({ file }) => file),
+      ]).size,
+      configs: this.given.configs.length + findCheckableManifests(this.given.objects, this.given.configs).size,
+      myids: this.given.myids.length,
+      answers:
+        this.#answers.length +
+        (hasNoServerEvidence(facts) && filesWithEvidence.size + quiet.length === 0
+          ? addressOnlyFiles
+          : filesWithEvidence
+        ).size,
+      dataFiles: this.given.epochs.length + this.given.dataFiles.length,
+      servers: sortUnique([...servers, ...facts.quiet]),
+      elections: elections.length,
+    };
+    const given = this.#countGiven(looked, filesWithEvidence);
     return {
       verdict: ensembles
         ? { kind: "undecided", doubt: { why: "mixed", groups: ensembles } }
@@ -270,27 +288,23 @@ export class Collector {
       names: collectServerNames(facts),
       ...(variables && { variables }),
       ...(this.given.unchecked.length > 0 && { unchecked: this.given.unchecked }),
-      looked: {
-        logs: new Set([
-          ...this.#files,
-          ...[...this.#logsWithoutElections, ...this.#clients.map(({ evidence }) => evidence)].map(({ file }) => file),
-        ]).size,
-        configs: this.given.configs.length + findCheckableManifests(this.given.objects, this.given.configs).size,
-        myids: this.given.myids.length,
-        answers:
-          this.#answers.length +
-          (hasNoServerEvidence(facts) && filesWithEvidence.size + quiet.length === 0
-            ? addressOnlyFiles
-            : filesWithEvidence
-          ).size,
-        dataFiles: this.given.epochs.length + this.given.dataFiles.length,
-        servers: sortUnique([...servers, ...facts.quiet]),
-        elections: elections.length,
-      },
+      looked,
+      ...(given && { given }),
       findings,
       explained,
       changes: ensembles ? [] : findLeaderChanges(elections, new Set(servers)),
     };
+  }
+
+  /** Undefined if `looked` already counts files. */
+  #countGiven(looked: Diagnosis["looked"], commandOutputs: ReadonlySet<string>): Diagnosis["given"] {
+    const { configs, myids, objects, epochs, dataFiles } = this.given;
+    const quoted = [...this.#answers, ...this.#clients, ...myids, ...epochs, ...dataFiles].map((one) => one.evidence);
+    const settings = configs.flatMap(({ firstSetting, lines }) => [firstSetting, ...lines.map((one) => one.evidence)]);
+    const others = [...quoted, ...settings, ...objects, ...this.#logsWithoutElections].map(({ file }) => file);
+    const files = new Set([...this.#files, ...commandOutputs, ...others]).size;
+    const fromVariables = myids.filter((myid) => "setup" in myid);
+    return files > 0 && files < countParts(looked) ? { files, myids: myids.length - fromVariables.length } : undefined;
   }
 
   get endMs(): number {

@@ -195,3 +195,7 @@ export interface ServerName {
 export interface Assumed extends ServerName {
   readonly file: string;
 }
+
+export function countParts({ logs, configs, myids, answers, dataFiles }: Diagnosis["looked"]): number {
+  return logs + configs + myids + answers + dataFiles;
+}

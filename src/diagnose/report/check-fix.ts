@@ -28,10 +28,7 @@ const stopStep = new RegExp(
   "gi",
 );
 
-/**
- * @param write returns the fix in a language
- * @param words the language of the result
- */
+/** @param write returns the unchecked fix in a language */
 export function checkFix(
   write: (words: DiagnoseMessages) => string,
   situation: Situation,

@@ -1,7 +1,7 @@
 import type { Block } from "../../render/document.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { replaceIdsWithNames } from "../facts/server-names.ts";
-import type { Diagnosis, Situation } from "../model/diagnosis.ts";
+import { countParts, type Diagnosis, type Situation } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { unknownSid } from "../model/member.ts";
 import { rules } from "../rules/index.ts";
@@ -75,12 +75,12 @@ function summaryBlock(
   words: DiagnoseMessages,
 ): Block {
   const counts = { ...looked, myids: given?.myids ?? looked.myids };
-  if (verdict.kind === "undecided")
-    return { kind: "line", text: words.looked(null, counts, given?.files), tone: "quiet" };
+  const files = given && given.files < countParts(counts) ? given.files : undefined;
+  if (verdict.kind === "undecided") return { kind: "line", text: words.looked(null, counts, files), tone: "quiet" };
   const namesLeader =
     looked.servers.length > 0 &&
     findings.every(({ kind, past }) => kind !== "two-leaders" && (kind !== "stand-alone" || past));
-  const texts = [words.looked(problems, counts, given?.files), ...(namesLeader ? [words.service(service)] : [])];
+  const texts = [words.looked(problems, counts, files), ...(namesLeader ? [words.service(service)] : [])];
   return { kind: "line", text: texts.join(words.space), tone: problems === 0 ? "strong" : "quiet" };
 }
 

@@ -22,7 +22,7 @@ import {
 } from "./entrypoint.ts";
 import type { EnvFiles } from "./env-files.ts";
 import { hasPlaceholder } from "./env-variables.ts";
-import { type ImageVersion, parseImageVersion, variablesOfImage } from "./images.ts";
+import { type ImageVersion, isExporterImage, parseImageVersion, variablesOfImage } from "./images.ts";
 import { mayHoldConfig, parsePortMappings, parsePublishedPorts, suppliesConfig } from "./ports-and-volumes.ts";
 
 /** The names that a container can resolve, or "untold" if the input does not show them all. */
@@ -58,7 +58,7 @@ export interface Scaled {
 }
 
 export function looksLikeCompose(text: string): boolean {
-  return /^services\s*:/m.test(text) && /zookeeper|ZOO_MY_ID|ZOO_SERVERS/i.test(text);
+  return /^services\s*:/m.test(text) && /zookeeper|ZOO_MY_ID|ZOO_SERVER/i.test(text);
 }
 
 /** Returns none if the text is not valid YAML. The lines of `override` are numbered as if it followed `text`. */
@@ -105,7 +105,11 @@ function imageOf({ fields }: ComposeService): string {
 }
 
 function runsZooKeeper(service: ComposeService): boolean {
-  return /zookeeper/i.test(imageOf(service)) || service.variables.get("ZOO_SERVERS", "ZOO_MY_ID") !== undefined;
+  const { fields, variables } = service;
+  const hasId = variables.get(...serverIdVariables) !== undefined;
+  if (isExporterImage(imageOf(service))) return hasId;
+  if (hasId && "build" in fields) return true;
+  return /zookeeper/i.test(imageOf(service)) || variables.get("ZOO_SERVERS", "ZOO_MY_ID") !== undefined;
 }
 
 /** `2182:2181` gives `2181`. Ports are separated by commas. */

@@ -4,7 +4,7 @@ import { looksLikeEnsemble } from "./compose-network.ts";
 import type { ComposeServer } from "./compose-servers.ts";
 import { buildContainerServer, serverIdVariables, serverListVariables, type Unevaluated } from "./entrypoint.ts";
 import { type Variable, Variables } from "./env-variables.ts";
-import { parseImageVersion, variablesOfImage } from "./images.ts";
+import { isExporterImage, parseImageVersion, variablesOfImage } from "./images.ts";
 import { parsePortMappings, parsePublishedPorts, suppliesConfig } from "./ports-and-volumes.ts";
 
 const optionWithoutValue =
@@ -99,6 +99,7 @@ function parseCommand(
   if (
     !image ||
     !isZooKeeper ||
+    (isExporterImage(image.text) && !serverIdVariables.some((one) => variables.has(one))) ||
     [...variables].some(([key, { value }]) => key.startsWith("ZOO") && value.startsWith("$"))
   )
     return undefined;

@@ -139,6 +139,11 @@ export function findImageProfile(image: string): ImageProfile | undefined {
   return profile && tagsWithoutExtraLines.test(image) ? { ...profile, extraLines: undefined } : profile;
 }
 
+/** A metrics exporter, such as `dabealu/zookeeper-exporter`, is a client. Its variables may list the servers too. */
+export function isExporterImage(image: string): boolean {
+  return /(?:^|\/)[^/:@]*exporter(?:[:@][^/]*)?$/i.test(image);
+}
+
 export function variablesOfImage(image: string): ImageVariables | undefined {
   return findImageProfile(image)?.variables;
 }

@@ -4,7 +4,7 @@ import { readYaml } from "../yaml.ts";
 import type { ComposeServer } from "./compose-servers.ts";
 import { buildContainerServer, serverIdVariables, serverListVariables, type Unevaluated } from "./entrypoint.ts";
 import { Variables } from "./env-variables.ts";
-import { parseImageVersion, variablesOfImage } from "./images.ts";
+import { isExporterImage, parseImageVersion, variablesOfImage } from "./images.ts";
 import { mayHoldConfig } from "./ports-and-volumes.ts";
 
 type Fields = Record<string, unknown>;
@@ -130,6 +130,7 @@ function cannotGetServerList({ image, variables, isScripted, mayHaveMoreSettings
 
 export function hasKnownId({ image, variables, isScripted, mayHaveMoreSettings }: Container): boolean {
   const id = variables.get(...serverIdVariables);
-  const hasImageAndList = /zookeeper/i.test(image) && variables.get(...serverListVariables) !== undefined;
+  const hasImageAndList =
+    /zookeeper/i.test(image) && !isExporterImage(image) && variables.get(...serverListVariables) !== undefined;
   return !isScripted && (id ? /^\d+$/.test(id.value) : hasImageAndList && !mayHaveMoreSettings);
 }

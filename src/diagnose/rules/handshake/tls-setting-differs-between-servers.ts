@@ -5,7 +5,7 @@ import { findingFromFiles } from "../../facts/facts.ts";
 
 export const tlsDiffersRule: Rule<"tls-differs"> = {
   kind: "tls-differs",
-  summary: "Only some servers have `sslQuorum`, and `portUnification` is off.",
+  summary: "Only some servers have `sslQuorum`, and `portUnification` is off on some server.",
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",
@@ -15,8 +15,9 @@ export const tlsDiffersRule: Rule<"tls-differs"> = {
     const isOn = ({ settings }: ConfigFile, key: string) => settings.get(key)?.value.toLowerCase() === "true";
     const secure = completeConfigs.filter((config) => isOn(config, "sslQuorum"));
     const plain = completeConfigs.filter((config) => !isOn(config, "sslQuorum"));
-    if (secure.length === 0 || plain.length === 0 || secure.every((config) => isOn(config, "portUnification")))
-      return [];
+    // `sslQuorum` alone decides how a server connects, so both sides must accept the other's kind of connection.
+    const acceptBoth = completeConfigs.every((config) => isOn(config, "portUnification"));
+    if (secure.length === 0 || plain.length === 0 || acceptBoth) return [];
     const filesOf = (configs: readonly ConfigFile[]) => configs.map(({ file }) => file);
     const sids = ownersOf(filesOf(secure), facts);
     const without = ownersOf(filesOf(plain), facts);

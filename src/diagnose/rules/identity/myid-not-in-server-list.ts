@@ -1,9 +1,11 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
+import { isEnsembleConfig } from "../../analysis/config-checks.ts";
 import { checkStatefulSets } from "../../analysis/pod-names.ts";
 import { containerSetup, fullTextOf, notInPeerList } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
+import type { MyidFile } from "../../evidence/data-dir.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
-import { isDynamic } from "../../evidence/zoo-cfg.ts";
+import { isDynamic, myidBelongsToConfig } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import { type Finding, type FindingOf, includesAll } from "../../model/finding.ts";
 
@@ -52,8 +54,16 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
   });
   const isCoveredByLog = (id: number) =>
     inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
-  const unlistedMyids = configs.some(({ servers }) => servers.size > 0)
-    ? myids.filter(({ id }) => id !== undefined && !members.has(id) && !isCoveredByLog(id))
+  // With a single server line, ZooKeeper runs standalone and ignores the id.
+  const isStandalone = (myid: MyidFile) =>
+    configs.some(
+      (one) =>
+        one.servers.size === 1 && !isEnsembleConfig(one) && !isDynamic(one) && myidBelongsToConfig(myid, one, configs),
+    );
+  const unlistedMyids = configs.some((one) => one.servers.size > 0 && (isEnsembleConfig(one) || isDynamic(one)))
+    ? myids.filter(
+        (one) => one.id !== undefined && !members.has(one.id) && !isCoveredByLog(one.id) && !isStandalone(one),
+      )
     : [];
   const [first] = unlistedMyids;
   if (!first) return inLogs;

@@ -1,0 +1,37 @@
+/** Recognizes the custom resources from which Kubernetes operators create ZooKeeper pods. */
+
+import { fieldsOf } from "../object-type-guards.ts";
+import { parseKubernetesObjects } from "./kubernetes.ts";
+
+/** `selector` matches a label that the operator gives to the pods of the resource `name`. */
+const operators = [
+  { operator: "Strimzi", group: "kafka.strimzi.io", kind: "Kafka", selector: "strimzi.io/name=NAME-zookeeper" },
+  { operator: "Pravega", group: "zookeeper.pravega.io", kind: "ZookeeperCluster", selector: "app=NAME" },
+  { operator: "Confluent", group: "platform.confluent.io", kind: "Zookeeper", selector: "app=NAME" },
+];
+
+/**
+ * Returns the operator of the first such resource, and the command that prints the logs of its pods. Returns undefined
+ * if the text also has a StatefulSet, because that can be checked.
+ */
+export async function findOperatorResource(text: string): Promise<{ operator: string; command: string } | undefined> {
+  if (!operators.some(({ group }) => text.includes(group))) return undefined;
+  const objects = await parseKubernetesObjects(text);
+  if (objects.some(({ fields }) => fields["kind"] === "StatefulSet")) return undefined;
+  for (const { fields } of objects) {
+    const { apiVersion, kind, metadata, spec } = fields;
+    const found = operators.find((one) => one.kind === kind && String(apiVersion).startsWith(`${one.group}/`));
+    // In KRaft mode, a `Kafka` resource has no ZooKeeper.
+    if (!found || (kind === "Kafka" && !("zookeeper" in fieldsOf(spec)))) continue;
+    const [name = "NAME", namespace] = ["name", "namespace"].map((key) => validName(fieldsOf(metadata)[key]));
+    const where = namespace === undefined ? "" : ` -n ${namespace}`;
+    const selector = found.selector.replace("NAME", name);
+    return { operator: found.operator, command: `kubectl logs${where} --prefix --tail=-1 -l ${selector}` };
+  }
+  return undefined;
+}
+
+/** The user may paste the command into a shell, so it gets only names that Kubernetes allows. */
+function validName(value: unknown): string | undefined {
+  return typeof value === "string" && /^[a-z\d][a-z\d.-]{0,252}$/.test(value) ? value : undefined;
+}
