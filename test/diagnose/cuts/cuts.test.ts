@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../src/app/diagnose.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import { InputError } from "../../../src/errors/input-error.ts";
+import { findBadFixes } from "../support/check-fixes.ts";
 import { cutLogs, type Recording, readRecording, recordingNames, timesOf } from "./recording.ts";
 import { findFalseClaims, isHealthy } from "./referee.ts";
 
@@ -99,8 +100,9 @@ async function diagnoseFiles(files: Readonly<Record<string, string>>): Promise<D
 async function falseClaimsOf(recording: Recording, { from, to, hasConfigs }: Cut): Promise<string[]> {
   const times = timesOf(recording);
   const [fromMs = 0, toMs = 0] = [times[from], times[to]];
-  const diagnosis = await diagnoseFiles({ ...cutLogs(recording, fromMs, toMs), ...(hasConfigs && recording.configs) });
-  const claims = diagnosis ? findFalseClaims(diagnosis, recording, toMs) : [];
+  const files = { ...cutLogs(recording, fromMs, toMs), ...(hasConfigs && recording.configs) };
+  const diagnosis = await diagnoseFiles(files);
+  const claims = diagnosis ? [...findFalseClaims(diagnosis, recording, toMs), ...findBadFixes(diagnosis, files)] : [];
   return claims.map((claim) => `${recording.name} ${from} ${to} ${hasConfigs}: ${claim}`);
 }
 

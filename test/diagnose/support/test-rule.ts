@@ -9,6 +9,7 @@ import { rules } from "../../../src/diagnose/rules/index.ts";
 import { languages } from "../../../src/messages/languages.ts";
 import { blocksToMarkdown } from "../../../src/render/markdown.ts";
 import { checkMessages, checkProblemIsReported } from "./check-finding.ts";
+import { findBadFixes } from "./check-fixes.ts";
 import { samples } from "./samples.ts";
 
 type Kind = Finding["kind"];
@@ -61,6 +62,7 @@ export async function checkValid(kind: Kind, { files }: ValidCase): Promise<void
   expect([...diagnosis.findings, ...diagnosis.explained].filter((found) => found.kind === kind)).toEqual([]);
   checkDeclarations(diagnosis);
   checkRendering(diagnosis);
+  expect(findBadFixes(diagnosis, files)).toEqual([]);
 }
 
 export async function checkInvalid<K extends Kind>(kind: K, expected: InvalidCase<K>): Promise<void> {
@@ -78,6 +80,7 @@ export async function checkInvalid<K extends Kind>(kind: K, expected: InvalidCas
   }
   checkDeclarations(diagnosis);
   checkRendering(diagnosis);
+  expect(findBadFixes(diagnosis, expected.files)).toEqual([]);
 }
 
 /** Checks every finding against the severities and the basis that its rule declares. */
