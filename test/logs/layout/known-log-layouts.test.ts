@@ -173,9 +173,9 @@ describe("times", () => {
   });
 
   test("a clock that goes backwards is reported once, with its line and the size of the jump", async () => {
-    const stamps = ["09:00:05,000", "09:00:04,001", "09:00:01,000", "09:00:00,000"];
+    const stamps = ["09:00:05,000", "09:00:04,001", "09:00:01,000", "09:00:00,000", "09:00:00,500"];
     const { records, warnings } = await read(stamps.map((time) => `2026-11-22 ${time} ${look}\n`).join(""));
-    expect(records).toHaveLength(4);
+    expect(records).toHaveLength(5);
     expect(warnings).toEqual([{ file: "some.log", line: 3, kind: "clock-backwards", args: [4000] }]);
   });
 });

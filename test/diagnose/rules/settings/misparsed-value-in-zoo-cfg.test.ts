@@ -61,8 +61,8 @@ test("server lines in the same file as dynamicConfigFile are reported", async ()
   expect((await findingsOf({ "zoo.cfg": text }))[0]).toBe("error misplaced-line [] zoo.cfg:6 zoo.cfg:7 zoo.cfg:8");
 });
 
-test("sslQuorum on only one server is reported, unless port unification is on", async () => {
-  const files = (more: string) => ({ "zk1/zoo.cfg": three, "zk2/zoo.cfg": `${three}sslQuorum=true\n${more}` });
+test("sslQuorum on only one server is reported, unless port unification is on everywhere", async () => {
+  const files = (more: string) => ({ "zk1/zoo.cfg": three + more, "zk2/zoo.cfg": `${three}sslQuorum=true\n${more}` });
   expect(await findingsOf(files(""))).toEqual(["error tls-differs [2] zk2/zoo.cfg:9"]);
   expect(await findingsOf(files("portUnification=true\n"))).toEqual([]);
 });
