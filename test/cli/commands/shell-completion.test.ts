@@ -46,7 +46,7 @@ test.each([
   [["rules", "queue"], ["queueSendMap"]],
   [
     ["learn", "1"],
-    ["1", "10", "11", "12", "13", "14", "15"],
+    ["1", "10", "11", "12", "13", "14", "15", "16"],
   ],
   // File names are completed by the shell, so the program suggests nothing.
   [["diagnose", "log"], []],
