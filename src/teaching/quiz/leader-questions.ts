@@ -1,5 +1,5 @@
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
-import { majorityOf, supportOf } from "../../trace/cluster/quorum.ts";
+import { isQuorum, majorityOf, supportOf } from "../../trace/cluster/quorum.ts";
 import type { SettledEvent, TraceEvent, Vote } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
 import { sidsOf } from "../../trace/lists.ts";
@@ -147,6 +147,8 @@ export function decisionQuestions(view: ZooKeeperView): DecisionQuestion[] {
     const last = tallies.at(-1);
     if (!last?.event.quorum || t <= last.event.t) return [];
     const support = supportOf(cluster, last.event.supporters);
+    // In real logs, a server may have counted with a member list that differs from the trace's.
+    if (!isQuorum(support)) return [];
     const order = (a: DecisionTiming, b: DecisionTiming) => timingOrder.indexOf(a) - timingOrder.indexOf(b);
     const choices = buildChoices<DecisionTiming>(
       "after-wait",
