@@ -25,9 +25,10 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
   const { leader, vote } = won.event;
   const ownVotes = view.ofType("vote").filter(({ event }) => event.by === "initial" && event.vote.leader === event.sid);
   const surprises = conclusionOf(view).others.flatMap((loss) => {
-    const why = selectReason(loss, view.trace.header.source === "log");
-    if (!why) return [];
     const { sid } = loss;
+    const changed = view.ofType("state", { from: 0, to: won.index }).findLast(({ event }) => event.sid === sid);
+    const why = selectReason(loss, view.trace.header.source === "log", changed?.event.to === "DOWN");
+    if (!why) return [];
     // A server that was down is judged by its first vote after the election.
     const own = ownVotes.find(
       ({ event, line }) => event.sid === sid && (why.kind === "back" ? line > won.line : event.vote === loss.own),
@@ -44,10 +45,11 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
 }
 
 /** Undefined for a reason that the table leaves to `explain`. */
-function selectReason(loss: Loss, isLog: boolean): PassedOverReason | undefined {
+function selectReason(loss: Loss, isLog: boolean, hadStopped: boolean): PassedOverReason | undefined {
   const kind = reasonOf(loss);
   switch (kind) {
     case "late":
+      return { kind: hadStopped ? "back" : "late" };
     case "back":
     case "early":
     case "led":
