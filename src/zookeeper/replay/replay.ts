@@ -226,7 +226,7 @@ export class Replay {
     return replica;
   }
 
-  /** The earliest line comes next, unless it receives a vote that has not been sent yet. */
+  /** The earliest line comes next, unless its cause has not been replayed yet. */
   #pickNextServer<T extends { replica: Replica; ahead: Lookahead }>(all: readonly T[]): T | undefined {
     const first = earliest(all);
     if (!first || this.#isReady(first.ahead.head as TimedRecord, all)) return first;
@@ -234,9 +234,12 @@ export class Replay {
   }
 
   #isReady(
-    { record: { sid, entry }, ms }: TimedRecord,
+    { record: { sid, entry }, ms, died }: TimedRecord,
     all: readonly { replica: Replica; ahead: Lookahead }[],
   ): boolean {
+    // A server's earlier lines come before its death, even if they wait for a vote that no log shows.
+    if (died && all.some(({ replica, ahead: { head } }) => died.includes(replica.sid) && head && head.ms < ms))
+      return false;
     if (entry.kind !== "notification" || entry.from === sid) return true;
     const sender = all.find(({ replica }) => replica.sid === entry.from);
     const head = sender?.ahead.head;
