@@ -20,14 +20,14 @@ import { firstTimeTest, sidsOf, sortUnique } from "../trace/lists.ts";
 import { viewOf } from "../trace/trace-view.ts";
 import { renderExplanationJson } from "./explain-json.ts";
 import type { ProtocolMessages } from "./messages.en.ts";
-import {
-  type Fact,
-  type FactMessages,
-  type ProtocolExplanation,
-  type ProtocolModule,
-  type ServerGroupFact,
-  type ShortFactMessages,
-  type Statement,
+import type {
+  Fact,
+  FactMessages,
+  ProtocolExplanation,
+  ProtocolModule,
+  ServerGroupFact,
+  ShortFactMessages,
+  Statement,
 } from "./presenter.ts";
 import { checkStep, type ExplainOptions, type ExplainResult, type ProtocolService, type Source } from "./service.ts";
 import { protocolMessagesOf } from "./translations.ts";

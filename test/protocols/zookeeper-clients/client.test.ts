@@ -4,9 +4,9 @@ import {
   clientStep,
   clientWithLeader,
   newClient,
+  pingIntervalMs,
 } from "../../../src/protocols/zookeeper-clients/client.ts";
 import type { Reply } from "../../../src/protocols/zookeeper-clients/model.ts";
-import { pingIntervalMs } from "../../../src/protocols/zookeeper-clients/client.ts";
 
 const deliverReply = (client: Client, message: Reply) =>
   clientStep(client, { kind: "message", from: "zookeeper", message });
