@@ -1,4 +1,5 @@
 import { epochOf } from "../zxid.ts";
+import { mergeAliases } from "./aliases.ts";
 import type { LeaderGap, StatusChange } from "./json-types.ts";
 import type { ServerReport } from "./query-servers.ts";
 
@@ -50,7 +51,7 @@ function findStateChanges(previous: Poll, poll: Poll): StatusChange[] {
 
 /** The epoch is included to detect that a server was elected again. */
 function listLeaders({ reports }: Poll): string[] {
-  return reports.flatMap(({ target, state, zxid = 0n }) =>
+  return mergeAliases(reports).flatMap(({ target, state, zxid = 0n }) =>
     state === "LEADING" ? `${target.address} ${epochOf(zxid)}` : [],
   );
 }
