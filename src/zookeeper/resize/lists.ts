@@ -1,3 +1,4 @@
+import { findDisjointMajorities } from "../../trace/cluster/member-lists.ts";
 import { isQuorum, majorityOf, type Support } from "../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
@@ -41,11 +42,7 @@ export class MemberLists {
   /** Returns the lists of two running voters, if a majority of each can be chosen so that they share no server. */
   findUnsafePair(moment: number): readonly [readonly number[], readonly number[]] | undefined {
     const running = [...this.#voters].filter((sid) => this.#view.servers.of(sid, moment)?.state !== "DOWN");
-    const lists = [
-      ...new Map(running.map((sid) => this.votersOf(sid, moment)).map((list) => [list.join(), list])).values(),
-    ];
-    const pairs = lists.flatMap((a, at) => lists.slice(at + 1).map((b) => [a, b] as const));
-    return pairs.find(([a, b]) => majorityOf(a.length) + majorityOf(b.length) <= new Set([...a, ...b]).size);
+    return findDisjointMajorities(running.map((sid) => this.votersOf(sid, moment)));
   }
 
   /** The highest zxid that a quorum of the initial leader has, unless the scenario gives `committed`. */
