@@ -131,7 +131,7 @@ export function formatStatusScenario(
   { status, view }: StatusResult,
   language: Language,
 ): { readonly yaml: string; readonly caveats: readonly string[] } | undefined {
-  const snapshot = status.next && status.next.outcome !== "unknown" ? takeSnapshot(view) : undefined;
+  const snapshot = status.quorum && status.next?.outcome !== "unknown" ? takeSnapshot(view) : undefined;
   if (!snapshot) return undefined;
   const messages = statusMessagesOf(language);
   const doubts = status.next?.doubts.filter((doubt) => doubt !== "sids") ?? [];

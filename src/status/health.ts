@@ -4,7 +4,8 @@ import { type EnsembleView, hasUnsyncedFollowers, isHierarchical, isWeightKnown,
 import type { QuorumStatus, StatusDocument, StatusNote } from "./json-types.ts";
 import { areDifferentEnsembles, findDifferingLines, formatLine, haveSameQuorums } from "./member-lists.ts";
 import { isVoter, type Member } from "./members.ts";
-import { predictNextLeader } from "./predict.ts";
+import { allowTwoLeaders } from "./own-lists.ts";
+import { predictNextLeader, predictWithOwnLists } from "./predict.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
 /** Notes that are not listed here are harmless. */
@@ -31,6 +32,7 @@ export function assessEnsemble(view: EnsembleView): StatusDocument {
   ];
   const isLoneAddress = view.areVotersAssumed && view.voters === 1;
   const canCount = leader !== undefined && conflicts.length === 0 && !isLoneAddress && !view.isKeeper;
+  const onlyListsDiffer = conflicts.length === 1 && conflicts[0]?.kind === "members-differ";
   return {
     type: "status",
     version: 1,
@@ -45,7 +47,7 @@ export function assessEnsemble(view: EnsembleView): StatusDocument {
       error: error ?? null,
     })),
     quorum: canCount ? assessQuorum(view) : null,
-    next: canCount ? predictNextLeader(view) : null,
+    next: canCount ? predictNextLeader(view) : onlyListsDiffer ? predictWithOwnLists(view) : null,
     notes,
   };
 }
@@ -60,7 +62,7 @@ function chooseVerdict(reports: readonly ServerReport[], notes: readonly StatusN
 
 const addressesOf = (reports: readonly ServerReport[]) => reports.map(({ target }) => target.address);
 
-/** With a conflict, `status` does not predict the next leader. */
+/** With a conflict, `status` counts no quorum. It predicts the next leader only if the lists are the only conflict. */
 function findConflicts(view: EnsembleView): StatusNote[] {
   const { reports, leader, membership } = view;
   const serving = reports.filter(isServing);
@@ -81,9 +83,10 @@ function findConflicts(view: EnsembleView): StatusNote[] {
   if (followersOfOtherLeader.length > 0)
     notes.push({ kind: "other-leader", addresses: addressesOf(followersOfOtherLeader) });
   if (duplicates.length > 0) notes.push({ kind: "duplicate-sid", addresses: addressesOf(duplicates) });
-  if (pairLists(reports).some(([a, b]) => !haveSameQuorums(a.membership, b.membership)))
-    notes.push({ kind: "members-differ" });
-  else if (duplicates.length === 0 && !fitsMembership(view)) notes.push({ kind: "members-mismatch" });
+  if (pairLists(reports).some(([a, b]) => !haveSameQuorums(a.membership, b.membership))) {
+    const twoLeaders = allowTwoLeaders(reports);
+    notes.push({ kind: "members-differ", ...(twoLeaders !== undefined && { twoLeaders }) });
+  } else if (duplicates.length === 0 && !fitsMembership(view)) notes.push({ kind: "members-mismatch" });
   return notes;
 }
 

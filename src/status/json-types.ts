@@ -105,9 +105,9 @@ export interface Prediction {
    */
   readonly address: string | null;
   readonly sid: number | null;
-  /** The addresses of the followers that could win, because they have the highest zxid. */
+  /** The addresses of the followers that could win, because they have the highest zxid. Empty if the voters differ between lists. */
   readonly candidates: readonly string[];
-  /** Whether the predicted leader beats the runner-up by a higher zxid or by a higher sid. */
+  /** Whether the predicted leader beats the runner-up by a higher zxid or by a higher sid. Null if the voters differ between lists. */
   readonly decidedBy: "zxid" | "sid" | null;
   readonly doubts: readonly Doubt[];
 }
@@ -125,8 +125,11 @@ export type StatusNote =
   | { readonly kind: "other-leader"; readonly addresses: readonly string[] }
   /** The member lists of these two servers have no host in common, or only one of them is a ClickHouse Keeper. */
   | { readonly kind: "different-ensembles"; readonly addresses: readonly string[] }
-  /** The servers disagree about which members are voters, or about their groups or weights. */
-  | { readonly kind: "members-differ" }
+  /**
+   * The servers disagree about which members are voters, or about their groups or weights. `twoLeaders` says whether
+   * the lists of two running voters have majorities that share no server. It is absent if that is not known.
+   */
+  | { readonly kind: "members-differ"; readonly twoLeaders?: boolean }
   /**
    * The first difference between the servers' `server.N` lines. `lines` has the value for `sid` on each of the two
    * servers at `addresses`, or null if that server has no such line.
@@ -212,7 +215,10 @@ export interface StatusDocument {
    * only one voter was queried and the ensemble's size is unknown.
    */
   readonly quorum: QuorumStatus | null;
-  /** Predicts which server would be elected if the leader crashed now. Null whenever `quorum` is null. */
+  /**
+   * Predicts which server would be elected if the leader crashed now. Null if `quorum` is null, unless the servers list
+   * different voters and every running voter's list is known.
+   */
   readonly next: Prediction | null;
   readonly notes: readonly StatusNote[];
   /** Only with --without. */

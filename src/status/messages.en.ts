@@ -64,6 +64,12 @@ const assumptions = {
   majority: "If a quorum is a simple majority, ",
 };
 
+const reasons = {
+  zxid: "it has the highest zxid",
+  sid: "the zxids are equal, and it has the highest sid",
+  lists: "it wins a simulation in which each server uses its own member list",
+};
+
 export const texts = {
   columns: { sid: "sid", state: "state", zxid: "zxid", address: "address" },
   space: " ",
@@ -101,11 +107,13 @@ export const texts = {
       ? `${count} serving. ${ensemble} cannot tolerate the failure of a voter now.`
       : `${count} serving. ${ensemble} can now tolerate the failure of ${plural(mayFail, "voter")}.`;
   },
-  elected: (leader: string, next: string, by: "zxid" | "sid", isDoubtful: boolean) =>
-    `If ${leader} crashes now, ${next} ${isDoubtful ? "may" : "should"} be elected: ${by === "zxid" ? "it has the highest zxid" : "the zxids are equal, and it has the highest sid"}.`,
+  elected: (leader: string, next: string, by: keyof typeof reasons, isDoubtful: boolean) =>
+    `If ${leader} crashes now, ${next} ${isDoubtful ? "may" : "should"} be elected: ${reasons[by]}.`,
   tie: (leader: string, names: Names) =>
     `If ${leader} crashes now, one of these servers wins: ${list(names)}. Their zxids are equal, so the server with the highest sid wins.`,
   noQuorum: (leader: string) => `If ${leader} crashes now, no quorum is left to elect a leader.`,
+  noWinner: (leader: string) =>
+    `If ${leader} crashes now, no server is expected to get a majority of its own member list, so no leader is elected.`,
   noPrediction: "The next leader cannot be predicted.",
   uncertain: "This is uncertain.",
   doubts,
@@ -128,13 +136,17 @@ export const texts = {
   waiting: (seconds: number, obstacle: string) => `Waiting for up to ${seconds} s. ${obstacle}`,
 
   severalLeadersHint:
-    "An old leader steps down within the syncLimit timeout. If there are still several leaders after that, you listed servers of different ensembles, or listed one server twice.",
+    "An old leader steps down within the syncLimit timeout. If there are still several leaders after that, their member lists differ, or you listed servers of different ensembles, or one server twice.",
   notInEnsemble: (names: Names) =>
     `${list(names)}: standalone, so not part of an ensemble. Check the server.N lines in zoo.cfg.`,
   otherLeader: (names: Names) =>
     `${list(names)}: following a different leader than the one in this report, or already in a later epoch. Either the leader has just changed, or the servers belong to different ensembles.`,
   membersDiffer:
     "The servers list different voters, groups or weights. Compare their configurations with zk-elect diagnose.",
+  twoLeaders: (areAllowed: boolean): string =>
+    areAllowed
+      ? "These lists allow two leaders, because two majorities can have no server in common. Acknowledged writes can then be lost."
+      : "The lists of the running voters do not allow two leaders, because any two majorities share a server.",
   differentEnsembles: (addresses: Names) =>
     `${list(addresses)} belong to different ensembles: their members have no host in common. Pass the servers of one ensemble.`,
   keeperAndZooKeeper: (addresses: Names) =>

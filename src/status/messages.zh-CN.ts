@@ -25,6 +25,12 @@ const assumptions = { members: "如果给出的就是全部成员，", majority:
 
 const showMembers = "请给出这些服务器的 zoo.cfg，或把 conf 加入 4lw.commands.whitelist 并给出客户端端口。";
 
+const reasons = {
+  zxid: "它的 zxid 最大",
+  sid: "zxid 相同，它的 sid 最大",
+  lists: "按每台服务器自己的成员列表模拟，它会胜出",
+};
+
 export const texts: StatusMessages = {
   columns: { sid: "sid", state: "状态", zxid: "zxid", address: "地址" },
   space: "",
@@ -57,9 +63,10 @@ export const texts: StatusMessages = {
     return `${assumes ? assumptions[assumes] : ""}${spare}（${voters} 个中有 ${serving} 个在提供服务）。`;
   },
   elected: (leader, next, by, isDoubtful) =>
-    `如果 ${leader} 现在宕机，${next} ${isDoubtful ? "可能" : "应该会"}当选：${by === "zxid" ? "它的 zxid 最大" : "zxid 相同，它的 sid 最大"}。`,
+    `如果 ${leader} 现在宕机，${next} ${isDoubtful ? "可能" : "应该会"}当选：${reasons[by]}。`,
   tie: (leader, names) => `如果 ${leader} 现在宕机，${list(names)} 的 zxid 相同，其中 sid 最大的胜出。`,
   noQuorum: (leader) => `如果 ${leader} 现在宕机，剩下的服务器无法过半，选不出 Leader。`,
+  noWinner: (leader) => `如果 ${leader} 现在宕机，预计没有服务器能在自己的成员列表中得票过半，选不出 Leader。`,
   noPrediction: "无法预测下一任 Leader。",
   uncertain: "这个预测不确定。",
   doubts: {
@@ -105,11 +112,15 @@ export const texts: StatusMessages = {
   waiting: (seconds, obstacle) => `最多再等 ${seconds} 秒。${obstacle}`,
 
   severalLeadersHint:
-    "旧 Leader 会在 syncLimit 个 tick 内退位。如果之后仍有多个 Leader，说明给出的地址属于不同的集群，或其中几个指向同一台服务器。",
+    "旧 Leader 会在 syncLimit 个 tick 内退位。如果之后仍有多个 Leader，说明它们的成员列表不一致，或给出的地址属于不同的集群，或其中几个指向同一台服务器。",
   notInEnsemble: (names) => `${list(names)}：以单机模式运行，不属于任何集群。请检查 zoo.cfg 中的 server.N。`,
   otherLeader: (names) =>
     `${list(names)}：跟随另一个 Leader，或 epoch 更大。可能刚换了 Leader，或者它们属于不同的集群。`,
   membersDiffer: "各台服务器列出的投票成员、分组或权重不一致。请用 zk-elect diagnose 比较它们的配置。",
+  twoLeaders: (areAllowed) =>
+    areAllowed
+      ? "这些列表可以各自过半而没有共同的服务器，所以可能出现两个 Leader，已确认的写入可能因此丢失。"
+      : "正在运行的投票成员的列表各自过半时必有共同的服务器，所以不会出现两个 Leader。",
   differentEnsembles: (addresses) =>
     `${list(addresses)} 属于不同的集群：它们的成员没有共同的主机。请只给出一个集群的服务器。`,
   keeperAndZooKeeper: (addresses) => `${list(addresses)} 属于不同的集群：只有前者是 ClickHouse Keeper。`,

@@ -1,5 +1,7 @@
 import { InputError } from "../errors/input-error.ts";
 import { normalize } from "../scenario/normalize/normalize.ts";
+import { hasOwnLists } from "../trace/cluster/member-lists.ts";
+import type { TraceEvent } from "../trace/format/events.ts";
 import { simulate } from "../zookeeper/simulation/simulate.ts";
 import { isEpochStart } from "../zxid.ts";
 import {
@@ -12,8 +14,9 @@ import {
   pairLists,
 } from "./ensemble.ts";
 import type { Doubt, Prediction } from "./json-types.ts";
-import { findDifferingLines } from "./member-lists.ts";
+import { findDifferingLines, formatLine } from "./member-lists.ts";
 import { isVoter } from "./members.ts";
+import { takeListedSnapshot } from "./own-lists.ts";
 import { isServing } from "./query-servers.ts";
 import { type Snapshot, takeSnapshot, toScenarioData } from "./snapshot.ts";
 
@@ -49,13 +52,41 @@ export function predictNextLeader(view: EnsembleView): Prediction {
   };
 }
 
-/** Returns the next leader: null if none is elected, or undefined if the reported ensemble is invalid. */
+/** The best vote need not win here, because a server ignores a candidate that it does not list. */
+export function predictWithOwnLists(view: EnsembleView): Prediction | null {
+  const snapshot = takeListedSnapshot(view);
+  if (!snapshot) return null;
+  const winner = simulateCrash(snapshot);
+  const hasOtherLine = pairLists(view.reports).some((pair) =>
+    findDifferingLines(...pair).some((sid) => pair.every((list) => formatLine(list, sid) !== null)),
+  );
+  const doubts: Doubt[] = [];
+  if (typeof winner === "number" && mayBeWriting(view)) doubts.push("writes");
+  if ((view.leader?.synced ?? Number.POSITIVE_INFINITY) < view.followers.length) doubts.push("unsynced");
+  if (hasOtherLine) doubts.push("lines-differ");
+  const outcome = winner === undefined ? "unknown" : winner === null ? "no-quorum" : "elected";
+  const address = snapshot.servers.find(({ sid }) => sid === winner)?.report?.target.address ?? null;
+  return { outcome, address, sid: winner ?? null, candidates: [], decidedBy: null, doubts };
+}
+
+/**
+ * Returns the next leader, or null if none is elected. Returns undefined if the reported ensemble is invalid, gets two
+ * leaders, or never settles.
+ */
 function simulateCrash(snapshot: Snapshot): number | null | undefined {
   // `timing` does not matter: a crash closes the leader's connections, and the followers notice that at once.
   const { timing, ...scenario } = toScenarioData(snapshot);
-  const data = { ...scenario, until: "elected", steps: [{ fail: [snapshot.leader] }] };
+  // With differing lists, the first server that is elected may not get a quorum, or may not be the only one.
+  const listsDiffer = hasOwnLists(snapshot);
+  const data = { ...scenario, ...(!listsDiffer && { until: "elected" }), steps: [{ fail: [snapshot.leader] }] };
+  let isEndless = false;
+  const watch = (event: TraceEvent) => {
+    if (event.type === "settled") isEndless = event.repeats !== undefined || event.replying !== undefined;
+  };
   try {
-    return simulate(normalize({ data, faults: [], place: () => ({}) }, {})).leader;
+    const cluster = normalize({ data, faults: [], place: () => ({}) }, {});
+    const { leader, leaders } = simulate(cluster, listsDiffer ? watch : undefined);
+    return leaders || (isEndless && leader === null) ? undefined : leader;
   } catch (error) {
     if (error instanceof InputError) return undefined;
     throw error;

@@ -130,20 +130,20 @@ function describeFailures(status: StatusDocument, messages: StatusMessages): str
 
 function describeOutlook(status: StatusDocument, messages: StatusMessages): string[] {
   const { quorum, next } = status;
-  if (!quorum || !next || status.leader === null) return [];
-  if (status.without) return [messages.quorum(quorum)];
+  if (!next || status.leader === null) return [];
+  const count = quorum ? [messages.quorum(quorum)] : [];
+  if (status.without) return count;
   const leader = nameOf(status.leader, status);
   const doubts = next.doubts.map((doubt) => messages.doubts[doubt]);
-  if (next.outcome === "unknown")
-    return [messages.quorum(quorum), [messages.noPrediction, ...doubts].join(messages.space)];
+  if (next.outcome === "unknown") return [...count, [messages.noPrediction, ...doubts].join(messages.space)];
   const winner = next.sid === null ? (next.address ?? "") : `S${next.sid}`;
   const prediction = {
-    elected: () => messages.elected(leader, winner, next.decidedBy ?? "zxid", doubts.length > 0),
+    elected: () => messages.elected(leader, winner, next.decidedBy ?? "lists", doubts.length > 0),
     tie: () => messages.tie(leader, next.candidates),
-    "no-quorum": () => messages.noQuorum(leader),
+    "no-quorum": () => (quorum ? messages.noQuorum(leader) : messages.noWinner(leader)),
   }[next.outcome]();
   const caveat = doubts.length > 0 ? [[messages.uncertain, ...doubts].join(messages.space)] : [];
-  return [messages.quorum(quorum), prediction, ...caveat];
+  return [...count, prediction, ...caveat];
 }
 
 function describeStop(answer: StopAnswer, status: StatusDocument, messages: StatusMessages): string[] {
@@ -169,7 +169,9 @@ function describeNote(note: StatusNote, status: StatusDocument, messages: Status
     case "other-leader":
       return messages.otherLeader(names);
     case "members-differ":
-      return messages.membersDiffer;
+      return note.twoLeaders === undefined
+        ? messages.membersDiffer
+        : [messages.membersDiffer, messages.twoLeaders(note.twoLeaders)].join(messages.space);
     case "different-ensembles":
       return status.notes.some(({ kind }) => kind === "keeper")
         ? messages.keeperAndZooKeeper(note.addresses)

@@ -10,6 +10,8 @@ interface SnapshotServer extends Member {
   readonly report: ServerReport | undefined;
   readonly zxid: bigint;
   readonly isDown: boolean;
+  /** The server's own list, if the lists differ. */
+  readonly members?: readonly number[];
 }
 
 export interface Snapshot {
@@ -92,11 +94,12 @@ function listGivenServers(view: EnsembleView): ServerWithoutZxid[] | undefined {
 export function toScenarioData({ servers, epoch, leader, timing }: Snapshot) {
   const down = servers.filter(({ isDown }) => isDown).map(({ sid }) => sid);
   return {
-    servers: servers.map(({ sid, zxid, role, group, weight }) => ({
+    servers: servers.map(({ sid, zxid, role, group, weight, members }) => ({
       sid,
       zxid: hexZxid(zxid),
       ...(role === "observer" && { role }),
       ...(group !== undefined && { group, weight }),
+      ...(members && { members }),
     })),
     epoch,
     leader,

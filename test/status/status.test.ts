@@ -297,7 +297,7 @@ test.each<[string, number, Hosts]>([
   ["several-leaders", 1, { zk1, zk2: createRecordedServer("leader", asSid(2), withZxid("0x200000000")), zk3 }],
   ["standalone", 1, { zk1: createRecordedServer("standalone"), zk2, zk3 }],
   ["other-leader", 1, { zk1: createRecordedServer("follower", asSid(1), withZxid("0x200000001")), zk3 }],
-  ["members-differ", 1, { zk1, zk2: createRecordedServer("follower", [/server\.1=.*\n/, ""]), zk3 }],
+  ["members-differ", 1, { zk2: createRecordedServer("follower", [/server\.1=.*\n/, ""]), zk3 }],
   ["members-mismatch", 4, { zk1: createRecordedServer("follower", asSid(9)), zk2, zk3 }],
   ["duplicate-sid", 4, { zk1: zk2, zk2, zk3 }],
   ["leader-not-seen", 4, { zk1, zk2 }],
