@@ -19,6 +19,7 @@ import { simulate } from "../simulation/simulate.ts";
 import { collectView } from "../views/election-table/print.ts";
 import { buildResizeAnimation } from "./animation.ts";
 import { renderResizeExplanation } from "./explanation.ts";
+import { renderResizeJson } from "./json.ts";
 import * as en from "./messages.en.ts";
 import * as zh from "./messages.zh-CN.ts";
 import { findOutcome } from "./outcome.ts";
@@ -74,8 +75,8 @@ function createResizeExplainer(options: ExplainOptions, style: () => Style): Tra
   const { format, brief, step, whyNot, whatIf } = options;
   if (whyNot !== undefined) throw refusal("--why-not");
   if (whatIf !== undefined) throw refusal("--what-if");
-  if (format === "json" || format === "document") throw refusal(`explain --format ${format}`);
   if (!brief) refuseOptions(options, ["full", "server", "round", "source"]);
+  if (format === "json" || format === "document") return collect((view) => renderResizeJson(view, findOutcome(view)));
   return collect((view) => {
     const outputStyle = style();
     const wording = wordingFor(view, outputStyle.messages.language, outputStyle.ascii);

@@ -82,7 +82,6 @@ test.each([
   "simulate --format csv",
   "simulate --format mermaid",
   "explain --full",
-  "explain --json",
 ])("%s refuses, because it assumes one quorum", async (command) => {
   const { code, out, err } = await run([...command.split(" "), "grow-badly"]);
   expect([code, out, oneLine(err)]).toEqual([2, "", expect.stringContaining("assumes one quorum")]);
@@ -112,4 +111,14 @@ test("with one list, the usual views name the client's server, and no leader tha
 test("the page can crash a server that a later write goes through", () => {
   const crash = { kind: "fail", sids: [3], at: { steps: 6 } } as const;
   expect(runScenario(builtinDescription("grow-badly")?.data, [crash])?.changes).toEqual([crash]);
+});
+
+test("explain --json tells the writes of two leaders apart, although they have the same zxid", async () => {
+  const { answer, missing } = JSON.parse((await run(["explain", "grow-leader-crashes", "--json"])).out);
+  const ranges = [["0x200000001", "0x200000001"]];
+  expect(answer.split).toEqual({ leaders: [2, 5], bothCommit: true });
+  expect(missing).toEqual([
+    { kind: "differs", leader: 5, ranges, holders: [3, 4, 5] },
+    { kind: "differs", leader: 2, ranges, holders: [1, 2] },
+  ]);
 });
