@@ -179,6 +179,11 @@ export type ConfigFinding =
       /** How the server lists differ. The value "id" means that the files give the same server different ids. */
       readonly how: "missing" | "role" | "address" | "id";
       readonly files: readonly string[];
+      /**
+       * Whether the lists in the given configurations have majorities that share no server. Absent if a list is only
+       * partly known, and with groups, weights or dynamic reconfiguration.
+       */
+      readonly twoLeaders?: boolean;
       /** Present if the `server.N` lines in the different files agree on the hosts, and differ only in the ports. */
       readonly ports?: true;
       /**

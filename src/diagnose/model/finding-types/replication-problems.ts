@@ -174,6 +174,11 @@ export type ReplicationFinding =
       readonly kind: "members-disagree";
       readonly stranger: number;
       readonly how: "sender" | "vote" | "target" | "leader";
+      /**
+       * Whether the lists in the given configurations have majorities that share no server. Absent if a list is only
+       * partly known, and with groups, weights or dynamic reconfiguration.
+       */
+      readonly twoLeaders?: boolean;
     }
   /**
    * A server follows the leader, but does not count towards a quorum, because it is not in the leader's member list.

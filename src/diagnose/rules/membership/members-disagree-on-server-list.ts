@@ -1,4 +1,5 @@
 import { groupBy } from "../../../trace/lists.ts";
+import { judgeLists } from "../../analysis/own-lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
@@ -12,7 +13,8 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
   basis: "observed",
   rank: "link",
   tags: ["link-broken"],
-  check({ tallies, lists }) {
+  check(facts) {
+    const { tallies, lists } = facts;
     // Negative ids are temporary ids that ZooKeeper gives to observers.
     const all = tallies
       .of(...Object.keys(unknownMemberMessages))
@@ -20,7 +22,9 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
     return groupBy(all, (tally) => String(unknownSidOf(tally))).map((group) => {
       const sids = group.map(({ sid }) => sid);
       const how = unknownMemberMessages[group[0].signature]?.how ?? "sender";
-      return findingFromLogs("error", sids, group, { kind: "members-disagree", stranger: unknownSidOf(group[0]), how });
+      const stranger = unknownSidOf(group[0]);
+      const detail = { kind: "members-disagree", stranger, how, ...judgeLists([stranger], facts) } as const;
+      return findingFromLogs("error", sids, group, detail);
     });
   },
   servers: { involved: ({ sids, stranger }) => [...sids, stranger] },

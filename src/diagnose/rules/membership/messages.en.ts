@@ -14,6 +14,13 @@ const refusals = {
 /** Only the server itself complains that its id, `stranger`, is missing from the list. */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
+function describeRisk(twoLeaders: boolean | undefined): string {
+  if (twoLeaders === undefined) return "";
+  return twoLeaders
+    ? " The lists in the given files allow two leaders, because two majorities can have no server in common."
+    : " The lists in the given files do not allow two leaders, because any two majorities share a server.";
+}
+
 export const messages: Messages<
   | "members-differ"
   | "members-disagree"
@@ -41,18 +48,18 @@ export const messages: Messages<
             : pluralForm(ids, "a different address", "different addresses");
       return `${lines} ${pluralForm(ids, "has", "have")} ${other} in ${list(files)} than in the other configurations.`;
     },
-    effect: ({ ids, how, standing }) => {
+    effect: ({ ids, how, standing, twoLeaders }) => {
       if (standing)
         return withQuorumState(
           `The other servers connect to ${servers(standing.without)} at an address where no process listens. They therefore receive no votes from ${servers(standing.without)}`,
           standing,
         );
       if (how === "missing")
-        return `A server whose configuration does not list ${servers(ids)} ignores the votes of ${servers(ids)}. Such a server also disagrees with the other servers about which servers form a quorum.`;
+        return `A server whose configuration does not list ${servers(ids)} ignores the votes of ${servers(ids)}. Such a server also disagrees with the other servers about which servers form a quorum.${describeRisk(twoLeaders)}`;
       if (how === "id")
         return "A server ignores votes from ids that are not in its server list, and does not start if its own id is missing.";
       return how === "role"
-        ? "The servers disagree about which servers can vote and count towards a quorum."
+        ? `The servers disagree about which servers can vote and count towards a quorum.${describeRisk(twoLeaders)}`
         : `Some servers may connect to ${servers(ids)} at the wrong address.`;
     },
     fix: ({ sids, files, right, how, renamed = [] }) => {
@@ -77,10 +84,10 @@ export const messages: Messages<
       }[how];
       return `${Servers(sids)} ${action} S${stranger}, but ${verb(sids, "does", "do")} not list S${stranger} as a ${how === "target" || how === "leader" ? "server" : "voting member"}.`;
     },
-    effect: ({ sids, stranger }) =>
+    effect: ({ sids, stranger, twoLeaders }) =>
       isRemoved(sids, stranger)
-        ? `S${stranger} cannot take part in elections.`
-        : `The votes of S${stranger} do not count, and the servers disagree about which servers form a quorum. S${stranger} may be unable to join the ensemble, or two leaders may be elected.`,
+        ? `S${stranger} cannot take part in elections.${describeRisk(twoLeaders)}`
+        : `The votes of S${stranger} do not count, and the servers disagree about which servers form a quorum. S${stranger} may be unable to join the ensemble${twoLeaders === undefined ? ", or two leaders may be elected" : ""}.${describeRisk(twoLeaders)}`,
     fix: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
         ? `If a reconfiguration removed S${stranger} on purpose, stop S${stranger}. If a reconfiguration removed S${stranger} by mistake, connect zkCli.sh to a working server, and run reconfig -add. If no reconfiguration removed S${stranger}, correct the line server.${stranger} on S${stranger}, and restart S${stranger}. The line is in the dynamic configuration file if there is one, and otherwise in zoo.cfg.`

@@ -14,6 +14,13 @@ const refusals = {
 /** Only the server itself complains that its id, `stranger`, is missing from the list. */
 const isRemoved = (sids: readonly number[], stranger: number) => sids.length === 1 && sids[0] === stranger;
 
+function describeRisk(twoLeaders: boolean | undefined): string {
+  if (twoLeaders === undefined) return "";
+  return twoLeaders
+    ? "所给文件中的列表可以各自过半而没有共同的服务器，所以可能出现两个 Leader。"
+    : "所给文件中的列表各自过半时必有共同的服务器，所以不会因此出现两个 Leader。";
+}
+
 export const messages: Messages<
   | "members-differ"
   | "members-disagree"
@@ -34,17 +41,17 @@ export const messages: Messages<
       if (how === "missing") return `${list(files)} 的配置中缺少 ${lines}，而其他配置中至少有一份包含。`;
       return `${lines} 在 ${list(files)} 中的${how === "role" ? "角色" : ports ? "端口" : "地址"}与其他配置不同。`;
     },
-    effect: ({ ids, how, standing }) => {
+    effect: ({ ids, how, standing, twoLeaders }) => {
       if (standing)
         return withQuorumState(
           `其他服务器连接 ${servers(standing.without)} 所用的地址上没有进程在监听，因此收不到 ${servers(standing.without)} 的选票`,
           standing,
         );
       if (how === "missing")
-        return `配置中缺少 ${servers(ids)} 的服务器会忽略 ${servers(ids)} 的选票，计算过半的方式也与其他服务器不同。`;
+        return `配置中缺少 ${servers(ids)} 的服务器会忽略 ${servers(ids)} 的选票，计算过半的方式也与其他服务器不同。${describeRisk(twoLeaders)}`;
       if (how === "id") return "服务器不理会自己名单中没有的 ID 投来的票；名单中没有自己的 ID 时，它无法启动。";
       return how === "role"
-        ? "哪些服务器有投票权、计入过半，各台服务器的判断不一致。"
+        ? `哪些服务器有投票权、计入过半，各台服务器的判断不一致。${describeRisk(twoLeaders)}`
         : `有的服务器可能用错误的地址连接 ${servers(ids)}。`;
     },
     fix: ({ sids, files, right, how, renamed = [] }) => {
@@ -69,10 +76,10 @@ export const messages: Messages<
       };
       return `${servers(sids)} ${actionTexts[how]}。`;
     },
-    effect: ({ sids, stranger }) =>
+    effect: ({ sids, stranger, twoLeaders }) =>
       isRemoved(sids, stranger)
-        ? `S${stranger} 无法参加选举。`
-        : `S${stranger} 的选票不计入，各台按不同的成员名单计算过半；S${stranger} 可能被排除在外，也可能出现两个 Leader。`,
+        ? `S${stranger} 无法参加选举。${describeRisk(twoLeaders)}`
+        : `S${stranger} 的选票不计入，各台按不同的成员名单计算过半；S${stranger} 可能被排除在外${twoLeaders === undefined ? "，也可能出现两个 Leader" : ""}。${describeRisk(twoLeaders)}`,
     fix: ({ sids, stranger }) =>
       isRemoved(sids, stranger)
         ? `如果是有意通过重新配置移除的，停止 S${stranger}。如果是误移除的，用 zkCli.sh 连接一台正常的服务器，执行 reconfig -add。如果不是重新配置移除的，改正 S${stranger} 上的 server.${stranger} 一行，再重启 S${stranger}。有动态配置文件时，这一行在动态配置文件中，否则在 zoo.cfg 中。`

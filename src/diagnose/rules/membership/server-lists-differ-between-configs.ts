@@ -1,6 +1,7 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import { disagreeOnOwnAddress, explainsTwoLeaders } from "../../analysis/causes.ts";
 import { ownersOf } from "../../analysis/config-checks.ts";
+import { judgeLists } from "../../analysis/own-lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, type ConfigServer, findConfigOwner, isWildcard, versionOf } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
@@ -86,6 +87,7 @@ function findDifferences(configs: readonly ConfigFile[], facts: Facts): FindingO
       ...detail,
       ...(isOne && { right }),
       ...(onlyPortsDiffer && { ports: true }),
+      ...judgeLists(detail.ids, facts),
     });
   });
 }
