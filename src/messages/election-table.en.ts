@@ -291,12 +291,12 @@ export const texts = {
   },
   vote: (vote: string, leader: number, zxid: string, epoch: number | undefined) =>
     `${vote} is a vote for S${leader}, whose zxid is ${zxid}${epoch === undefined ? "" : ` and whose epoch is ${epoch}`}.`,
-  split: (epoch: bigint, counter: bigint) =>
-    counter === 0n
+  split: (epoch: number, counter: number) =>
+    counter === 0
       ? `The zxid ${epoch}:0 marks the start of epoch ${epoch}; it is not a write.`
-      : epoch === 0n
-        ? `The zxid 0:${counter} is write ${counter}. The number before the colon is the epoch of the write.`
-        : `The zxid ${epoch}:${counter} is write ${counter} of epoch ${epoch}; each new leader begins an epoch.`,
+      : `The zxid ${epoch}:${counter} is write ${counter} of epoch ${epoch}; each new leader begins an epoch.`,
+  plainZxid: "A zxid without a colon is older.",
+  omittedEpoch: (epoch: number, counter: number) => `Zxids omit their epoch: ${counter} is ${epoch}:${counter}.`,
   rule: "The higher epoch wins, then the higher zxid (last write), then the higher sid.",
   notServing: (isLog: boolean): string =>
     isLog

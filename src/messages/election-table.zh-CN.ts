@@ -194,11 +194,11 @@ export const texts: ElectionTableMessages = {
   vote: (vote, leader, zxid, epoch) =>
     `${vote} 表示投给 S${leader}，它的 zxid 是 ${zxid}${epoch === undefined ? "" : `，epoch 是 ${epoch}`}。`,
   split: (epoch, counter) =>
-    counter === 0n
+    counter === 0
       ? `${epoch}:0 是 epoch ${epoch} 的起点，不是写入。`
-      : epoch === 0n
-        ? `0:${counter} 是第 ${counter} 次写入；冒号前的数是这次写入的 epoch。`
-        : `${epoch}:${counter} 是 epoch ${epoch} 的第 ${counter} 次写入；每任新 Leader 开始一个新 epoch。`,
+      : `${epoch}:${counter} 是 epoch ${epoch} 的第 ${counter} 次写入；每任新 Leader 开始一个新 epoch。`,
+  plainZxid: "不带冒号的 zxid 更旧。",
+  omittedEpoch: (epoch, counter) => `zxid 省略了 epoch：${counter} 即 ${epoch}:${counter}。`,
   network: networkText,
   chosenDelays: "这次运行中的延迟由 zk-elect check 选定。",
   lateTimer: (sid) => `S${sid} 的定时器没有按时触发，就像服务器卡顿时那样。`,

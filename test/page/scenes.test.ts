@@ -143,8 +143,8 @@ test("a link that the scenario cuts for the whole run cannot be healed", () => {
 
 test("a server that votes with the start of an epoch does not show a different last write next to it", () => {
   const voting = scenesOf("five-server-cold-start", "fail-3@5").findLast(({ caption }) => caption.startsWith("First"));
-  expect(voting?.cells.map(({ text }) => text)).toEqual(["(1, 0:0)", "(2, 0:0)", "down", "(4, 1:0)", "(5, 1:0)"]);
-  expect(voting?.writes).toEqual(["0:0", "0:0", "0:0", "", ""]);
+  expect(voting?.cells.map(({ text }) => text)).toEqual(["(1, 0)", "(2, 0)", "down", "(4, 1:0)", "(5, 1:0)"]);
+  expect(voting?.writes).toEqual(["0", "0", "0", "", ""]);
 });
 
 test("a closing note does not call a server the leader after it has failed", () => {

@@ -2,13 +2,13 @@ import type { ElectionTableMessages } from "../../messages/election-table.en.ts"
 import type { TableMessages } from "../../messages/translations.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
-import { counterOf, epochOf, pairZxid } from "../../zxid.ts";
+import { counterOf, epochOf, shortZxid } from "../../zxid.ts";
 import type { Section } from "../rounds/round-log.ts";
 import { rangeOf, toValidRanges } from "../rounds/zxid-set.ts";
 import type { VoteText } from "./votes.en.ts";
 
 interface Notation {
-  /** True if zxids are written as epoch:counter, such as `1:8`. */
+  /** True if zxids are written as epoch:counter, such as `1:8`. One without an epoch stays `8`. */
   readonly split: boolean;
   /** True if votes are written with their peerEpoch, as in `(2, 8, e1)`. */
   readonly withEpoch: boolean;
@@ -25,7 +25,7 @@ export interface Wording {
 }
 
 export function formatRoundZxid(zxid: bigint, { split }: Pick<Notation, "split">): string {
-  return split ? pairZxid(zxid) : String(zxid);
+  return split ? shortZxid(zxid) : String(zxid);
 }
 
 export function formatElectionTableZxid(zxid: bigint, notation: ElectionTableNotation): string {
@@ -81,6 +81,16 @@ function writesIn(view: ZooKeeperView): bigint[] {
     return [received, discarded, inTree].flatMap(toValidRanges);
   });
   return [...view.trace.header.cluster.servers.map(({ zxid }) => zxid), ...[...written, ...moved].flat()];
+}
+
+/** Explains the notation by the highest of `zxids`. Returns nothing if none has an epoch. */
+export function describeZxidKey(zxids: readonly bigint[], { words, notation }: Wording): string[] {
+  const highest = zxids.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
+  const [epoch, counter] = [epochOf(highest), counterOf(highest)];
+  if (epoch === 0) return [];
+  if (!notation.split) return [words.omittedEpoch(epoch, counter)];
+  const hasPlain = zxids.some((zxid) => zxid > 0n && epochOf(zxid) === 0);
+  return [words.split(epoch, counter), ...(hasPlain ? [words.plainZxid] : [])];
 }
 
 /** For example, 2:1 is newer than 1:8, but 1 is less than 8. */

@@ -30,7 +30,7 @@ describe("if the new leader's log is missing", async () => {
     const part = await renderTrace(trace);
     const answer = /S5 leads: S1, S2, S4 and S5 vote for it[^.]*\./.exec(whole)?.[0] ?? "(no answer found)";
     expect(part).toContain(answer);
-    const reasons = "S1 lower zxid (0:0 < 1:0) S2 lower zxid (0:0 < 1:0) S3 down";
+    const reasons = "S1 lower zxid (0 < 1:0) S2 lower zxid (0 < 1:0) S3 down";
     expect(whole).toContain(reasons);
     expect(part).toContain(reasons);
   });

@@ -151,7 +151,7 @@ test.each([7, 8, 9])("%i servers that start one by one fit in one election table
 test("no leader is said to have served in epoch 0", async () => {
   const led = "simulate --servers 5 --leader 3 --zxid 8 --fail 3";
   const text = await runCommand(`${led} --write 2`);
-  expect(text).toContain("0:8 is write 8. The number before the colon is the epoch of the write.");
+  expect(text.replaceAll("\n", " ")).toContain("A zxid without a colon is older.");
   expect(text).not.toContain("epoch 0");
   expect(await runCommand(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
   expect(await runCommand(`${led} --phases`)).toContain(

@@ -32,3 +32,15 @@ test("with groups, the short, the brief and the full explanation name the same v
   expect(await print("explain hierarchical-groups --brief")).toMatch(/^S5 leads: S1 to S6 vote/);
   expect(await print("explain hierarchical-groups --full")).toMatch(/^S5 leads: S1 to S6 vote/);
 });
+
+test.each([...views, "simulate --phases", "simulate --step 1"])("%s keeps a zxid that was typed as 8", async (view) => {
+  const text = await print(`${view} --servers 3 --leader 3 --zxid 8 --epoch 1 --fail 3 --write 1`);
+  expect(text).toContain("(2, 8)");
+  expect(text).not.toContain("0:8");
+});
+
+test.each(["simulate", "explain"])("%s says so if it leaves out the epoch of a zxid", async (view) => {
+  expect(await print(`${view} --servers 3 --leader 3 --zxid 1:8 --fail 3`)).toContain(
+    "Zxids omit their epoch: 8 is 1:8.",
+  );
+});

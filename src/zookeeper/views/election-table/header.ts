@@ -5,10 +5,10 @@ import type { Vote } from "../../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
-import { hexZxid } from "../../../zxid.ts";
+import { counterOf, epochOf, hexZxid } from "../../../zxid.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import type { Wording } from "../notation.ts";
-import { formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
+import { describeZxidKey, formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
 import type { Chapter, Frame } from "./build-rows.ts";
 import { votesIn } from "./build-rows.ts";
 import { type Election, findElectedLeader, isJoinOnly } from "./elections.ts";
@@ -71,17 +71,16 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
   const observers = cluster.servers.filter(({ role, member }) => role === "observer" && member !== false).length;
   const weightless = participants.flatMap(({ sid, weight }) => (weight === 0 ? [sid] : []));
   const example = exampleIn(frames);
-  const highest = highestZxid(frames);
+  const zxids = frames.flatMap((frame) => [
+    ...votesIn(frame).map(({ zxid }) => zxid),
+    ...(frame.lastWrites?.values() ?? []),
+  ]);
   const needed = words.needed(voters.length, { observers, weightless }, supportOf(cluster, []), groups);
   return words.sentences([
     needed,
     ...[words.weights(cluster.servers)].filter((text) => text !== ""),
     ...memberSentences(view, words),
-    ...describeExampleVote(example, { words, notation }),
-    // The example's zxid 0 cannot show the epoch:counter format, so use the highest zxid.
-    ...(example?.zxid === 0n && notation.split && highest > 0n
-      ? [words.split(highest >> 32n, highest & 0xffff_ffffn)]
-      : []),
+    ...describeExampleVote(example, { words, notation }, zxids),
   ]);
 }
 
@@ -97,10 +96,6 @@ export function describeSpecialCells(
   ]);
 }
 
-function highestZxid(frames: readonly Frame[]): bigint {
-  return frames.flatMap(votesIn).reduce((most, { zxid }) => (zxid > most ? zxid : most), 0n);
-}
-
 function memberSentences(view: ZooKeeperView, words: ElectionTableMessages): string[] {
   const end = view.trace.events.length;
   const [first, last] = [view.clusterAt(0), view.clusterAt(end)];
@@ -114,14 +109,14 @@ function memberSentences(view: ZooKeeperView, words: ElectionTableMessages): str
   ];
 }
 
-export function describeExampleVote(vote: Vote | undefined, { words, notation }: Wording): string[] {
-  if (!vote || vote.leader === null) return [];
+/** `zxids` are all that are shown. They explain the notation if the vote's own zxid has no epoch. */
+export function describeExampleVote(vote: Vote | undefined, wording: Wording, zxids: readonly bigint[] = []): string[] {
+  if (!vote || vote.leader === null) return describeZxidKey(zxids, wording);
+  const { words, notation } = wording;
   const { leader, zxid, peerEpoch } = vote;
-  const [epoch, counter] = [zxid >> 32n, zxid & 0xffff_ffffn];
-  const isSplit = notation.split && zxid !== 0n;
   const written = formatElectionTableZxid(zxid, notation);
   // Users would not recognize "12" as the 0x10000000c in their logs.
-  const isEasyToRecognize = isSplit || epoch === 0n || counter < 10n;
+  const isEasyToRecognize = notation.split || epochOf(zxid) === 0 || counterOf(zxid) < 10;
   return [
     words.vote(
       formatElectionTableVote(vote, notation),
@@ -129,7 +124,7 @@ export function describeExampleVote(vote: Vote | undefined, { words, notation }:
       isEasyToRecognize ? written : `${written} (${hexZxid(zxid)})`,
       notation.withEpoch ? peerEpoch : undefined,
     ),
-    ...(isSplit ? [words.split(epoch, counter)] : []),
+    ...describeZxidKey(epochOf(zxid) > 0 ? zxids.filter((other) => epochOf(other) === 0).concat(zxid) : zxids, wording),
   ];
 }
 

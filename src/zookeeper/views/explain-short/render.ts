@@ -4,6 +4,7 @@ import type { Block } from "../../../render/document.ts";
 import { describeNetwork } from "../../../render/headings.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import { epochOf } from "../../../zxid.ts";
 import type { Conclusion } from "../../explain/conclusion.ts";
 import { describeWhatHappened, shortenEarlierSteps } from "../../explain/short/main-events.ts";
 import { type AnswerStatement, describeAnswer } from "../../explain/short/who-leads.ts";
@@ -12,7 +13,7 @@ import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import { buildChapters, votesIn } from "../election-table/build-rows.ts";
 import { describeIdleCluster } from "../election-table/footer.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
-import { chooseElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
+import { chooseElectionTableNotation, describeZxidKey, formatElectionTableZxid } from "../notation.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
 import * as en from "./messages.en.ts";
 import * as zh from "./messages.zh-CN.ts";
@@ -82,7 +83,7 @@ function section(heading: string, entries: readonly Block[]): Block[] {
 }
 
 function renderWhatHappened(timeline: Timeline, step: number | undefined, context: SentenceContext): Block[] {
-  const { words, electionTable, view } = context;
+  const { words, electionTable, notation, view } = context;
   const idle = describeIdleCluster(view, electionTable);
   if (idle !== undefined) return [toEntry(idle)];
   const all = describeWhatHappened(timeline);
@@ -93,8 +94,10 @@ function renderWhatHappened(timeline: Timeline, step: number | undefined, contex
   );
   const network = describeNetwork(view.trace.header, electionTable);
   const toNote = (text: string): Block => ({ kind: "entry", label: "", text });
+  const zxids = view.ofType("decide").map(({ event }) => event.vote.zxid);
   const notes = [
     network,
+    ...(notation.split ? [] : describeZxidKey(zxids, { words: electionTable, notation })),
     electionTable.weights(view.trace.header.cluster.servers),
     step === undefined && statements.length < all.length ? words.shortened : "",
   ];
@@ -155,7 +158,11 @@ function renderAnswerStatement(statement: AnswerStatement, { words, notation }: 
     case "leads":
       return words.leads(statement);
     case "won-by":
-      return words.wonBy(statement, formatElectionTableZxid(statement.vote.zxid, notation), notation.split);
+      return words.wonBy(
+        statement,
+        formatElectionTableZxid(statement.vote.zxid, notation),
+        notation.split && epochOf(statement.vote.zxid) > 0,
+      );
     case "leads-unelected":
       return words.leadsUnelected(statement);
     case "two-leaders":
