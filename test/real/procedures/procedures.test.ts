@@ -4,7 +4,7 @@ import * as fs from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test, vi } from "vitest";
 import * as procedures from "../../../src/diagnose/messages/procedures.en.ts";
-import type { Finding } from "../../../src/diagnose/model/finding.ts";
+import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 import { runProgram } from "../../cli/run-program.ts";
@@ -61,12 +61,12 @@ async function diagnose(deployment: Deployment, { kind, procedure }: Rehearsal, 
     runProgram(["diagnose", ...Object.keys(input), "-f", format, "--lang", "en"], { cwd });
   const [json, annotations] = await Promise.all([run("json"), run("github")]);
   expect(json.out, json.err).not.toBe("");
-  const findings: Finding[] = JSON.parse(json.out).findings;
+  const { findings, situation }: Diagnosis = JSON.parse(json.out);
   const finding = findings.find((each) => each.kind === kind);
   if (!finding) throw new Error(`diagnose did not report ${kind}:\n${annotations.out}`);
 
   // The JSON has no text, so the fix is rendered here. It must be what the program prints, and use the procedure.
-  const { fix } = describeFinding(finding, diagnoseMessagesOf("en"));
+  const { fix } = describeFinding(finding, diagnoseMessagesOf("en"), situation && { situation });
   // The program calls a server by the name of its folder if no log shows its id.
   expect(decodeURIComponent(annotations.out).replace(/server-(\d)(?!\/)/g, "S$1")).toContain(fix);
   const { results } = vi.mocked(exported[procedure] as () => string).mock;
