@@ -1,5 +1,4 @@
 import { encodeDocument } from "../../trace/format/encode-as-ndjson.ts";
-import type { StepEvent } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import type { ResizeOutcome } from "./outcome.ts";
 
@@ -26,12 +25,10 @@ export interface ResizeDocument {
     /** The servers that have the writes at the end. */
     readonly holders: readonly number[];
   }[];
-  /** The scenario's steps. Their `facts` are empty, because the other kinds of fact assume one quorum. */
-  readonly parts: readonly {
-    readonly number: number;
-    readonly step: Pick<StepEvent, "index" | "action">;
-    readonly facts: readonly unknown[];
-  }[];
+  /** Always empty, because the facts of other explanations assume one quorum. */
+  readonly parts: readonly unknown[];
+  /** Always empty, because a truncated trace is refused. */
+  readonly unknown: readonly unknown[];
 }
 
 export function renderResizeJson(view: ZooKeeperView, { leaders, split, missing }: ResizeOutcome): string {
@@ -51,7 +48,8 @@ export function renderResizeJson(view: ZooKeeperView, { leaders, split, missing 
       ranges: log.map(({ first, last }) => [first, last]),
       holders,
     })),
-    parts: view.steps.map(({ number, step: { index, action } }) => ({ number, step: { index, action }, facts: [] })),
+    parts: [],
+    unknown: [],
   };
   return encodeDocument(document);
 }
