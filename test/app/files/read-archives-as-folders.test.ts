@@ -417,7 +417,7 @@ describe("damaged or unsupported archives", () => {
     const tar = tarOf({ "zk1.log": log, "zk2.log": lookingLine(2) });
     const zip = zipOf({ "zk1.log": log, "zk2.log": lookingLine(2) });
     const plain = await runIn(writeTestFolder({ a: tar }), ["diagnose", "a"]);
-    expect(plain.out).toContain("in 2 logs of 2 servers");
+    expect(plain.out).toContain("Checked 2 logs of 2 servers");
     const changed = [typed(tar), typed(gzipSync(tar)), typed(zip)];
     for (const bytes of [
       ...changed,

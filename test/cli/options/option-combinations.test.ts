@@ -25,6 +25,7 @@ vi.mock("../../../src/lab/node/run-scenario.ts", () => ({
   },
   runPlan: async (_: unknown, plan: Plan) => ({
     leaders: plan.simulatedLeaders,
+    listChanges: [],
     logs: [{ file: "crash.log", text: files["crash.log"], preludeLines: 0 }],
   }),
 }));
