@@ -82,7 +82,7 @@ test.each([
 
 test("the library and the lab's plan keep the zxids", async () => {
   expect(simulate({ servers, fail: [3, 5] }).leader).toBe(2);
-  expect(planLab(await readScenario(files["top.json"])).simulatedLeaders).toEqual([null, 2]);
+  expect(planLab(await readScenario(files["top.json"])).simulatedLeaders).toEqual([[], [2]]);
 });
 
 test("the page can restart a failed server, and export the result", async () => {
