@@ -141,6 +141,6 @@ function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: Texts
 function addAnswerCells({ event, ballots }: Candidacy, cells: Map<number, ElectionTableCell>, words: Texts): void {
   for (const { event: ballot } of ballots) {
     if (ballot.granted) cells.set(ballot.sid, { text: event.pre ? words.would : words.votesFor(event.sid) });
-    else if (!cells.has(ballot.sid)) cells.set(ballot.sid, { text: words.refuses });
+    else if (!cells.has(ballot.sid)) cells.set(ballot.sid, { text: ballot.ignored ? words.ignores : words.refuses });
   }
 }

@@ -2,7 +2,7 @@
 
 import type { BallotReason, RaftEvent } from "./events.ts";
 import { endOf, isUpToDate } from "./log.ts";
-import { type EffectCollector, learnTerm, type VoteRequest, type VoteResult } from "./model.ts";
+import { type EffectCollector, learnTerm, type VoteRequest, type VoteResult, withSid } from "./model.ts";
 import { becomeLeader } from "./replication.ts";
 
 export function onElectionTimeout(collector: EffectCollector): void {
@@ -46,6 +46,10 @@ function requestVotes(
 /** A server grants one vote per term, to the first candidate whose log is up to date. */
 export function onVoteRequest(collector: EffectCollector, from: number, request: VoteRequest): void {
   const pre = request.kind === "PreVote";
+  if (isIgnored(collector, request)) {
+    emitBallot(collector, from, request, "leader-alive", true);
+    return;
+  }
   if (!pre) learnTerm(collector, from, request);
   const why = decideVote(collector, from, request);
   const voteGranted = why === "granted";
@@ -58,6 +62,12 @@ export function onVoteRequest(collector: EffectCollector, from: number, request:
   collector.send(from, { kind, term: collector.server.currentTerm, asked: request.term, voteGranted });
 }
 
+/** The server neither answers nor adopts the candidate's term (Raft paper §6; `inLease` in etcd-io/raft). */
+function isIgnored({ server }: EffectCollector, { term }: VoteRequest): boolean {
+  const { config, currentTerm, role, leaderAlive } = server;
+  return config.options.checkQuorum && term > currentTerm && (role === "leader" || leaderAlive);
+}
+
 function decideVote({ server }: EffectCollector, from: number, request: VoteRequest): BallotReason {
   const { currentTerm, votedFor, log, role, leaderAlive } = server;
   if (request.term < currentTerm) return "older-term";
@@ -67,7 +77,13 @@ function decideVote({ server }: EffectCollector, from: number, request: VoteRequ
   return isUpToDate(candidate, endOf(log)) ? "granted" : "log-behind";
 }
 
-function emitBallot(collector: EffectCollector, candidate: number, request: VoteRequest, why: BallotReason): void {
+function emitBallot(
+  collector: EffectCollector,
+  candidate: number,
+  request: VoteRequest,
+  why: BallotReason,
+  ignored = false,
+): void {
   const { sid, currentTerm, log, votedFor, leader } = collector.server;
   const { term: lastLogTerm, index: lastLogIndex } = endOf(log);
   const ballot: Extract<RaftEvent, { type: "ballot" }> = {
@@ -85,6 +101,7 @@ function emitBallot(collector: EffectCollector, candidate: number, request: Vote
     candidateLogIndex: request.lastLogIndex,
     ...(why === "already-voted" && votedFor !== null && { votedFor }),
     ...(why === "leader-alive" && leader !== null && { leader }),
+    ...(ignored && { ignored }),
   };
   collector.emitEvent(ballot);
 }
@@ -102,8 +119,4 @@ export function onVoteResult(collector: EffectCollector, from: number, result: V
   if (votes.length < config.majority) return;
   if (pre) campaign(collector, "pre-vote");
   else becomeLeader(collector);
-}
-
-function withSid(sids: readonly number[], sid: number): readonly number[] {
-  return sids.includes(sid) ? sids : [...sids, sid];
 }

@@ -11,8 +11,8 @@ export type BallotReason =
   /** The vote was refused because the voter's log is more up to date than the candidate's (Raft paper §5.4.1). */
   | "log-behind"
   /**
-   * A pre-vote was refused because the voter still has a leader (Ongaro's thesis §9.6). The voter has heard from the
-   * leader within the minimum election timeout, or is the leader itself.
+   * A pre-vote was refused (Ongaro's thesis §9.6), or a request was ignored, because the voter still has a leader. The
+   * voter has heard from the leader within the minimum election timeout, or is the leader itself.
    */
   | "leader-alive";
 
@@ -25,9 +25,9 @@ export type RaftEvent =
       readonly to: ActorState;
       /**
        * Why the Raft server changed state. The value `leader` means that the server was asking for votes, but gave up
-       * because it heard from a leader.
+       * because it heard from a leader. `no-quorum` means that a leader did not hear from a majority (check quorum).
        */
-      readonly reason: "start" | "restart" | "timeout" | "elected" | "leader" | "higher-term";
+      readonly reason: "start" | "restart" | "timeout" | "elected" | "leader" | "higher-term" | "no-quorum";
       readonly term: number;
     }
   /** A server requests votes for a new term. If `pre` is true, this is only a trial election (pre-vote). */
@@ -67,6 +67,8 @@ export type RaftEvent =
        * `leader-alive`.
        */
       readonly leader?: number;
+      /** Set if the voter sent no answer and kept its term. It does so with check quorum, while it has a leader. */
+      readonly ignored?: true;
     }
   /** A candidate has the votes of a majority. */
   | { readonly type: "won"; readonly sid: number; readonly term: number; readonly votes: readonly number[] }

@@ -5,11 +5,12 @@ import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { Part, ProtocolExplanation, Statement } from "../presenter.ts";
 import { type End, endOf, isUpToDate } from "./log.ts";
 import { buildLogFacts, type LogFact } from "./log-facts.ts";
-import { optionsOf, raftExtension } from "./options.ts";
+import { optionsIn } from "./options.ts";
 import {
   analyzeRun,
   type Candidacy,
   eventsOfType,
+  quorumLossesIn,
   type RaftEventOf,
   type RaftRun,
   type RaftTrace,
@@ -46,6 +47,8 @@ export type RaftFact =
       readonly behind: readonly number[];
       /** Number of earlier terms in which several candidates split the votes, so that none of them won. */
       readonly split: number;
+      /** The other servers that asked for votes before the winner did, and failed for another reason than their logs. */
+      readonly failed: readonly number[];
     }
   /** Server `leader` won with votes that it had requested in an earlier scenario step. */
   | {
@@ -108,6 +111,14 @@ export type RaftFact =
       readonly term: number;
       readonly from: number;
     }
+  /** Leader `sid` stepped down `ms` milliseconds into the step, because fewer than `need` voters had answered it. */
+  | {
+      readonly kind: "loses-quorum";
+      readonly sid: number;
+      readonly term: number;
+      readonly ms: number;
+      readonly need: number;
+    }
   | LogFact
   | { readonly kind: "quiet"; readonly leader: number | undefined; readonly term: number }
   | {
@@ -133,7 +144,8 @@ export type RaftFact =
   | { readonly kind: "contrast-none" }
   /** A closing note on how current Raft implementations use pre-vote. */
   | { readonly kind: "pre-vote-today"; readonly preVote: boolean }
-  | { readonly kind: "left-out" };
+  /** A closing note on what is not simulated. */
+  | { readonly kind: "left-out"; readonly checkQuorum: boolean };
 
 type RaftStatement = Statement<RaftFact>;
 
@@ -142,7 +154,7 @@ export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
   const steps = run.steps.filter(({ events }) => events[0]?.event.type === "step");
   const parts = steps.map((step, at) => explainStep(step, at + 1, steps.length, run));
   const answer = answerOf(trace, run);
-  const preVote = run.steps.some(({ candidacies }) => candidacies.some(({ event }) => event.pre));
+  const { preVote, checkQuorum } = optionsIn(trace.header);
   const others = explainLosses(trace, run);
   return {
     answer,
@@ -156,7 +168,10 @@ export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
         ],
       },
     ],
-    today: [{ kind: "pre-vote-today", preVote }, { kind: "left-out" }],
+    today: [
+      { kind: "pre-vote-today", preVote },
+      { kind: "left-out", checkQuorum },
+    ],
   };
 }
 
@@ -208,6 +223,7 @@ function leadsFact(candidacy: Candidacy, step: Step, run: RaftRun): RaftStatemen
   const refused = before.filter(
     (one) => one.event.sid !== event.sid && one.ballots.some((ballot) => ballot.event.why === "log-behind"),
   );
+  const behind = sortUnique(refused.map((one) => one.event.sid));
   return {
     fact: {
       kind: "leads",
@@ -219,7 +235,10 @@ function leadsFact(candidacy: Candidacy, step: Step, run: RaftRun): RaftStatemen
       end,
       first: before.length === 0,
       split: countSplitTerms(before, event.term, run),
-      behind: sortUnique(refused.map((one) => one.event.sid)),
+      behind,
+      failed: sortUnique(before.map((one) => one.event.sid)).filter(
+        (sid) => sid !== event.sid && !behind.includes(sid),
+      ),
     },
     lines: [
       line,
@@ -242,12 +261,11 @@ function leadsLateFact({ event, line }: Occurrence<RaftEventOf<"won">>, step: St
   };
 }
 
-function countSplitTerms(candidacies: readonly Candidacy[], term: number, { steps }: RaftRun): number {
-  const won = new Set(steps.flatMap((step) => eventsOfType(step, "won").map((one) => one.event.term)));
+function countSplitTerms(candidacies: readonly Candidacy[], term: number, { winners }: RaftRun): number {
   const split = candidacies.filter(({ event, ballots }) => {
     return (
       !event.pre &&
-      !won.has(event.term) &&
+      !winners.has(event.term) &&
       event.term < term &&
       ballots.some((ballot) => ballot.event.why === "already-voted")
     );
@@ -264,6 +282,7 @@ function explainStep(step: Step, number: number, of: number, run: RaftRun): Part
     ...findLateRequests(step),
     ...buildLateWinFacts(step, run),
     ...stepDownFacts(step),
+    ...quorumLossFacts(step, run),
     ...resumedLeaderFacts(step, run),
     ...buildLogFacts(step, run),
   ];
@@ -287,11 +306,12 @@ function leaderLossFacts(step: Step, run: RaftRun): RaftStatement[] {
 }
 
 /** A leader that was replaced while it was paused keeps leading until it sees a higher term. */
-function resumedLeaderFacts({ from, to, before }: Step, { overlaps }: RaftRun): RaftStatement[] {
+function resumedLeaderFacts(step: Step, { overlaps }: RaftRun): RaftStatement[] {
+  const { from, to, before } = step;
   return overlaps.flatMap(({ leaderships, began, ended }): RaftStatement[] => {
     if (began?.index !== from || !ended || ended.index >= to) return [];
     const old = leaderships.find((leadership) => leadership.ended === ended);
-    if (!old) return [];
+    if (!old || quorumLossesIn(step).some(({ line }) => line === ended.line)) return [];
     const beside = sidsOf(leaderships.filter((leadership) => leadership !== old));
     const { sid } = old;
     const term = before.get(sid)?.term ?? 0;
@@ -323,16 +343,21 @@ function stepDownFacts(step: Step): RaftStatement[] {
   return statements;
 }
 
+function quorumLossFacts(step: Step, { majority: need }: RaftRun): RaftStatement[] {
+  return quorumLossesIn(step).map(({ event: { sid, term, t }, line }) => {
+    return { fact: { kind: "loses-quorum", sid, term, ms: t - step.t, need }, lines: [line] };
+  });
+}
+
 const network = v.looseObject({ latency: v.union([v.number(), v.tuple([v.number(), v.number()])]) });
 
 /** Raft needs messages to be much faster than the election timeout (Raft paper §5.6). */
-function detectSlowNetwork({ cluster }: RaftTrace["header"]): Slow | undefined {
-  const given = v.safeParse(network, cluster["network"]);
-  const part = v.safeParse(raftExtension.schema, cluster["raft"] ?? {});
-  if (!given.success || !part.success) return undefined;
+function detectSlowNetwork(header: RaftTrace["header"]): Slow | undefined {
+  const given = v.safeParse(network, header.cluster["network"]);
+  if (!given.success) return undefined;
   const { latency } = given.output;
   const roundTrip = 2 * (typeof latency === "number" ? latency : latency[1]);
-  const { electionTimeout } = optionsOf(part.output);
+  const { electionTimeout } = optionsIn(header);
   return roundTrip >= electionTimeout[0] ? { roundTrip, timeout: electionTimeout } : undefined;
 }
 
@@ -347,6 +372,10 @@ type LossFact =
   | { readonly kind: "heard-another"; readonly leader: number; readonly other: number }
   | { readonly kind: "out-of-reach"; readonly leader: number }
   | { readonly kind: "deposed"; readonly term: number; readonly now: number }
+  /** The server led in `term`, and stepped down because it did not hear from a majority. */
+  | { readonly kind: "lost-quorum"; readonly term: number }
+  /** The servers in `by` ignored this server's latest request for votes, because they had a leader. */
+  | { readonly kind: "ignored"; readonly by: readonly number[] }
   | { readonly kind: "observer" }
   | {
       readonly kind: "log-behind";
@@ -386,7 +415,14 @@ function explainLoss(
   if (now?.state === "DOWN") return statementOf({ kind: "down" });
   const term = last.after.get(leader)?.term ?? 0;
   if (now?.state === "LEADING") return statementOf({ kind: "stale", term: now.term, now: term });
-  if (!step) return statementOf({ kind: "follows", leader });
+  const steps = run.steps.filter(({ from }) => from >= (step?.from ?? 0));
+  const checked = explainByCheckQuorum(sid, steps);
+  if (checked) return checked;
+  if (!step) {
+    return statementOf(
+      now?.state === "LOOKING" ? { kind: "no-majority", need: run.majority } : { kind: "follows", leader },
+    );
+  }
   const afterElection = step.after.get(sid);
   if (afterElection?.state === "LEADING") {
     const [termChange] = run.steps.flatMap((one) =>
@@ -418,6 +454,16 @@ function explainLoss(
   const [newest] = newer.map(endBefore).sort((a, b) => (isUpToDate(a, b) ? -1 : 1));
   if (!newest) return statementOf({ kind: "no-majority", need: run.majority }, lines);
   return statementOf({ kind: "log-behind", end, newer, newest, need: run.majority }, lines);
+}
+
+function explainByCheckQuorum(sid: number, steps: readonly Step[]): Statement<LossFact> | undefined {
+  const loss = steps.flatMap(quorumLossesIn).findLast(({ event }) => event.sid === sid);
+  if (loss) return { fact: { kind: "lost-quorum", term: loss.event.term }, lines: [loss.line] };
+  const latest = steps.flatMap(({ candidacies }) => candidacies).findLast(({ event }) => event.sid === sid);
+  const ignored = latest?.ballots.filter(({ event }) => event.ignored) ?? [];
+  if (ignored.length === 0) return undefined;
+  const by = sortUnique(ignored.map(({ event }) => event.sid));
+  return { fact: { kind: "ignored", by }, lines: ignored.map(({ line }) => line) };
 }
 
 /** At the end of step `until`. False if there is no partition, or if one of the servers is paused. */

@@ -55,6 +55,7 @@ const schemas = [
     candidateLogIndex: nonNegativeInteger("index of that entry"),
     votedFor: v.optional(sid),
     leader: v.optional(sid),
+    ignored: v.optional(v.pipe(v.literal(true), v.description("set if the voter sent no answer (check quorum)"))),
   }),
   v.looseObject({ type: v.literal("won"), t, sid, term, votes: v.array(sid) }),
   v.looseObject({ type: v.literal("term"), t, sid, term, was: term, from: sid, by: v.string() }),
@@ -86,7 +87,8 @@ const schemas = [
 const csvColumns = buildCsvColumns(`index action.fail sid from to reason term pre cause lastLogTerm lastLogIndex kind
   content.term content.lastLogTerm content.lastLogIndex was by candidate granted why voterTerm candidateLogTerm
   candidateLogIndex content.asked content.voteGranted votes leader first last entries noop content.prevLogIndex
-  content.prevLogTerm content.entries content.leaderCommit content.success content.index content.retry content.vain votedFor`);
+  content.prevLogTerm content.entries content.leaderCommit content.success content.index content.retry content.vain votedFor
+  ignored`);
 
 function labelMessage({ kind, content = {} }: MessageEvent): ArrowLabel | undefined {
   const { term, asked, voteGranted } = content;

@@ -6,6 +6,7 @@ import {
   createDownServer,
   type Disk,
   type EffectCollector,
+  keepsLease,
   type Progress,
   type RaftOptions,
   type Server,
@@ -102,7 +103,7 @@ export function startWithLeader(collector: EffectCollector, leader: number, up: 
   if (sid !== leader) {
     collector.set({ leaderAlive: true });
     collector.resetElectionTimer();
-    if (config.options.preVote) collector.setTimer("lease", config.options.electionTimeout[0]);
+    if (keepsLease(config.options)) collector.setTimer("lease", config.options.electionTimeout[0]);
     return;
   }
   const others = [...config.voters, ...config.learners].filter((other) => other !== sid);
@@ -113,6 +114,10 @@ export function startWithLeader(collector: EffectCollector, leader: number, up: 
   });
   collector.set({ progress: new Map(progress) });
   collector.setTimer("heartbeat", config.options.heartbeat);
+  if (!config.options.checkQuorum) return;
+  // The scenario begins at a random time between two checks.
+  collector.set({ answered: up });
+  collector.setTimer("quorum", [1, config.options.electionTimeout[0]]);
 }
 
 function diskLogOf({ disks }: Config, sid: number): Log {

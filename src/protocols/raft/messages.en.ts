@@ -17,7 +17,17 @@ function describeUncommitted(count: number, later: number | undefined): string {
   return later === undefined ? `${subject} not committed.` : `${subject} not committed until step ${later}.`;
 }
 
-function refusal({ sids, why, end, term, votedFor, leader }: Answer): string {
+function ignoring({ sids, leader }: Answer, whom: string): string {
+  const reason =
+    leader === sids[0]
+      ? "it is the leader"
+      : `${pluralForm(sids, "it still hears", "they still hear")} from leader S${leader}`;
+  return `${shortServers(sids)} ${pluralForm(sids, "ignores", "ignore")} ${whom}, because ${reason}`;
+}
+
+function refusal(answer: Answer): string {
+  const { sids, why, end, term, votedFor, leader, ignored } = answer;
+  if (ignored) return ignoring(answer, "the request");
   const isPlural = sids.length > 1;
   const [sid] = sids;
   const refuseBecause = `${shortServers(sids)} ${isPlural ? "refuse because they" : "refuses because it"}`;
@@ -81,7 +91,7 @@ const words: FactMessages<RaftFact> = {
       ? ` Votes may take ${slow.roundTrip} ms to come back, but the election timeout is only ${slow.timeout.join(" to ")} ms. So candidates time out before their votes arrive. Raft requires messages to take far less time than the election timeout (§5.6 of the Raft paper).`
       : "";
     if (won > 0) {
-      return `${begun} ${plural(won, "term")} had a winner, but ${pluralForm(won, "that", "each")} winner learned of a higher term and stepped down.${why}`;
+      return `${begun} ${plural(won, "term")} had a winner, but ${pluralForm(won, "that", "each")} winner stepped down again.${why}`;
     }
     return `${begun} ${split ? "Every term ended in a split vote" : "No candidate got a majority of the votes"}.${why}`;
   },
@@ -93,7 +103,24 @@ const words: FactMessages<RaftFact> = {
 
   "leader-gone": ({ leader, term, alone }) =>
     `Leader S${leader} of term ${term} is gone${alone ? ", and no other voter is up." : ". The followers are not notified. Each follower waits for a heartbeat until its own random timeout expires (Raft paper, §5.2)."}`,
-  candidacy: ({ sid, term, pre, encouraged, ms, end, yes, no, silent, votes, need, of: total, won, first, rivals }) => {
+  candidacy: ({
+    sid,
+    term,
+    pre,
+    encouraged,
+    ms,
+    end,
+    yes,
+    no,
+    silent,
+    votes,
+    need,
+    of: total,
+    won,
+    first,
+    rivals,
+    winner,
+  }) => {
     const when = encouraged
       ? ""
       : first
@@ -106,12 +133,16 @@ const words: FactMessages<RaftFact> = {
     const agree = yes.length > 0 ? ` ${shortServers(yes)} ${verb} for S${sid}.` : "";
     const quiet = silent.length > 0 ? ` ${shortServers(silent)} ${pluralForm(silent, "does", "do")} not answer.` : "";
     const competition = rivals.length > 0 ? ` ${shortServers(rivals)} also asked for votes in term ${term}.` : "";
+    const tooLate =
+      winner === sid
+        ? ` The votes reach S${sid} only in a later step.`
+        : ` But S${sid} does not win: too few of its ${votes} votes arrived before a later term began.`;
     const result = won
       ? ` S${sid} becomes the leader with ${votes} of ${total} votes.`
       : votes >= need
         ? pre
           ? ` S${sid} would get a majority: ${votes} of ${total} votes.`
-          : ` But S${sid} does not win: too few of its ${votes} votes arrived before a later term began.`
+          : tooLate
         : pre
           ? ` S${sid} would get only ${votes} of ${total} votes, so it starts no new term.`
           : ` S${sid} has ${votes} of ${total} votes, but needs ${need}.${competition}`;
@@ -134,12 +165,14 @@ const words: FactMessages<RaftFact> = {
       yes.length === 0
         ? ""
         : ` ${shortServers(yes)} ${pluralForm(yes, "votes", "vote")} for S${candidate} in term ${last}.`;
-    return `The vote requests that S${candidate} sent ${when} were delayed, and arrive now.${agree}`;
+    return `The vote requests that S${candidate} sent ${when} were delayed, and arrive now.${agree}${refusals(no.filter(({ ignored }) => ignored))}`;
   },
   "won-late": ({ sid, term, votes, of: total }) =>
     `S${sid} now has ${votes.length} of ${total} votes in term ${term} (${shortServers(votes)}), and becomes the leader.`,
   "steps-down": ({ sid, was, term, from }) =>
     `S${sid} led in term ${was}. Now it learns of term ${term} from S${from}, and steps down, as a leader must when it sees a higher term (Raft paper, §5.1).`,
+  "loses-quorum": ({ sid, term, ms, need }) =>
+    `After ${ms} ms, S${sid} steps down as the leader of term ${term}. Once per election timeout, a leader counts the voters that have answered it (check quorum). S${sid} counts fewer than ${need}, including itself.`,
   "no-op": ({ leader, term, index, commits, later, on, of: total }) =>
     `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (Raft paper, §8).${index === 1 ? "" : " A leader can commit entries from earlier terms only together with an entry of its own term (§5.4.2)."} ${on.length === 1 && total > 1 ? "Only " : ""}${shortServers(on)} (${on.length} of ${total} servers) ${pluralForm(on, "has", "have")} the empty entry. ${commits === undefined ? describeUncommitted(1, later) : commits === 1 ? "So the entry is committed." : `So all entries up to entry ${commits} are committed.`}`,
   written({ leader, term, entries, on, of: total, need, committed, later }) {
@@ -174,8 +207,10 @@ const words: FactMessages<RaftFact> = {
   "not-up": ({ leader }) => `was not up when S${leader} was elected`,
   "heard-another": ({ leader, other }) =>
     `was on the same side of the network split as leader S${other}, kept following S${other}, and did not get S${leader}'s vote request`,
-  "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request, and did not hear from the other voters`,
+  "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request`,
   deposed: ({ term, now }) => `led in term ${term}, until it learned of term ${now}`,
+  "lost-quorum": ({ term }) => `led in term ${term}, until it no longer heard from a majority`,
+  ignored: ({ by }) => `asked for votes, but ${shortServers(by)} still had a leader and ignored the request`,
   observer: () => "is an observer: it receives log entries, but never votes or becomes a candidate",
   "log-behind": ({ end, newer, newest, need }) =>
     `cannot get the ${need} votes needed to win, because ${shortServers(newer)} ${pluralForm(newer, "has a newer log", "have newer logs")}. Its own log ${logEnd(end)}, but the newest log ${logEnd(newest)}`,
@@ -193,8 +228,8 @@ const words: FactMessages<RaftFact> = {
     preVote
       ? "The simulation offers pre-vote as an option, as described in the Raft thesis (§9.6). Pre-vote is on by default in etcd since 3.5, and in HashiCorp's Raft library (used by Consul) since 1.7."
       : "The simulation follows the Raft paper. Current systems add a pre-vote: before a server starts a term, it asks whether the others would vote for it (Raft thesis, §9.6). Pre-vote is the default in etcd since 3.5, in HashiCorp's Raft library (used by Consul) since 1.7, and in Kafka's KRaft since 4.0. To simulate pre-vote, add --set raft.preVote=true",
-  "left-out": () =>
-    'Snapshots and membership changes are not simulated (§6 and §7 of the Raft paper). Two safeguards are also left out. The first is in the Raft paper (§6): a server ignores vote requests if it has heard from a leader within the minimum election timeout. The second is etcd\'s "check quorum": a leader steps down when it no longer hears from a majority.',
+  "left-out": ({ checkQuorum }) =>
+    `Snapshots and membership changes are not simulated (§6 and §7 of the Raft paper).${checkQuorum ? "" : " This run also lacks two safeguards that etcd calls check quorum. A leader steps down when it no longer hears from a majority, and a server that hears from its leader ignores candidates. To simulate them, add --set raft.checkQuorum=true"}`,
 };
 
 const tables = {
@@ -216,6 +251,8 @@ const tables = {
   leadsItself: (many: boolean): string => (many ? "refused: they are leaders" : "refused: it is the leader"),
   leaderAlive: (leader: number, many: boolean) =>
     `refused: ${many ? "they still hear from" : "it still hears from"} leader S${leader}`,
+  ignored: (leader: number | undefined, many: boolean) =>
+    `ignored the request: ${leader === undefined ? "it is the leader" : `${many ? "they still hear" : "it still hears"} from leader S${leader}`}`,
   silent: "did not answer",
   amount: (have: number, total: number) => `${have} of ${total}`,
   leads: "leads",
@@ -236,6 +273,8 @@ const tables = {
   believes: (sid: number, term: number) => `S${sid} still considers itself the leader of term ${term}.`,
   stepsDown: (sid: number, was: number, term: number) =>
     `S${sid}, leader of term ${was}, learns of term ${term} and steps down.`,
+  losesQuorum: (sid: number, term: number, ms: number) =>
+    `After ${ms} ms, S${sid} steps down as the leader of term ${term}: it no longer hears from a majority.`,
   nobody: (up: number, total: number, need: number) =>
     up < need
       ? `There is no leader: ${up === 0 ? "none" : up} of ${total} voters ${up <= 1 ? "is" : "are"} up, but ${need} votes are needed.`
@@ -268,6 +307,7 @@ const electionTable = {
   stands: "stands",
   votesFor: (sid: number) => `votes S${sid}`,
   refuses: "refuses",
+  ignores: "ignores",
   asks: "asks",
   would: "would",
   waits: "waits",
@@ -278,7 +318,12 @@ const electionTable = {
   preVote: "Pre-vote: before starting a term, a server asks if the others would vote for it.",
 
   reasons: {
-    candidacy({ sid, term, pre, encouraged, ms, no, votes, need, won, first, rivals, silent, of }, isNew) {
+    candidacy({ sid, term, pre, encouraged, ms, no, votes, need, won, first, rivals, winner, silent, of }, isNew) {
+      const ignoredBy = no.filter(({ ignored }) => ignored);
+      if (ignoredBy.length > 0 && votes < need) {
+        if (!isNew(`ignored ${sid}`)) return undefined;
+        return ignoredBy.map((answer) => `${ignoring(answer, `candidate S${sid}`)}.`).join(" ");
+      }
       if (pre) {
         const [alive] = no.filter(({ why }) => why === "leader-alive");
         if (alive && votes < need && isNew(`alive ${sid}`))
@@ -291,6 +336,7 @@ const electionTable = {
         if (encouraged) return `S${sid} wins term ${term}: a majority had agreed to vote for S${sid} in the pre-vote.`;
         return `S${sid} wins term ${term}: it is the ${first ? "first" : "next"} server to time out (after ${ms} ms), and its log is new enough to get a majority of the votes.`;
       }
+      if (winner === sid) return undefined;
       const behind = no.find(({ why }) => why === "log-behind");
       if (behind) {
         return isNew(`behind ${sid}`)
@@ -299,7 +345,7 @@ const electionTable = {
       }
       if (votes >= need)
         return `S${sid} does not win term ${term}: enough servers voted for S${sid}, but a later term began before their votes arrived.`;
-      if (rivals.length > 0 && isNew("split")) {
+      if (rivals.length > 0 && winner === undefined && isNew("split")) {
         return `Term ${term} has no winner: ${shortServers([sid, ...rivals])} were candidates at the same time, and split the votes.`;
       }
       if (silent.length > of - need && isNew("silent")) {
@@ -313,6 +359,8 @@ const electionTable = {
       `S${sid} has been replaced by ${shortServers(otherLeaders)}, but considers itself the leader until it reads its pending messages. S${sid} cannot commit writes, but may answer reads with stale data.`,
     "steps-down": ({ sid, from }) =>
       `S${sid} steps down as leader, because it learns that S${from} is in a higher term.`,
+    "loses-quorum": ({ sid, ms }) =>
+      `S${sid} steps down as leader after ${ms} ms, because it no longer hears from a majority (check quorum).`,
     written({ leader, entries: written, on, of, need, committed, later }) {
       const isOne = written.first === written.last;
       const entriesAre = `Leader S${leader}'s ${range(written)} ${isOne ? "is" : "are"}`;
@@ -343,13 +391,15 @@ const electionTable = {
 
 const short: ShortFactMessages<RaftFact> = {
   ...electionTable.reasons,
-  leads({ leader, term, votes, of: total, behind, split }) {
+  leads({ leader, term, votes, of: total, behind, split, failed }) {
     const others = votes.filter((sid) => sid !== leader);
     if (others.length === 0) return `S${leader} leads: it is the only voting server.`;
     const why =
       split > 0
         ? `${split === 1 ? "An earlier term" : "Earlier terms"} ended in a split vote, and S${leader} was the first candidate in term ${term}.`
-        : `S${leader} was the first candidate whose log was new enough to win.`;
+        : failed.length > 0
+          ? `${shortServers(failed)} asked for votes first, but did not win.`
+          : `S${leader} was the first candidate whose log was new enough to win.`;
     const earlier =
       behind.length > 0
         ? ` ${shortServers(behind)} asked for votes earlier, but had ${pluralForm(behind, "an older log", "older logs")}.`
@@ -383,7 +433,6 @@ const short: ShortFactMessages<RaftFact> = {
   "not-up": ({ leader }) => `not up when S${leader} was elected`,
   "heard-another": ({ leader, other }) =>
     `was isolated together with leader S${other}, and did not get S${leader}'s vote request`,
-  "out-of-reach": ({ leader }) => `did not get S${leader}'s vote request`,
   deposed: () => "was the leader until it learned of a higher term",
   "log-behind": ({ end, newest }) =>
     `its log is too old to win a majority: the log ends ${end.term === newest.term ? `at entry ${end.index}, but another log ends at entry ${newest.index}` : `in term ${end.term}, but another log ends in term ${newest.term}`}`,

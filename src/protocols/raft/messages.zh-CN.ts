@@ -19,7 +19,13 @@ function describeUncommitted(later: number | undefined): string {
   return later === undefined ? "没有提交" : `到第 ${later} 步才提交`;
 }
 
-function refusal({ sids, why, end, term, votedFor, leader }: Answer): string {
+function ignoring({ sids, leader }: Answer, whom: string): string {
+  return `${servers(sids)} 忽略${whom}：${leader === sids[0] ? "自己就是 Leader" : `仍能收到 Leader S${leader} 的心跳`}`;
+}
+
+function refusal(answer: Answer): string {
+  const { sids, why, end, term, votedFor, leader, ignored } = answer;
+  if (ignored) return ignoring(answer, "这个请求");
   const [sid] = sids;
   const who = servers(sids);
   switch (why) {
@@ -60,7 +66,7 @@ const words: FactMessages<RaftFact> = {
     const why = slow
       ? `答复最多要 ${slow.roundTrip} ms 才到，而选举超时是 ${slow.timeout.join(" 到 ")} ms：选票还没到齐就又超时了（消息的传输时间必须远小于选举超时，见 Raft 论文 §5.6）。`
       : "";
-    if (won > 0) return `${begun}其中 ${won} 个选出过 Leader，但它得知更高的 term，又退位了。${why}`;
+    if (won > 0) return `${begun}其中 ${won} 个选出过 Leader，但又退位了。${why}`;
     return `${begun}${split ? "每次选票都被瓜分" : "没有候选者获得过半选票"}。${why}`;
   },
   unknown: () => "没有正在工作的 Leader，也没有服务器发起新的选举。",
@@ -71,7 +77,24 @@ const words: FactMessages<RaftFact> = {
 
   "leader-gone": ({ leader, term, alone }) =>
     `term ${term} 的 Leader S${leader} 不在了${alone ? "，其他有投票权的服务器也都不在线。" : "。跟随者不会收到通知，只能各自等待心跳，直到自己随机选取的选举超时到期（Raft 论文 §5.2）。"}`,
-  candidacy: ({ sid, term, pre, encouraged, ms, end, yes, no, silent, votes, need, of, won, first, rivals }) => {
+  candidacy: ({
+    sid,
+    term,
+    pre,
+    encouraged,
+    ms,
+    end,
+    yes,
+    no,
+    silent,
+    votes,
+    need,
+    of,
+    won,
+    first,
+    rivals,
+    winner,
+  }) => {
     const when = encouraged
       ? ""
       : first
@@ -84,12 +107,16 @@ const words: FactMessages<RaftFact> = {
     const agree = yes.length > 0 ? `${servers(yes)} ${pre ? "愿意投给它" : "投给它"}。` : "";
     const refuse = no.length > 0 ? `${no.map((answer) => refusal(answer)).join("；")}。` : "";
     const quiet = silent.length > 0 ? `${servers(silent)} 没有回答。` : "";
+    const tooLate =
+      winner === sid
+        ? `这些选票到后面的步骤才送到 S${sid}。`
+        : `虽然 ${of} 台中有 ${votes} 台投给了 S${sid}，但选票还没到齐就开始了更高的 term，所以它没有当选。`;
     const result = won
       ? `得票达到 ${votes}/${of}，S${sid} 成为 Leader。`
       : votes >= need
         ? pre
           ? `得票 ${votes}/${of}，过半。`
-          : `虽然 ${of} 台中有 ${votes} 台投给了 S${sid}，但选票还没到齐就开始了更高的 term，所以它没有当选。`
+          : tooLate
         : `得票 ${votes}/${of}${pre ? "，没有过半：它的 term 不变" : `，需要 ${need} 票`}${rivals.length > 0 && !pre ? `；${servers(rivals)} 也在这个 term 竞选` : ""}。`;
     return `${pre ? `term ${term} 之前` : `term ${term}`}：${when}${asks}${agree}${refuse}${quiet}${result}`;
   },
@@ -97,7 +124,8 @@ const words: FactMessages<RaftFact> = {
     `${pre ? `${servers(candidates)} 反复为 term ${first === last ? first : `${first} 到 ${last}`} 进行预投票（pre-vote）` : `term ${first} 到 ${last}：${servers(candidates)} 不断竞选`}，${unanswered ? `回答的服务器始终没有过半（需要 ${need} 台）` : "始终没有谁获得过半选票"}。`,
   late: ({ candidate, pre, first, last, yes, no }) => {
     const what = pre ? `在 term ${last} 之前` : first === last ? `在 term ${last} ` : `在 term ${first} 到 ${last} `;
-    const refuse = pre && no.length > 0 ? `${no.map((answer) => refusal(answer)).join("；")}。` : "";
+    const told = no.filter(({ ignored }) => pre || ignored);
+    const refuse = told.length > 0 ? `${told.map((answer) => refusal(answer)).join("；")}。` : "";
     const agree =
       yes.length === 0 ? "" : pre ? `${servers(yes)} 愿意投给它。` : `在 term ${last}，${servers(yes)} 投给它。`;
     return `S${candidate} ${what}发出的${pre ? "预投票（pre-vote）" : "拉票"}请求现在才到。${agree}${refuse}`;
@@ -106,6 +134,8 @@ const words: FactMessages<RaftFact> = {
     `S${sid} 现在有了 term ${term} 的 ${votes.length}/${of} 票（${servers(votes)}），成为 Leader。`,
   "steps-down": ({ sid, was, term, from }) =>
     `S${sid} 原是 term ${was} 的 Leader，现在从 S${from} 得知 term ${term}，于是退位：以 term 高的为准（Raft 论文 §5.1）。`,
+  "loses-quorum": ({ sid, term, ms, need }) =>
+    `${ms} ms 后，term ${term} 的 Leader S${sid} 自行退位。Leader 每过一个选举超时，就清点一次回应过自己的投票者（check quorum）；这次连同 S${sid} 自己也不足 ${need} 台。`,
   "no-op": ({ leader, term, index, commits, later, on, of }) =>
     `S${leader} 上任后先追加一条没有内容的条目（Raft 论文 §8），即 term ${term} 的条目 ${index}：以前的 term 留下的条目，只能随 Leader 自己 term 的条目一起提交（§5.4.2）。${commits === undefined ? `这个空条目复制到了 ${servers(on)}（${on.length}/${of}），${describeUncommitted(later)}。` : `这个空条目复制到了 ${servers(on)}（${on.length}/${of}），所以条目 ${commits} 及之前的都已提交。`}`,
   written({ leader, term, entries, on, of, need, committed, later }) {
@@ -130,8 +160,10 @@ const words: FactMessages<RaftFact> = {
   "not-up": ({ leader }) => `S${leader} 当选时不在线`,
   "heard-another": ({ leader, other }) =>
     `和 Leader S${other} 在网络的同一侧，仍能收到它的心跳，也没有收到 S${leader} 的拉票`,
-  "out-of-reach": ({ leader }) => `没有收到 S${leader} 的拉票，也收不到其他投票者的消息`,
+  "out-of-reach": ({ leader }) => `没有收到 S${leader} 的拉票`,
   deposed: ({ term, now }) => `原是 term ${term} 的 Leader，直到得知 term ${now}`,
+  "lost-quorum": ({ term }) => `原是 term ${term} 的 Leader，因收不到过半服务器的回应而退位`,
+  ignored: ({ by }) => `拉过票，但 ${servers(by)} 当时仍有 Leader，忽略了它的请求`,
   observer: () => "观察者，没有投票权：只接收条目，从不竞选",
   "log-behind": ({ end, newer, newest, need }) =>
     `得不到所需的 ${need} 票，因为 ${servers(newer)} 的日志更新：它的日志${logEnd(end)}，而最新的日志${logEnd(newest)}`,
@@ -149,8 +181,8 @@ const words: FactMessages<RaftFact> = {
     preVote
       ? "这里的 pre-vote 是一个选项，依据 Raft 博士论文（§9.6）。etcd 从 3.5 起默认打开，Consul 所用的 HashiCorp 库从 1.7 起默认打开。"
       : "这里按 Raft 论文模拟。如今的系统在开始新的 term 之前先进行 pre-vote（博士论文 §9.6；模拟方法：--set raft.preVote=true）：etcd 从 3.5 起默认如此，Consul 所用的 HashiCorp 库从 1.7 起、Kafka 的 KRaft 从 4.0 起也是如此。",
-  "left-out": () =>
-    "这里不模拟快照和成员变更（Raft 论文 §6、§7），也不模拟两项保护措施。一是论文 §6 的规则：服务器如果在最短选举超时之内收到过 Leader 的消息，就忽略拉票请求。二是 etcd 的 check quorum：Leader 收不到过半服务器的消息时自行退位。",
+  "left-out": ({ checkQuorum }) =>
+    `这里不模拟快照和成员变更（Raft 论文 §6、§7）。${checkQuorum ? "" : "本次模拟也没有 etcd 称为 check quorum 的两项保护措施：Leader 收不到过半服务器的回应时自行退位；仍能收到 Leader 心跳的服务器忽略拉票请求。模拟方法：--set raft.checkQuorum=true"}`,
 };
 
 const tables: Messages["tables"] = {
@@ -169,6 +201,7 @@ const tables: Messages["tables"] = {
   olderTerm: (term) => `拒绝，已在 term ${term}`,
   leadsItself: () => "拒绝，自己是 Leader",
   leaderAlive: (leader) => `拒绝，收到 Leader S${leader} 的心跳`,
+  ignored: (leader) => `忽略，${leader === undefined ? "自己是 Leader" : `收到 Leader S${leader} 的心跳`}`,
   silent: "没有回答",
   amount: (have, of) => `${have}/${of}`,
   leads: "当选",
@@ -181,6 +214,7 @@ const tables: Messages["tables"] = {
     `S${leader} 是 term ${term} 的 Leader${followers.length > 0 ? `；${servers(followers)} 跟随` : ""}。`,
   believes: (sid, term) => `S${sid} 仍自认为是 term ${term} 的 Leader。`,
   stepsDown: (sid, was, term) => `term ${was} 的 Leader S${sid} 得知 term ${term}，于是退位。`,
+  losesQuorum: (sid, term, ms) => `${ms} ms 后，term ${term} 的 Leader S${sid} 因收不到过半服务器的回应而退位。`,
   nobody: (up, of, need) =>
     up < need
       ? `没有 Leader：${of} 台有投票权的服务器中${up === 0 ? "没有一台在线" : `只有 ${up} 台在线`}，需要 ${need} 票。`
@@ -207,6 +241,7 @@ const electionTable: Messages["electionTable"] = {
   stands: "竞选",
   votesFor: (sid) => `投 S${sid}`,
   refuses: "拒绝",
+  ignores: "忽略",
   asks: "询问",
   would: "愿意",
   waits: "等待",
@@ -217,7 +252,12 @@ const electionTable: Messages["electionTable"] = {
   preVote: "预投票（pre-vote）：服务器在竞选之前，先问其他服务器是否愿意投给自己。",
 
   reasons: {
-    candidacy({ sid, term, pre, encouraged, ms, no, votes, need, won, first, rivals, silent, of }, isNew) {
+    candidacy({ sid, term, pre, encouraged, ms, no, votes, need, won, first, rivals, winner, silent, of }, isNew) {
+      const ignoredBy = no.filter(({ ignored }) => ignored);
+      if (ignoredBy.length > 0 && votes < need) {
+        if (!isNew(`ignored ${sid}`)) return undefined;
+        return `${ignoredBy.map((answer) => ignoring(answer, ` S${sid} 的拉票`)).join("；")}。`;
+      }
       if (pre) {
         const [alive] = no.filter(({ why }) => why === "leader-alive");
         if (alive && votes < need && isNew(`alive ${sid}`))
@@ -230,6 +270,7 @@ const electionTable: Messages["electionTable"] = {
         if (encouraged) return `S${sid} 在 term ${term} 当选：过半的服务器事先表示愿意投给它。`;
         return `S${sid} 在 term ${term} 当选：${ms} ms 后，它的选举超时${first ? "最先" : "接着"}到期，而且日志够新，能获得过半选票。`;
       }
+      if (winner === sid) return undefined;
       const behind = no.find(({ why }) => why === "log-behind");
       if (behind) {
         return isNew(`behind ${sid}`)
@@ -237,7 +278,7 @@ const electionTable: Messages["electionTable"] = {
           : undefined;
       }
       if (votes >= need) return `S${sid} 得到了 term ${term} 的过半选票，但选票到达之前，已经开始了更高的 term。`;
-      if (rivals.length > 0 && isNew("split")) {
+      if (rivals.length > 0 && winner === undefined && isNew("split")) {
         return `term ${term} 无人当选：${servers([sid, ...rivals])} 同时竞选，选票被瓜分。`;
       }
       if (silent.length > of - need && isNew("silent")) {
@@ -249,6 +290,7 @@ const electionTable: Messages["electionTable"] = {
     "led-on": ({ sid, beside }) =>
       `S${sid} 仍自认为是 Leader，与 ${servers(beside)} 并存，直到读到暂停期间收到的消息。它什么也提交不了，但可能用旧数据回答读请求。`,
     "steps-down": ({ sid, from }) => `S${sid} 退位：S${from} 的 term 更高，总是以 term 高的为准。`,
+    "loses-quorum": ({ sid, ms }) => `${ms} ms 后，S${sid} 自行退位：它收不到过半服务器的回应（check quorum）。`,
     written({ leader, entries: written, on, of, need, committed, later }) {
       const what = `Leader S${leader} 的${range(written)}`;
       if (committed) return `${what}：已提交，${servers(on)} 都有，${on.length}/${of}。`;
@@ -271,9 +313,11 @@ const electionTable: Messages["electionTable"] = {
 
 const short: ShortFactMessages<RaftFact> = {
   ...electionTable.reasons,
-  leads({ leader, term, votes, of, behind, split }) {
+  leads({ leader, term, votes, of, behind, split, failed }) {
     if (votes.length < 2) return `Leader 是 S${leader}：有投票权的只有它一台。`;
-    const why = split > 0 ? `它在 term ${term} 最先拉票；此前选票被瓜分。` : "在日志够新的候选者中，它最先拉票。";
+    const order =
+      failed.length > 0 ? `${servers(failed)} 拉票更早，但没有当选。` : "在日志够新的候选者中，它最先拉票。";
+    const why = split > 0 ? `它在 term ${term} 最先拉票；此前选票被瓜分。` : order;
     const earlier = behind.length > 0 ? `${servers(behind)} 拉票更早，但日志较旧。` : "";
     return `Leader 是 S${leader}：${servers(votes)} 都投给它，${of} 票中的 ${votes.length} 票。${why}${earlier}`;
   },
@@ -297,7 +341,6 @@ const short: ShortFactMessages<RaftFact> = {
       : `S${leader} 上任后先追加一个空条目 ${index}：过半的服务器有了它，此前的条目也随之提交。`,
   "not-up": ({ leader }) => `S${leader} 当选时不在线`,
   "heard-another": ({ leader, other }) => `和 Leader S${other} 一起被隔离，没有收到 S${leader} 的拉票`,
-  "out-of-reach": ({ leader }) => `没有收到 S${leader} 的拉票`,
   deposed: () => "原是 Leader，后来得知更高的 term",
   "log-behind": ({ end, newest }) =>
     `日志较旧（${end.term === newest.term ? `条目 ${end.index} < ${newest.index}` : `term ${end.term} < ${newest.term}`}），得不到过半选票`,

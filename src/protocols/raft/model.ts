@@ -49,6 +49,8 @@ export interface RaftOptions {
   /** The interval in ms. */
   readonly heartbeat: number;
   readonly preVote: boolean;
+  /** etcd-io/raft's CheckQuorum, together with its way of keeping time. */
+  readonly checkQuorum: boolean;
 }
 
 /** Before the first scenario step. */
@@ -94,10 +96,11 @@ export interface Server {
   /** The leader of the current term, if this server knows it. */
   readonly leader: number | null;
   readonly commitIndex: number;
-  /** Whether the server heard from its leader within the minimum election timeout. Used for pre-vote. */
+  /** Whether the server heard from its leader within the minimum election timeout. See `keepsLease`. */
   readonly leaderAlive: boolean;
   /** Includes the server's own vote. */
   readonly votes: readonly number[];
+  /** The voters that answered a candidate in this election, or a leader since it last checked its quorum. */
   readonly answered: readonly number[];
   /** The elections that this server has started in the current scenario step. */
   readonly electionCount: number;
@@ -143,6 +146,11 @@ export function crash(server: Server): Server {
 
 export function isVoter({ sid, config }: Server): boolean {
   return config.voters.includes(sid);
+}
+
+/** Only pre-vote and check quorum need to know whether the leader is alive. */
+export function keepsLease({ preVote, checkQuorum }: RaftOptions): boolean {
+  return preVote || checkQuorum;
 }
 
 export function stateOf(server: Server): ActorState {
@@ -210,7 +218,9 @@ export class EffectCollector {
   }
 
   setTimer(name: TimerName, ms: number | readonly [number, number]): void {
-    this.effects.push({ kind: "timer", name, ms });
+    // etcd counts ticks, and a paused process misses them.
+    const stopsInPause = this.server.config.options.checkQuorum;
+    this.effects.push(stopsInPause ? { kind: "timer", name, ms, stopsInPause } : { kind: "timer", name, ms });
   }
 
   cancel(name: TimerName): void {
@@ -218,7 +228,7 @@ export class EffectCollector {
   }
 }
 
-type TimerName = "election" | "heartbeat" | "lease" | "answers";
+type TimerName = "election" | "heartbeat" | "lease" | "answers" | "quorum";
 
 /** A server that sees a higher term adopts it and becomes a follower (§5.1). */
 export function learnTerm(
@@ -231,9 +241,11 @@ export function learnTerm(
   collector.set({ currentTerm: term, votedFor: null });
   collector.emitEvent({ type: "term", sid, term, was, from, by: kind });
   stepDown(collector, "higher-term");
+  // The paper restarts the timeout only for a vote that is granted. etcd does so for every new term (raft.reset).
+  if (collector.server.config.options.checkQuorum) collector.resetElectionTimer();
 }
 
-export function stepDown(collector: EffectCollector, reason: "higher-term" | "leader"): void {
+export function stepDown(collector: EffectCollector, reason: "higher-term" | "leader" | "no-quorum"): void {
   const led = collector.server.role === "leader";
   collector.become("follower", reason, {
     leader: null,
@@ -246,4 +258,8 @@ export function stepDown(collector: EffectCollector, reason: "higher-term" | "le
   if (!led) return;
   collector.cancel("heartbeat");
   collector.resetElectionTimer();
+}
+
+export function withSid(sids: readonly number[], sid: number): readonly number[] {
+  return sids.includes(sid) ? sids : [...sids, sid];
 }

@@ -2,10 +2,11 @@ import * as v from "valibot";
 import { InputError } from "../../errors/input-error.ts";
 import { type ProtocolExtension, zookeeperOnlyFields } from "../../scenario/model/protocol-specific-fields.ts";
 import { expectedMessage, integer, objectSchema, optional } from "../../scenario/schema/valibot-helpers.ts";
+import type { Header } from "../../trace/format/events.ts";
 import type { RaftOptions } from "./model.ts";
 
 /** The election timeout is the Raft paper's (§9.3). */
-const defaults: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false };
+const defaults: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false, checkQuorum: false };
 
 export const maxTimeout = 60_000;
 const timeout = integer(1, maxTimeout, "milliseconds");
@@ -22,10 +23,20 @@ const schema = objectSchema(["objectSuchAs", "{ electionTimeout: [150, 300], hea
     yesOrNo,
     "Whether a server checks that it could win before it starts a term, as etcd does by default since 3.5; default false, as in the paper",
   ),
+  checkQuorum: optional(
+    yesOrNo,
+    "Whether a leader steps down when it no longer hears from a majority, and a server that hears from its leader ignores candidates, as in etcd; default false",
+  ),
 });
 
 export function optionsOf(data: unknown): RaftOptions {
   return { ...defaults, ...(data as Partial<RaftOptions> | undefined) };
+}
+
+/** A trace's header is not validated, so invalid options count as the defaults. */
+export function optionsIn({ cluster }: Header): RaftOptions {
+  const given = v.safeParse(schema, cluster["raft"] ?? {});
+  return optionsOf(given.success ? given.output : {});
 }
 
 export const raftExtension: ProtocolExtension<RaftOptions> = {

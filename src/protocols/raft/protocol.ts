@@ -23,6 +23,7 @@ import {
 } from "./model.ts";
 import {
   appendClientEntries,
+  checkQuorum,
   commitReleasedEntries,
   onAppendEntries,
   onAppendEntriesResult,
@@ -35,8 +36,8 @@ import {
  * The Raft protocol. It follows the "Raft paper": "In Search of an Understandable Consensus Algorithm" (Ongaro and
  * Ousterhout, extended version, 2014).
  *
- * It covers §5.1 to §5.4, and the empty log entry that a new leader appends (§8). Pre-vote is optional (Ongaro's thesis
- * §9.6; etcd-io/raft).
+ * It covers §5.1 to §5.4, and the empty log entry that a new leader appends (§8). Pre-vote (Ongaro's thesis §9.6) and
+ * check quorum (etcd-io/raft) are optional.
  */
 export const protocol: Protocol<Server, RaftMessage, RaftEvent, RaftOptions> = {
   name: "raft",
@@ -45,7 +46,8 @@ export const protocol: Protocol<Server, RaftMessage, RaftEvent, RaftOptions> = {
   crash,
   wipe: ({ sid, config }) => createDownServer(sid, config, { term: 0, log: emptyLog }),
   status,
-  quietMs: ({ options }) => 2 * options.electionTimeout[1],
+  // A leader needs up to two timeouts to notice that it has lost its quorum.
+  quietMs: ({ options }) => (options.checkQuorum ? 3 : 2) * options.electionTimeout[1],
   outcome,
   atRest: isAtRest,
 };
@@ -110,6 +112,7 @@ function receive(collector: EffectCollector, from: number, message: RaftMessage)
 function expire(collector: EffectCollector, name: string): void {
   if (name === "election") onElectionTimeout(collector);
   else if (name === "heartbeat") sendHeartbeats(collector);
+  else if (name === "quorum") checkQuorum(collector);
   else if (name === "answers") commitReleasedEntries(collector);
   else collector.set({ leaderAlive: false });
 }
@@ -153,6 +156,11 @@ export function isAtRest(view: ClusterView<Server>, { options }: Ensemble<RaftOp
   const up = [...view.states.values()].filter(({ sid }) => view.running(sid));
   const leader = up.find(({ role }) => role === "leader");
   if (!leader) return false;
+  // Only the answers since the last check are certain to count at the next one.
+  const hasQuorum =
+    up.filter((one) => isVoter(one) && leader.answered.includes(one.sid)).length >= leader.config.majority;
+  const answersInTime = options.heartbeat + 2 * latencyMs < options.electionTimeout[0];
+  if (options.checkQuorum && !(hasQuorum && answersInTime)) return false;
   const last = endOf(leader.log);
   return up.every((one) => {
     const end = endOf(one.log);

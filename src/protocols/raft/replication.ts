@@ -15,9 +15,11 @@ import {
   type AppendEntries,
   type AppendEntriesResult,
   type EffectCollector,
+  keepsLease,
   learnTerm,
   type Progress,
   stepDown,
+  withSid,
 } from "./model.ts";
 
 export function becomeLeader(collector: EffectCollector): void {
@@ -30,11 +32,26 @@ export function becomeLeader(collector: EffectCollector): void {
   collector.become("leader", "elected", { leader: sid, progress, heldEntries: null });
   collector.cancel("election");
   collector.setTimer("heartbeat", collector.server.config.options.heartbeat);
+  if (collector.server.config.options.checkQuorum) awaitQuorum(collector);
   // A new leader can commit older entries only together with one of its own term (§5.4.2), so it adds an empty one
   // (§8).
   appendOwn(collector, 1, true);
   for (const other of others(collector)) sendEntries(collector, other);
   advanceCommit(collector);
+}
+
+function awaitQuorum(collector: EffectCollector): void {
+  const { sid, config } = collector.server;
+  collector.set({ answered: [sid] });
+  collector.setTimer("quorum", config.options.electionTimeout[0]);
+}
+
+/** The check runs once per minimum election timeout, so an isolated leader can last for two (MsgCheckQuorum). */
+export function checkQuorum(collector: EffectCollector): void {
+  const { role, answered, config } = collector.server;
+  if (role !== "leader") return;
+  if (config.voters.filter((sid) => answered.includes(sid)).length >= config.majority) awaitQuorum(collector);
+  else stepDown(collector, "no-quorum");
 }
 
 /** If `reach` is set, only those servers get the entries now, and the others in the next scenario step. */
@@ -108,6 +125,8 @@ function heartbeatTo(collector: EffectCollector, to: number): AppendEntries {
 
 export function onAppendEntriesResult(collector: EffectCollector, from: number, result: AppendEntriesResult): void {
   if (collector.server.role !== "leader" || result.term < collector.server.currentTerm) return;
+  const { answered, config } = collector.server;
+  if (config.options.checkQuorum) collector.set({ answered: withSid(answered, from) });
   const { match, next, probing } = progressOf(collector, from);
   if (!result.success) {
     // Ignore the rejection of an old request. While probing, only the latest request counts: `match` is no guide then,
@@ -198,11 +217,11 @@ function answer(
 function acceptLeader(collector: EffectCollector, leader: number): void {
   if (collector.server.role !== "follower") stepDown(collector, "leader");
   const { options } = collector.server.config;
-  if (collector.server.leader !== leader || (options.preVote && !collector.server.leaderAlive)) {
+  if (collector.server.leader !== leader || (keepsLease(options) && !collector.server.leaderAlive)) {
     collector.set({ leader, leaderAlive: true, unanswered: 0 });
   }
   collector.resetElectionTimer();
-  if (options.preVote) collector.setTimer("lease", options.electionTimeout[0]);
+  if (keepsLease(options)) collector.setTimer("lease", options.electionTimeout[0]);
 }
 
 /** If the logs conflict, the follower first discards its own entries from the conflict onwards. */

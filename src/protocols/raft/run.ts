@@ -48,6 +48,8 @@ export interface RaftRun {
   readonly majority: number;
   readonly steps: readonly Step[];
   readonly overlaps: readonly Overlap[];
+  /** By term. */
+  readonly winners: ReadonlyMap<number, number>;
 }
 
 export const analyzeRun = oncePerTrace(buildRun);
@@ -77,13 +79,14 @@ function buildRun(trace: RaftTrace): RaftRun {
     };
   });
   const { voters, learners, majority } = config;
-  return { voters, learners, majority, steps, overlaps: view.overlaps };
+  const winners = new Map(view.ofType("won").map(({ event }) => [event.term, event.sid]));
+  return { voters, learners, majority, steps, overlaps: view.overlaps, winners };
 }
 
 /** The timeouts in the result are dummy values. */
 export function configOf({ cluster }: RaftTrace["header"]): Config {
   const { servers, leader = null } = cluster;
-  const options: RaftOptions = { electionTimeout: [1, 1], heartbeat: 1, preVote: false };
+  const options: RaftOptions = { electionTimeout: [1, 1], heartbeat: 1, preVote: false, checkQuorum: false };
   const [first] = createInitialServers({ servers, leader, timing: { tickTime: 1 }, options }).values();
   if (!first) throw new Error("a trace without servers");
   return first.config;
@@ -177,6 +180,11 @@ export function memberChangeOf(event: TimedRaftEvent | RoleEvent, { log, term }:
     default:
       return undefined;
   }
+}
+
+/** The leaders that stepped down because they did not hear from a majority. */
+export function quorumLossesIn(step: Step): Occurrence<RaftEventOf<"state">>[] {
+  return eventsOfType(step, "state").filter(({ event }) => event.reason === "no-quorum");
 }
 
 export function votersUpAfter({ after }: Step, { voters }: RaftRun): number[] {

@@ -13,6 +13,7 @@ import {
   type Candidacy,
   eventsOfType,
   type Member,
+  quorumLossesIn,
   type RaftEventOf,
   type RaftRun,
   type RaftTrace,
@@ -61,6 +62,7 @@ function stepBlocks(context: Context): Block[] {
     ...(likewise ? [{ line: likewise.lines[0] ?? 0, blocks: [repeatedTermsBlock(likewise, context)] }] : []),
     ...rounds(rest),
     ...stepDownLines(context),
+    ...quorumLossLines(context),
     ...lateLines(context),
   ];
   positioned.sort((a, b) => a.line - b.line);
@@ -130,7 +132,7 @@ function answerLines(ballots: readonly Occurrence<RaftEventOf<"ballot">>[], text
 }
 
 function answerText(ballot: RaftEventOf<"ballot">, isPlural: boolean, texts: Texts): string {
-  const { sid, why, pre, voterTerm, votedFor, leader } = ballot;
+  const { sid, why, pre, voterTerm, votedFor, leader, ignored } = ballot;
   const voterLogEnd = endText({ term: ballot.lastLogTerm, index: ballot.lastLogIndex });
   const candidateLogEnd = endText({ term: ballot.candidateLogTerm, index: ballot.candidateLogIndex });
   switch (why) {
@@ -143,6 +145,7 @@ function answerText(ballot: RaftEventOf<"ballot">, isPlural: boolean, texts: Tex
     case "older-term":
       return texts.olderTerm(voterTerm, isPlural);
     case "leader-alive":
+      if (ignored) return texts.ignored(leader === sid ? undefined : leader, isPlural);
       return leader === undefined || leader === sid ? texts.leadsItself(isPlural) : texts.leaderAlive(leader, isPlural);
   }
 }
@@ -233,6 +236,12 @@ function stepDownLines({ step, texts }: Context): PositionedBlocks[] {
     });
     const text = texts.stepsDown(event.sid, event.was, event.term);
     return led ? [{ line: at, blocks: [{ kind: "line", text }] }] : [];
+  });
+}
+
+function quorumLossLines({ step, texts }: Context): PositionedBlocks[] {
+  return quorumLossesIn(step).map(({ event: { sid, term, t }, line: at }) => {
+    return { line: at, blocks: [{ kind: "line", text: texts.losesQuorum(sid, term, t - step.t) }] };
   });
 }
 

@@ -28,6 +28,8 @@ export interface Answer {
   readonly candidate: End;
   readonly votedFor: number | undefined;
   readonly leader: number | undefined;
+  /** Set if the voters sent no answer at all (check quorum). */
+  readonly ignored?: true;
 }
 
 export type VoteFact =
@@ -51,6 +53,8 @@ export type VoteFact =
       readonly first: boolean;
       /** The other candidates in the same term. */
       readonly rivals: readonly number[];
+      /** If `won` is false: the server that won this term, or `sid` itself if it won in a later scenario step. */
+      readonly winner?: number;
     }
   | {
       readonly kind: "likewise";
@@ -96,6 +100,7 @@ function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: St
   const { sid, term, pre, cause, t } = event;
   const yes = sortBySid(ballots).filter((ballot) => ballot.event.granted);
   const no = sortBySid(ballots).filter((ballot) => !ballot.event.granted);
+  const winner = won || pre ? undefined : run.winners.get(term);
   return {
     fact: {
       kind: "candidacy",
@@ -114,6 +119,7 @@ function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: St
       won: won !== undefined,
       first: step.candidacies[0] === candidacy,
       rivals: all.map((one) => one.event.sid).filter((other) => other !== sid),
+      ...(winner !== undefined && { winner }),
     },
     lines: [line, ...ballots.map((ballot) => ballot.line), ...(won ? [won.line] : [])],
   };
@@ -124,7 +130,9 @@ function groupRefusals(ballots: readonly RaftEventOf<"ballot">[]): Answer[] {
     const [{ why, lastLogTerm, lastLogIndex, candidateLogTerm, candidateLogIndex, voterTerm, votedFor, leader }] = same;
     const end = { term: lastLogTerm, index: lastLogIndex };
     const candidate = { term: candidateLogTerm, index: candidateLogIndex };
-    return { sids: same.map(({ sid }) => sid), why, end, candidate, term: voterTerm, votedFor, leader };
+    const { ignored } = same[0];
+    const sids = same.map(({ sid }) => sid);
+    return { sids, why, end, candidate, term: voterTerm, votedFor, leader, ...(ignored && { ignored }) };
   });
 }
 
@@ -136,6 +144,7 @@ function refusalKey({
   voterTerm,
   votedFor,
   leader,
+  ignored,
 }: RaftEventOf<"ballot">): string {
   switch (why) {
     case "granted":
@@ -147,7 +156,7 @@ function refusalKey({
     case "already-voted":
       return `${why} ${votedFor === sid ? "itself" : votedFor}`;
     case "leader-alive":
-      return `${why} ${leader === sid ? "itself" : leader}`;
+      return `${why} ${leader === sid ? "itself" : leader} ${ignored}`;
   }
 }
 

@@ -56,6 +56,8 @@ export type Effect<M, E> =
       readonly name: string;
       readonly ms: number | readonly [min: number, max: number];
       readonly awaited?: true;
+      /** The time in which the process is paused does not count. */
+      readonly stopsInPause?: true;
       /** At the start of a simulation, timers with the same key choose their delay with the same random number. */
       readonly together?: string;
     }

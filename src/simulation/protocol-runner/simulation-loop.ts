@@ -126,12 +126,15 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
         for (const sid of action.sids) this.#wipe(sid);
         break;
       case "pause":
-        for (const sid of action.sids) this.#availability.pause(sid);
-        this.#timers.invalidateCache();
+        for (const sid of action.sids) {
+          this.#availability.pause(sid);
+          this.#timers.pause(sid, this.#now);
+        }
         break;
       case "resume":
         for (const sid of action.sids) {
           this.#availability.resume(sid);
+          this.#timers.resume(sid, this.#now);
           this.#catchingUp.add(this.#now + catchUpMs, sid);
         }
         break;
@@ -289,9 +292,9 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /** `fraction` selects the delay from the timer's range. By default, it is random. */
-  #setTimer(address: Address, { name, ms, awaited }: TimerEffect<M, E>, fraction?: number): void {
+  #setTimer(address: Address, { name, ms, awaited, stopsInPause }: TimerEffect<M, E>, fraction?: number): void {
     const delay = typeof ms === "number" ? ms : ms[0] + Math.floor((fraction ?? this.#random()) * (ms[1] - ms[0] + 1));
-    this.#timers.set(address, name, this.#now + delay, awaited && this.#now);
+    this.#timers.set(address, name, this.#now + delay, awaited && this.#now, stopsInPause);
   }
 
   #nextTime(): number {

@@ -3,7 +3,8 @@ import type { Address } from "./protocol.ts";
 interface Timer {
   readonly address: Address;
   readonly name: string;
-  readonly due: number;
+  due: number;
+  readonly stopsInPause: boolean;
   /** When the timer was set. Recorded only if the step must wait for it. */
   readonly awaitedSince: number | undefined;
   /** Timers that are due at the same time fire in the order they were set. */
@@ -27,8 +28,8 @@ export class Timers {
     return this.#stalled.size > 0 && this.#stalled.has(address);
   }
 
-  set(address: Address, name: string, due: number, awaitedSince?: number): void {
-    const timer: Timer = { address, name, due, awaitedSince, sequence: this.#sequence++ };
+  set(address: Address, name: string, due: number, awaitedSince?: number, stopsInPause = false): void {
+    const timer: Timer = { address, name, due, stopsInPause, awaitedSince, sequence: this.#sequence++ };
     const at = this.#find(address, name);
     const before = this.#timers[at];
     if (before) this.#timers[at] = timer;
@@ -54,6 +55,20 @@ export class Timers {
 
   clear(address: Address): void {
     this.#timers = this.#timers.filter((timer) => timer.address !== address);
+    this.invalidateCache();
+  }
+
+  /** While a process is paused, the `due` of its timers that stop holds the time that they have left. */
+  pause(address: Address, now: number): void {
+    this.#shift(address, -now);
+  }
+
+  resume(address: Address, now: number): void {
+    this.#shift(address, now);
+  }
+
+  #shift(address: Address, ms: number): void {
+    for (const timer of this.#timers) if (timer.address === address && timer.stopsInPause) timer.due += ms;
     this.invalidateCache();
   }
 

@@ -40,6 +40,7 @@ const options: fc.Arbitrary<RaftOptions> = fc.record({
   electionTimeout: fc.constantFrom<RaftOptions["electionTimeout"][]>([150, 300], [150, 300], [150, 150], [60, 400]),
   heartbeat: fc.constantFrom(50, 20),
   preVote: fc.boolean(),
+  checkQuorum: fc.boolean(),
 });
 
 export interface Run {

@@ -10,7 +10,7 @@ import { crash, type RaftOptions, type Server } from "../../../src/protocols/raf
 import { step } from "../../../src/protocols/raft/protocol.ts";
 import type { Effect, Ensemble, Input } from "../../../src/simulation/protocol-runner/protocol.ts";
 
-const options: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false };
+const options: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false, checkQuorum: false };
 const zxid = (epoch: number, counter: number) => (BigInt(epoch) << 32n) + BigInt(counter);
 
 /** Returns five servers in term 2, whose logs end at term 2, index 8. `second` gives server 2 a different last zxid. */

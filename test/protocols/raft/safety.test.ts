@@ -87,7 +87,7 @@ const eventful: Run = {
     network: defaultNetwork,
     timing: defaultTiming,
   },
-  options: { electionTimeout: [150, 300], heartbeat: 50, preVote: false },
+  options: { electionTimeout: [150, 300], heartbeat: 50, preVote: false, checkQuorum: false },
 };
 
 describe("the checker detects a mutated trace:", () => {
