@@ -175,12 +175,14 @@ export class NaiveRaft {
     this.seen.leaders++;
   }
 
-  #discard({ sid, leader, first, last }: TraceLine): void {
+  #discard({ sid, leader, term, first, last }: TraceLine): void {
     const member = this.#member(Number(sid));
     this.#hold(sid !== leader, `leader ${sid} discards`);
     this.#hold(Number(last) === member.log.length, `${sid} discards up to ${last} of ${member.log.length}`);
+    // A replaced leader can make its minority discard an entry that a later term has committed without them.
+    const isLater = (this.#committedIn[Number(first) - 1] ?? 0) > Number(term);
     this.#hold(
-      Number(first) > this.#committed.length || !this.#isCommitted(member, Number(first)),
+      isLater || Number(first) > this.#committed.length || !this.#isCommitted(member, Number(first)),
       `${sid} discards committed ${first}`,
     );
     member.log.length = Number(first) - 1;
