@@ -14,17 +14,18 @@ import { type Style, symbolsFor } from "../render/style.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import type { Description } from "../scenario/model/description.ts";
 import { maxSeed } from "../scenario/model/limits.ts";
-import { switchProtocol } from "../scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
 import { refuseOwnLists } from "../trace/cluster/member-lists.ts";
 import { loadProtocol } from "./protocols/load-protocol.ts";
-import { checkProtocolSupport } from "./protocols/parse-scenario.ts";
+import { checkProtocolSupport, switchProtocol } from "./protocols/parse-scenario.ts";
 
 /** More runs would take minutes without improving the statistics. */
 export const maxRuns = 100_000;
 
 export interface ComparedProtocol extends MeasuredRuns {
+  /** The name of the preset, if there is one. */
   readonly name: string;
+  readonly protocol: string;
   readonly decides: ProtocolService["decides"];
 }
 
@@ -42,8 +43,8 @@ export async function loadComparedProtocols(
     try {
       const own = switchProtocol(cluster, name);
       checkProtocolSupport(own, description);
-      const { decides, measured } = await loadProtocol(name);
-      protocols.push({ name, decides, ...measured(own) });
+      const { name: protocol, decides, measured } = await loadProtocol(own.protocol);
+      protocols.push({ name, protocol, decides: (language) => decides(language, own.preset), ...measured(own) });
     } catch (error) {
       if (required.has(name) || !(error instanceof InputError) || error.faults.some(isInputMistake)) throw error;
       onSkipped(name, error.faults);
@@ -79,13 +80,13 @@ function seedAfter(seed: number, offset: number): number {
 }
 
 function rowOf(
-  { name, run }: ComparedProtocol,
+  { name, protocol, run }: ComparedProtocol,
   seed: number,
   count: number | undefined,
   done: (runs: number) => void,
 ): Row {
   const first = run(seed);
-  const row = { protocol: name, ...first.run };
+  const row = { protocol, ...(name !== protocol && { preset: name }), ...first.run };
   if (count === undefined) return row;
   const statistics = new RunStatistics();
   statistics.add(first.run);
@@ -108,7 +109,11 @@ export function formatComparison(
   const resolvedStyle = style();
   const { language } = resolvedStyle.messages;
   const decides = new Map(protocols.map((one) => [one.name, one.decides(language)]));
-  if (format === "json") return comparisonToJson(comparison, decides, language);
+  const named = withPresetNames(comparison);
+  // Scripts look for "raft" in the differences too, so a preset's name appears there only if it tells two rows apart.
+  const sharesProtocol = new Set(comparison.rows.map(({ protocol }) => protocol)).size < comparison.rows.length;
+  const { differences } = sharesProtocol ? named : comparison;
+  if (format === "json") return comparisonToJson({ ...comparison, differences }, decides, language);
   if (format === "csv") return comparisonToCsv(comparison.rows, decides);
   const words = {
     tables: resolvedStyle.messages,
@@ -116,6 +121,11 @@ export function formatComparison(
     decides,
     signs: symbolsFor(resolvedStyle.ascii),
   };
-  const blocks = buildComparisonBlocks(comparison, words);
+  const blocks = buildComparisonBlocks(named, words);
   return renderBlocks(blocks, format, resolvedStyle);
+}
+
+function withPresetNames(comparison: Comparison): Comparison {
+  const rows = comparison.rows.map((row) => ({ ...row, protocol: row.preset ?? row.protocol }));
+  return { ...comparison, rows, differences: findDifferences(rows, comparison.header.cluster) };
 }

@@ -26,13 +26,20 @@ const outageColumns = ["withoutServiceMs", "withoutServiceUntil"] as const;
 /** RFC 4180, one line per protocol. */
 export function comparisonToCsv(rows: readonly Row[], decides: ReadonlyMap<string, string>): string {
   const hasSeveralRuns = rows.some(({ runs }) => runs !== undefined);
-  const lines = [
-    formatCsvLine([...columns, ...(hasSeveralRuns ? runColumns : []), ...serviceColumns(hasSeveralRuns)]),
-    ...rows.map((row) =>
-      formatCsvLine([...fieldsOf(row, decides), ...(row.runs ? runFields(row.runs) : []), ...serviceFields(row)]),
-    ),
+  const hasPreset = rows.some(({ preset }) => preset !== undefined);
+  const head = [
+    ...columns,
+    ...(hasSeveralRuns ? runColumns : []),
+    ...serviceColumns(hasSeveralRuns),
+    ...(hasPreset ? ["preset"] : []),
   ];
-  return `${lines.join("\r\n")}\r\n`;
+  const body = rows.map((row) => [
+    ...fieldsOf(row, decides),
+    ...(row.runs ? runFields(row.runs) : []),
+    ...serviceFields(row),
+    ...(hasPreset ? [row.preset] : []),
+  ]);
+  return [head, ...body].map((fields) => `${formatCsvLine(fields)}\r\n`).join("");
 }
 
 function fieldsOf(row: Row, decides: ReadonlyMap<string, string>) {
@@ -52,7 +59,7 @@ function fieldsOf(row: Row, decides: ReadonlyMap<string, string>) {
     twoLeadersMs,
     twoLeadersUntil,
     write,
-    decides.get(protocol),
+    decides.get(row.preset ?? protocol),
   ];
 }
 

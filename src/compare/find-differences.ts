@@ -140,7 +140,7 @@ function findTwoLeaders(rows: readonly Row[]): Difference[] {
 const unfencedProtocols = ["znode-race", "curator"];
 
 /** The protocols in which servers can reject a stale leader, because its messages carry a term or epoch. */
-const fencedProtocols = ["zookeeper", "raft", "kafka-controller"];
+const fencedProtocols = ["zookeeper", "raft", "etcd", "kafka-controller"];
 
 /** The protocols in which the user sets the quorum size. A value that is too low allows two leaders. */
 const configurableQuorumProtocols = ["elasticsearch"];

@@ -27,7 +27,7 @@ export function comparisonToJson(
     version: 1,
     language,
     cluster: header.cluster,
-    rows: rows.map((row) => ({ ...row, decides: decides.get(row.protocol) })),
+    rows: rows.map((row) => ({ ...row, decides: decides.get(row.preset ?? row.protocol) })),
     differences,
   };
   return encodeDocument(document);

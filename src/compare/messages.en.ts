@@ -105,12 +105,8 @@ export const texts = {
   /** `compare --runs` simulates many seeds, but its first two tables show only one run. */
   ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
   believing: "A server shown in brackets wrongly believes that it is still the leader.",
-  /**
-   * Warns that the simulated Raft elections are faster than etcd's, because they use the shorter timeout from the Raft
-   * paper.
-   */
   paperTimeout:
-    "The Raft times above use the election timeout of the Raft paper, 150 to 300 ms. etcd waits 1000 to 2000 ms by default. To use etcd's timeout, add:",
+    "The Raft times above use the election timeout of the Raft paper, 150 to 300 ms. etcd waits 1000 to 2000 ms by default. To compare the two, use:",
   nobody: "none",
   nothing: "-",
   toTheEnd: "to the end",

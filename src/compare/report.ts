@@ -149,10 +149,11 @@ export function formatDifference(difference: Difference, { difference: texts }: 
 
 function buildRaftTimeoutHint({ header, rows }: Comparison, { paperTimeout }: CompareMessages): Block[] {
   const options = header.cluster["raft"] as { readonly electionTimeout?: unknown } | undefined;
-  if (!rows.some(({ protocol }) => protocol === "raft") || options?.electionTimeout !== undefined) return [];
+  const names = rows.map(({ protocol }) => protocol);
+  if (!names.includes("raft") || names.includes("etcd") || options?.electionTimeout !== undefined) return [];
   return [
     { kind: "line", text: paperTimeout },
-    { kind: "command", text: '--set "raft.electionTimeout=[1000,2000]"' },
+    { kind: "command", text: "--protocols raft,etcd" },
   ];
 }
 

@@ -141,6 +141,8 @@ export interface Runs {
 
 export interface Row extends Run {
   readonly protocol: string;
+  /** The system whose settings the protocol ran with, such as "etcd" for "raft". */
+  readonly preset?: string;
   /** Statistics over all runs. Present only if several runs were requested. */
   readonly runs?: Runs;
 }

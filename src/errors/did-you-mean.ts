@@ -28,6 +28,7 @@ const synonyms: Readonly<Record<string, string>> = {
   leader: "master primary",
   elasticsearch: "es elastic zen",
   curator: "latch leaderlatch selector leaderselector",
+  raft: "etcd",
   zxid: "txid xid",
   latency: "delay rtt",
   loss: "drop",
@@ -44,7 +45,7 @@ const synonyms: Readonly<Record<string, string>> = {
 };
 
 /** Systems that are not simulated, and the protocol that they elect by. */
-const protocolOfSystem = new Map(Object.entries({ kraft: "raft", etcd: "raft", consul: "raft" }));
+const protocolOfSystem = new Map(Object.entries({ kraft: "raft", consul: "raft" }));
 
 const protocolAbbreviations = new Map([
   ["zk", "zookeeper"],
@@ -64,7 +65,10 @@ export function resolveProtocolAlias(word: string): string {
 export function unknownNameErrorCode(kind: UnknownNameKind, word: string, known: readonly string[]): ErrorCode {
   const protocol = kind === "protocol" ? protocolOfSystem.get(word.toLowerCase()) : undefined;
   if (protocol !== undefined && known.includes(protocol)) return ["electsBy", quote(word), protocol];
-  const near = known.find((name) => isSynonym(word, name)) ?? findClosestWord(word, known);
+  const near =
+    known.find((name) => name === word.toLowerCase()) ??
+    known.find((name) => isSynonym(word, name)) ??
+    findClosestWord(word, known);
   const meant = near === undefined ? findPartialMatches(word, known) : [near];
   return meant.length > 0 ? ["unknownNear", kind, quote(word), meant] : ["unknownOf", kind, quote(word), known];
 }

@@ -94,7 +94,7 @@ export type ErrorCode = Readonly<
   | ["unknownOf", kind: UnknownNameKind, word: string, known: readonly string[]]
   | ["unknownNear", kind: UnknownNameKind, word: string, words: readonly string[]]
   /**
-   * The user asked for a system that is not simulated, such as etcd. `protocol` is that system's election protocol,
+   * The user asked for a system that is not simulated, such as Consul. `protocol` is that system's election protocol,
    * such as raft.
    */
   | ["electsBy", system: string, protocol: string]

@@ -5,7 +5,7 @@ import {
   loadComparedProtocols,
   maxRuns,
 } from "../app/compare.ts";
-import { comparableProtocolNames } from "../app/protocols/registry.ts";
+import { comparableProtocolNames, defaultProtocolNames } from "../app/protocols/registry.ts";
 import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { pathToLocation } from "../errors/field-path.ts";
 import { InputError } from "../errors/input-error.ts";
@@ -34,15 +34,15 @@ export async function compare(scenario: Scenario, options: CompareOptions = {}):
   const { protocols, runs } = options;
   const format = validateFormat(options.format ?? "text", formats);
   const style = createStyle(options);
-  const names = protocols === undefined ? comparableProtocolNames : parseProtocols(protocols);
+  const named = protocols === undefined ? undefined : parseProtocols(protocols);
   if (runs !== undefined) checkRuns(runs);
   const cluster = resolveCluster(scenario, options);
   const description = { data: serializeCluster(cluster), faults: [], place: pathToLocation };
   const systems: ComparedProtocol[] = await loadComparedProtocols(
-    names,
+    named ?? defaultProtocolNames(cluster),
     cluster,
     description,
-    new Set(protocols && names),
+    new Set(named),
     () => {},
   );
   const comparison = compareSystems(systems, cluster, runs);

@@ -48,6 +48,8 @@ export interface ClusterDescription {
   readonly title?: LocalizedText;
   readonly source?: string;
   readonly protocol?: string;
+  /** A system whose settings replace the protocol's defaults, such as "etcd" for "raft". */
+  readonly preset?: string;
   readonly epoch?: number;
   readonly leader?: number | null;
   /** Servers that are down from the start. */

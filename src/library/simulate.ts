@@ -1,7 +1,7 @@
 import type { RunEvent } from "../app/protocols/events.ts";
 import { loadProtocol } from "../app/protocols/load-protocol.ts";
+import { switchProtocol } from "../app/protocols/parse-scenario.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
-import { switchProtocol } from "../scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
 import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
 import type { AnyEvent, AnyResult, OwnEvent, ProtocolEvent, ProtocolResult } from "../trace/format/protocol-events.ts";
@@ -47,9 +47,9 @@ export async function run(scenario: Scenario, options: ScenarioOptions = {}): Pr
 }
 
 /**
- * Simulates a cluster under the protocol `name`, ignoring `cluster.protocol`.
+ * Simulates a cluster under the protocol `name`, ignoring `cluster.protocol` and `cluster.preset`.
  *
- * @param name the protocol, such as `raft`
+ * @param name the protocol, such as `raft`, or the preset `etcd`
  * @param emit called with each event as it happens
  * @returns the last line of the trace
  * @throws InputError if the protocol cannot run this cluster
@@ -60,6 +60,7 @@ export async function simulateProtocol(
   cluster: Cluster,
   emit?: (event: ProtocolEvent | OwnEvent) => void,
 ): Promise<ProtocolResult> {
-  const system = await loadProtocol(name);
-  return system.simulate(switchProtocol(resolveCluster(cluster), name), emit) as ProtocolResult;
+  const own = switchProtocol(resolveCluster(cluster), name);
+  const system = await loadProtocol(own.protocol);
+  return system.simulate(own, emit) as ProtocolResult;
 }

@@ -25,7 +25,7 @@ export function createActorService(extension: ProtocolExtension<unknown>, loaded
     simulate,
     tables: async (options, style) => createTracePrinter(presenter, options, style),
     explain: (source, options, { style }) => explainActorProtocol(presenter, simulate, source, options, style),
-    decides: (language) => presenter.decides(language),
+    decides: (language, preset) => presenter.decides(language, preset),
     measured: (cluster) => createMeasuredRuns(loaded, cluster, optionsOf(cluster)),
   };
 }

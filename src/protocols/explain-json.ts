@@ -32,8 +32,10 @@ interface PartDocument<F extends Fact> {
 interface Envelope {
   readonly type: "explanation";
   readonly version: 1;
-  /** The protocol's name, as passed to `--protocol`. */
+  /** The protocol's name. */
   readonly protocol: string;
+  /** The system whose settings the protocol ran with, such as "etcd" for "raft". */
+  readonly preset?: string;
 }
 
 /** The last fields of a full explanation document: the closing notes and the result of the run. */
@@ -91,7 +93,8 @@ export function renderExplanationJson(
   trace: ProtocolTrace,
   options: JsonOptions,
 ): string {
-  const envelope: Envelope = { type: "explanation", version: 1, protocol: trace.header.protocol };
+  const { protocol, preset } = trace.header;
+  const envelope: Envelope = { type: "explanation", version: 1, protocol, ...(preset !== undefined && { preset }) };
   const body =
     options.format === "json" ? toLegacyJson(explanation, trace, options) : toDocument(explanation, trace, options);
   return encodeDocument({ ...envelope, ...body });

@@ -104,7 +104,7 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
   /** Leader, controller or master. */
   leaderTitle(language: Language): string;
   /** The election rule in a few words, for `compare`. */
-  decides(language: Language): string;
+  decides(language: Language, preset?: string): string;
 }
 
 export function defaultLeaderTitle(language: Language): string {

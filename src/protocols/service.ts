@@ -99,7 +99,7 @@ export interface ProtocolService {
   /** @throws InputError if the options name something that is not in the trace */
   explain(source: Source, options: ExplainOptions, tools: ExplainTools): Promise<ExplainResult>;
   /** The election rule in a few words, for `compare`. */
-  decides(language: Language): string;
+  decides(language: Language, preset?: string): string;
   measured(cluster: Cluster): MeasuredRuns;
 }
 

@@ -2,7 +2,7 @@ import { isMapping } from "../formats/object-type-guards.ts";
 import { compareZxids } from "../zxid.ts";
 import type { Cluster } from "./model/cluster.ts";
 import { type Description, findNotice, type ImportNotice, type PodOrder } from "./model/description.ts";
-import type { ProtocolExtensions } from "./model/protocol-specific-fields.ts";
+import { type ProtocolExtensions, protocolOf } from "./model/protocol-specific-fields.ts";
 import { findAssumedZxids } from "./normalize/servers.ts";
 
 type Found<Check extends (...args: never[]) => unknown> = NonNullable<ReturnType<Check>>;
@@ -167,7 +167,7 @@ function detectSidsAsEpochs(data: unknown): SidsAsEpochs | undefined {
 
 /** The fields, steps and commands of validated `data` that the protocol ignores. */
 export function findIgnoredFields(data: unknown, protocol: string, extensions: ProtocolExtensions): string[] {
-  const extension = extensions[protocol];
+  const extension = extensions[protocolOf(protocol, extensions)];
   const used = collectUsedNames(data);
   const commands = commandsIn(data).filter((name) => !Object.hasOwn(extension?.commands ?? {}, name));
   return [...(extension?.ignores ?? []).filter((word) => used.has(word)), ...new Set(commands)];

@@ -10,6 +10,7 @@ export function traceHeader(cluster: Cluster): Header {
     version: 1,
     source: "simulation",
     protocol: cluster.protocol ?? "zookeeper",
+    ...(cluster.preset !== undefined && { preset: cluster.preset }),
     cluster: {
       ...(title !== undefined && { title: typeof title === "string" ? title : { ...title } }),
       ...description,

@@ -1,9 +1,8 @@
 import { expect, test } from "vitest";
-import { builtin, normalize } from "../../src/app/protocols/parse-scenario.ts";
+import { builtin, normalize, switchProtocol } from "../../src/app/protocols/parse-scenario.ts";
 import { RunMeter } from "../../src/compare/run-meter.ts";
 import { readDescription } from "../../src/scenario/importers/read-scenario-text.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
-import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
 import { ZooKeeperSummary } from "../../src/zookeeper/measure.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";

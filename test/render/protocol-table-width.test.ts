@@ -4,7 +4,12 @@
 
 import { Chalk } from "chalk";
 import { describe, expect, test } from "vitest";
-import { builtin, readScenario, resolveProtocolOptions } from "../../src/app/protocols/parse-scenario.ts";
+import {
+  builtin,
+  readScenario,
+  resolveProtocolOptions,
+  switchProtocol,
+} from "../../src/app/protocols/parse-scenario.ts";
 import { protocols } from "../../src/app/protocols/registry.ts";
 import { buildComparisonBlocks } from "../../src/compare/report.ts";
 import { compareMessagesOf } from "../../src/compare/translations.ts";
@@ -20,7 +25,6 @@ import { symbolsFor } from "../../src/render/style.ts";
 import { blocksToText } from "../../src/render/terminal-text.ts";
 import { widthOf } from "../../src/render/text-width.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
-import { switchProtocol } from "../../src/scenario/normalize/protocol-options.ts";
 import { runProtocol } from "../../src/simulation/protocol-runner/run.ts";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
 import type { ProtocolEvent, ProtocolTrace } from "../../src/trace/format/protocol-events.ts";

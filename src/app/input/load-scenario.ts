@@ -10,6 +10,7 @@ import { readDescription } from "../../scenario/importers/read-scenario-text.ts"
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { maxLength } from "../../scenario/model/limits.ts";
+import { protocolOf } from "../../scenario/model/protocol-specific-fields.ts";
 import { findScenarioNotices } from "../../scenario/warnings.ts";
 import { decodeStream } from "../../text/detect-encoding.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
@@ -24,6 +25,7 @@ import {
   type ProtocolOptions,
   unknownScenarioErrorCode,
 } from "../protocols/parse-scenario.ts";
+import { protocolExtensions } from "../protocols/registry.ts";
 import type { Context, Notice, Notify } from "./caller.ts";
 
 export const defaultScenario = "five-server-restart";
@@ -77,7 +79,11 @@ export function buildCluster(base: Description, options: ProtocolOptions, notify
   const description = applyProtocolOptions(base, options);
   const cluster = normalize(description);
   for (const notice of findScenarioNotices(description, cluster)) notify(notice);
-  for (const notice of findIgnoredFieldNotices(description, [cluster.protocol ?? "zookeeper"], options.set))
+  for (const notice of findIgnoredFieldNotices(
+    description,
+    [cluster.preset ?? cluster.protocol ?? "zookeeper"],
+    options.set,
+  ))
     notify(notice);
   return cluster;
 }
@@ -200,7 +206,8 @@ export function findIgnoredFieldNotices(
     group.protocols.push(protocol);
     groups.set(key, group);
   }
-  const forOthers = findProtocolSettings(set).filter(({ protocol }) => !protocols.includes(protocol));
+  const running = protocols.map((name) => protocolOf(name, protocolExtensions));
+  const forOthers = findProtocolSettings(set).filter(({ protocol }) => !running.includes(protocol));
   const ignoredByAll = { protocols, fields: [...new Set(forOthers.map(({ name }) => name))] };
   return [...groups.values(), ignoredByAll]
     .filter(({ fields }) => fields.length > 0)

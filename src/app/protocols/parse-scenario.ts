@@ -72,6 +72,7 @@ export const applySettings = withExtensions(settings.applySettings);
 export const findProtocolSettings = withExtensions(settings.findProtocolSettings);
 export const findIgnoredFields = withExtensions(ignored.findIgnoredFields);
 export const resolveProtocolOptions = withExtensions(protocol.resolveProtocolOptions);
+export const switchProtocol = withExtensions(protocol.switchProtocol);
 
 export interface ProtocolOptions {
   readonly protocol?: string;

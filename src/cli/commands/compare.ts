@@ -20,7 +20,12 @@ import {
   normalizeForAnyProtocol,
   type ProtocolOptions,
 } from "../../app/protocols/parse-scenario.ts";
-import { comparableProtocolNames, parseProtocolNames, resolveProtocolName } from "../../app/protocols/registry.ts";
+import {
+  comparableProtocolNames,
+  defaultProtocolNames,
+  parseProtocolNames,
+  resolveProtocolName,
+} from "../../app/protocols/registry.ts";
 import { compareMessagesOf } from "../../compare/translations.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
@@ -121,7 +126,7 @@ async function loadComparison(
   for (const notice of findScenarioNotices(description, cluster)) notify(notice);
   const required = new Set([...(protocols ?? []), ...findProtocolSettings(set).map(({ protocol }) => protocol)]);
   const systems = await loadComparedProtocols(
-    protocols ?? comparableProtocolNames,
+    protocols ?? defaultProtocolNames(cluster),
     cluster,
     description,
     required,

@@ -91,7 +91,7 @@ export const texts = {
     seed: "seed for random latency and loss",
     latency: "one-way latency in ms, fixed or a range: 1, 1-20",
     loss: "probability that a notification is lost, 0 to 1",
-    protocol: "election protocol, such as zookeeper or raft",
+    protocol: "election protocol, such as zookeeper, raft or etcd",
     set: "set a timing or protocol option, such as timing.tickTime=500 or release=3.9.3; can be repeated",
 
     messages: "show every vote that was sent, round by round",

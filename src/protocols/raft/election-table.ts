@@ -8,6 +8,7 @@ import { defaultLeaderTitle, type ElectionTableOptions } from "../presenter.ts";
 import type { ProtocolRow } from "../step-rows.ts";
 import { explain } from "./explain.ts";
 import type { Messages } from "./messages.en.ts";
+import { optionsIn } from "./options.ts";
 import {
   analyzeRun,
   type Candidacy,
@@ -43,6 +44,7 @@ export function renderRaftElectionTable(trace: RaftTrace, options: ElectionTable
       words.needed(run.voters.length, run.majority, firstTerm),
       words.rule,
       ...(usesPreVote ? [words.preVote] : []),
+      ...(optionsIn(trace.header).checkQuorum ? [words.checkQuorum] : []),
     ],
     counts: words.votes,
     cell(sid, status, index) {

@@ -120,7 +120,7 @@ export const presenter: Presenter<TimedRaftEvent, RaftFact> = {
   short: shortExplanation,
   summary: summarize,
   leaderTitle: defaultLeaderTitle,
-  decides: (language) => messagesOf(language).decides,
+  decides: (language, preset) => messagesOf(language).decides(preset),
 };
 
 export const raft = defineProtocolModule(protocol, presenter);

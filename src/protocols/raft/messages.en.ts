@@ -227,7 +227,7 @@ const words: FactMessages<RaftFact> = {
   "pre-vote-today": ({ preVote }) =>
     preVote
       ? "The simulation offers pre-vote as an option, as described in the Raft thesis (§9.6). Pre-vote is on by default in etcd since 3.5, and in HashiCorp's Raft library (used by Consul) since 1.7."
-      : "The simulation follows the Raft paper. Current systems add a pre-vote: before a server starts a term, it asks whether the others would vote for it (Raft thesis, §9.6). Pre-vote is the default in etcd since 3.5, in HashiCorp's Raft library (used by Consul) since 1.7, and in Kafka's KRaft since 4.0. To simulate pre-vote, add --set raft.preVote=true",
+      : "This run has no pre-vote, as in the Raft paper. Current systems add a pre-vote: before a server starts a term, it asks whether the others would vote for it (Raft thesis, §9.6). Pre-vote is the default in etcd since 3.5, in HashiCorp's Raft library (used by Consul) since 1.7, and in Kafka's KRaft since 4.0. To simulate pre-vote, add --set raft.preVote=true",
   "left-out": ({ checkQuorum }) =>
     `Snapshots and membership changes are not simulated (§6 and §7 of the Raft paper).${checkQuorum ? "" : " This run also lacks two safeguards that etcd calls check quorum. A leader steps down when it no longer hears from a majority, and a server that hears from its leader ignores candidates. To simulate them, add --set raft.checkQuorum=true"}`,
 };
@@ -281,8 +281,8 @@ const tables = {
       : "There is no leader.",
 };
 
-const decides =
-  "the first server to time out, if its log is new enough to win a majority (as in etcd, Consul and Kafka's KRaft)";
+const decides = (preset: string | undefined) =>
+  `the first server to time out, if its log is new enough to win a majority (${preset ? `Raft with ${preset}'s settings` : "the Raft paper"})`;
 
 function describeOlderLog(sid: number, { sids, end, candidate }: Answer): string {
   const voters = shortServers(sids);
@@ -315,6 +315,8 @@ const electionTable = {
   needed: (voters: number, need: number, term: number) =>
     `${plural(voters, "server")}, so ${need} vote${pluralForm(need, " is", "s are")} needed. "LEADS t${term}" means leader in term ${term}.`,
   rule: "If a server hears from no leader within a random timeout, it becomes a candidate in a new term. Each server votes for the first candidate of a term, unless the candidate's log is older than the voter's log.",
+  checkQuorum:
+    "Check quorum: a leader that no longer hears from a majority steps down, and a server that hears from its leader ignores candidates.",
   preVote: "Pre-vote: before starting a term, a server asks if the others would vote for it.",
 
   reasons: {

@@ -180,7 +180,7 @@ const words: FactMessages<RaftFact> = {
   "pre-vote-today": ({ preVote }) =>
     preVote
       ? "这里的 pre-vote 是一个选项，依据 Raft 博士论文（§9.6）。etcd 从 3.5 起默认打开，Consul 所用的 HashiCorp 库从 1.7 起默认打开。"
-      : "这里按 Raft 论文模拟。如今的系统在开始新的 term 之前先进行 pre-vote（博士论文 §9.6；模拟方法：--set raft.preVote=true）：etcd 从 3.5 起默认如此，Consul 所用的 HashiCorp 库从 1.7 起、Kafka 的 KRaft 从 4.0 起也是如此。",
+      : "本次模拟和 Raft 论文一样，没有 pre-vote。如今的系统在开始新的 term 之前先进行 pre-vote（博士论文 §9.6；模拟方法：--set raft.preVote=true）：etcd 从 3.5 起默认如此，Consul 所用的 HashiCorp 库从 1.7 起、Kafka 的 KRaft 从 4.0 起也是如此。",
   "left-out": ({ checkQuorum }) =>
     `这里不模拟快照和成员变更（Raft 论文 §6、§7）。${checkQuorum ? "" : "本次模拟也没有 etcd 称为 check quorum 的两项保护措施：Leader 收不到过半服务器的回应时自行退位；仍能收到 Leader 心跳的服务器忽略拉票请求。模拟方法：--set raft.checkQuorum=true"}`,
 };
@@ -221,7 +221,8 @@ const tables: Messages["tables"] = {
       : "没有 Leader。",
 };
 
-const decides = "日志不比过半服务器旧，且选举超时最先到期的服务器（etcd、Consul、Kafka 的 KRaft 也是如此）";
+const decides = (preset: string | undefined) =>
+  `日志不比过半服务器旧，且选举超时最先到期的服务器（${preset ? `采用 ${preset} 设置的 Raft` : "按 Raft 论文"}）`;
 
 function describeOlderLog({ sids, end, candidate }: Answer): string {
   if (candidate.index === 0) return `它的日志为空，而 ${servers(sids)} 的日志里已有条目`;
@@ -249,6 +250,7 @@ const electionTable: Messages["electionTable"] = {
   needed: (voters, need, term) =>
     `${voters} 台服务器，需要 ${need} 票。LEADER t${term} 表示它是 term ${term} 的 Leader。`,
   rule: "服务器在随机的选举超时内没有收到 Leader 的消息，就在新的 term 竞选。每个 term 每台只投一票，投给最先来拉票的，除非对方的日志比自己的旧。",
+  checkQuorum: "check quorum：Leader 收不到过半服务器的回应就退位；仍能收到 Leader 心跳的服务器忽略拉票。",
   preVote: "预投票（pre-vote）：服务器在竞选之前，先问其他服务器是否愿意投给自己。",
 
   reasons: {

@@ -8,6 +8,9 @@ import type { RaftOptions } from "./model.ts";
 /** The election timeout is the Raft paper's (§9.3). */
 const defaults: RaftOptions = { electionTimeout: [150, 300], heartbeat: 50, preVote: false, checkQuorum: false };
 
+/** etcd's defaults. Pre-vote is one since 3.5. */
+const etcd: RaftOptions = { electionTimeout: [1000, 2000], heartbeat: 100, preVote: true, checkQuorum: true };
+
 export const maxTimeout = 60_000;
 const timeout = integer(1, maxTimeout, "milliseconds");
 const range = v.strictTuple([timeout, timeout], expectedMessage(["latencyRange"]));
@@ -29,20 +32,21 @@ const schema = objectSchema(["objectSuchAs", "{ electionTimeout: [150, 300], hea
   ),
 });
 
-export function optionsOf(data: unknown): RaftOptions {
-  return { ...defaults, ...(data as Partial<RaftOptions> | undefined) };
+function optionsOf(data: unknown, preset: unknown): RaftOptions {
+  return { ...(preset === "etcd" ? etcd : defaults), ...(data as Partial<RaftOptions> | undefined) };
 }
 
 /** A trace's header is not validated, so invalid options count as the defaults. */
 export function optionsIn({ cluster }: Header): RaftOptions {
   const given = v.safeParse(schema, cluster["raft"] ?? {});
-  return optionsOf(given.success ? given.output : {});
+  return optionsOf(given.success ? given.output : {}, cluster["preset"]);
 }
 
 export const raftExtension: ProtocolExtension<RaftOptions> = {
   schema,
-  options: (data) => {
-    const options = optionsOf(data);
+  presets: ["etcd"],
+  options: (data, { preset }) => {
+    const options = optionsOf(data, preset);
     const [min, max] = options.electionTimeout;
     if (min > max) throw new InputError([{ path: "raft.electionTimeout", fault: ["latencyReversed", min, max] }]);
     const { heartbeat } = options;

@@ -19,8 +19,8 @@ const release = "release";
 /** A new protocol removes `expect` and `source`, which apply only to the original one. */
 export function applyProtocol(base: Description, protocol: string): Description {
   if (!isMapping(base.data)) return base;
-  const { protocol: originalProtocol = "zookeeper", ...data } = base.data;
-  if (originalProtocol !== protocol) for (const field of ["expect", "source"]) delete data[field];
+  const { protocol: originalProtocol = "zookeeper", preset = originalProtocol, ...data } = base.data;
+  if (preset !== protocol) for (const field of ["expect", "source"]) delete data[field];
   return {
     ...base,
     data: { ...data, protocol },

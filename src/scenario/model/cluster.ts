@@ -137,6 +137,8 @@ export interface Cluster {
   title?: LocalizedText;
   /** The protocol to simulate. Absent for ZooKeeper's own. */
   protocol?: string;
+  /** A system, such as "etcd", whose settings replace the protocol's defaults. */
+  preset?: string;
   /** Protocol-specific options as written in the scenario, keyed by protocol: `{ raft: { preVote: true } }`. */
   parts?: Readonly<Record<string, unknown>>;
   source?: string;

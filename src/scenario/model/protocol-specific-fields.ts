@@ -5,6 +5,8 @@ import type { Action, Cluster, Network, Server, Timing } from "./cluster.ts";
 export interface ProtocolExtension<Options> {
   /** The schema of the protocol's own field, such as `raft:`. */
   readonly schema: GenericSchema;
+  /** Systems that run this protocol with other defaults. Users can name one wherever they name a protocol. */
+  readonly presets?: readonly string[];
   /**
    * Applies the defaults to that field, which has passed the schema and may be undefined.
    * @throws {InputError} if the protocol does not support this cluster
@@ -57,6 +59,16 @@ export function collectStepCommands(extensions: ProtocolExtensions): Readonly<Re
   return Object.assign({}, ...Object.values(extensions).map(({ commands }) => commands));
 }
 
+/** Each protocol is followed by its presets. */
 export function protocolNames(extensions: ProtocolExtensions): string[] {
-  return ["zookeeper", ...Object.keys(extensions)];
+  return ["zookeeper", ...Object.entries(extensions).flatMap(([name, { presets = [] }]) => [name, ...presets])];
+}
+
+export function presetNames(extensions: ProtocolExtensions): string[] {
+  return Object.values(extensions).flatMap(({ presets = [] }) => presets);
+}
+
+/** Returns the protocol of a preset. Other names are returned unchanged. */
+export function protocolOf(name: string, extensions: ProtocolExtensions): string {
+  return Object.keys(extensions).find((protocol) => extensions[protocol]?.presets?.includes(name)) ?? name;
 }

@@ -19,7 +19,7 @@ import {
 } from "./initial-leader.ts";
 import { normalizeMemberLists } from "./member-lists.ts";
 import { normalizeNetwork, normalizeTiming } from "./network.ts";
-import { checkProtocolOptions, extractProtocolFields } from "./protocol-options.ts";
+import { checkPreset, checkProtocolOptions, extractProtocolFields, selectProtocol } from "./protocol-options.ts";
 import { checkCommitted, normalizeServers } from "./servers.ts";
 import {
   checkCrashPoints,
@@ -76,6 +76,7 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
   const sids = areValid("servers") ? servers.map(({ sid }) => sid) : undefined;
   const network = normalizeNetwork(data.network, sids, report);
   const timing = normalizeTiming(data.timing, report);
+  if (areValid("protocol", "preset")) checkPreset(data, extensions, report);
 
   throwIfInvalid(description, findings);
   const protocolFields = extractProtocolFields(data, extensions);
@@ -84,7 +85,7 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
   return {
     ...(data.title !== undefined && data.title !== "" && { title: normalizeTitle(data.title) }),
     ...(data.source !== undefined && { source: oneLine(data.source) }),
-    ...(data.protocol !== undefined && data.protocol !== "zookeeper" && { protocol: data.protocol }),
+    ...selectProtocol(data.preset ?? data.protocol ?? "zookeeper", extensions),
     ...(Object.keys(protocolFields).length > 0 && { parts: protocolFields }),
     servers: listed.servers,
     leader,

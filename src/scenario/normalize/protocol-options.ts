@@ -3,7 +3,7 @@ import { InputError } from "../../errors/input-error.ts";
 import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
 import type { Cluster } from "../model/cluster.ts";
 import type { Report } from "../model/description.ts";
-import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
+import { type ProtocolExtensions, protocolOf } from "../model/protocol-specific-fields.ts";
 
 export function extractProtocolFields(data: object, extensions: ProtocolExtensions): Record<string, unknown> {
   return Object.fromEntries(Object.entries(data).filter(([field]) => Object.hasOwn(extensions, field)));
@@ -43,9 +43,28 @@ export function resolveProtocolOptions(cluster: Cluster, extensions: ProtocolExt
   return extensions[protocol]?.options(cluster.parts?.[protocol], cluster);
 }
 
+export function checkPreset(
+  { protocol, preset }: { readonly protocol?: string | undefined; readonly preset?: string | undefined },
+  extensions: ProtocolExtensions,
+  report: Report,
+): void {
+  if (protocol === undefined || preset === undefined) return;
+  const needed = protocolOf(preset, extensions);
+  if (protocolOf(protocol, extensions) === needed) return;
+  report({
+    path: ["protocol"],
+    fault: ["expected", ["written", `${needed} (preset: ${preset})`], ["written", protocol]],
+  });
+}
+
+/** Returns the fields of a cluster that runs the protocol or preset `name`. */
+export function selectProtocol(name: string, extensions: ProtocolExtensions): Pick<Cluster, "protocol" | "preset"> {
+  const protocol = protocolOf(name, extensions);
+  return { ...(protocol !== "zookeeper" && { protocol }), ...(protocol !== name && { preset: name }) };
+}
+
 /** Drops `expect` and `source`, because they describe the old protocol. */
-export function switchProtocol(cluster: Cluster, name: string): Cluster {
-  const { protocol = "zookeeper", expect, source, ...others } = cluster;
-  if (protocol === name) return cluster;
-  return { ...others, ...(name !== "zookeeper" && { protocol: name }) };
+export function switchProtocol(cluster: Cluster, name: string, extensions: ProtocolExtensions): Cluster {
+  const { protocol = "zookeeper", preset = protocol, expect, source, ...others } = cluster;
+  return preset === name ? cluster : { ...others, ...selectProtocol(name, extensions) };
 }

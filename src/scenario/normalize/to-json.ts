@@ -47,6 +47,7 @@ export interface ClusterJson {
   title?: LocalizedText;
   source?: string;
   protocol?: string;
+  preset?: string;
   servers: ServerJson[];
   leader: number | null;
   /** The last zxid committed before the first step, as `0x…`. */
@@ -71,13 +72,14 @@ export interface ClusterJson {
 
 /** Reading the JSON back gives an equal cluster. The result shares no objects with the argument. */
 export function serializeCluster(cluster: Cluster): ClusterJson {
-  const { title, source, protocol, committed, commitLogCount, release, expect, parts } = cluster;
+  const { title, source, protocol, preset, committed, commitLogCount, release, expect, parts } = cluster;
   const network = serializeNetwork(cluster.network);
   const timing = omitDefaults(cluster.timing, defaultTiming);
   return {
     ...(title !== undefined && { title: typeof title === "string" ? title : { ...title } }),
     ...(source !== undefined && { source }),
     ...(protocol !== undefined && { protocol }),
+    ...(preset !== undefined && { preset }),
     servers: cluster.servers.map(serverJson),
     leader: cluster.leader,
     ...(committed !== undefined && { committed: hexZxid(committed) }),

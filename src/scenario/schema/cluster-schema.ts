@@ -20,7 +20,7 @@ import {
   maxSteps,
   maxTicks,
 } from "../model/limits.ts";
-import { type ProtocolExtensions, protocolNames } from "../model/protocol-specific-fields.ts";
+import { type ProtocolExtensions, presetNames, protocolNames } from "../model/protocol-specific-fields.ts";
 import { parseStatusWords, statusWords } from "../model/server-states.ts";
 import { cutLinksSchema, linkSchema, stepSchema } from "./step-schema.ts";
 import {
@@ -178,6 +178,7 @@ function protocolSchema(names: readonly string[]) {
 
 /** The JSON Schema lists the fields in the order below. */
 function clusterSchema(extensions: ProtocolExtensions, step: ReturnType<typeof stepSchema>["step"]) {
+  const presets = presetNames(extensions);
   const protocolFields = Object.entries(extensions).map(([name, { schema }]) => [
     name,
     optional(schema, `Options that apply only to the protocol ${name}`),
@@ -190,6 +191,10 @@ function clusterSchema(extensions: ProtocolExtensions, step: ReturnType<typeof s
       protocol: optional(
         protocolSchema(protocolNames(extensions)),
         "The election protocol to simulate. Default: zookeeper",
+      ),
+      preset: optional(
+        v.picklist(presets, expectedMessage(["written", presets.join(", ")])),
+        "A system whose settings replace the protocol's defaults. `protocol: etcd` is short for `protocol: raft` with `preset: etcd`",
       ),
       servers: required(servers, "The configured servers"),
       members: optional(

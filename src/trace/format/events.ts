@@ -143,6 +143,8 @@ export interface Header {
   readonly source: "simulation" | "log";
   /** The name of the traced protocol, such as "zookeeper" or "raft". Each protocol has its own event types. */
   readonly protocol: string;
+  /** The system whose settings the protocol ran with, such as "etcd" for "raft". */
+  readonly preset?: string;
   readonly cluster: TraceCluster;
   /**
    * Set if this trace is a counterexample found by `zk-elect check`. Such a trace uses specially chosen message delays,

@@ -21,6 +21,9 @@ const header = v.looseObject({
   version: v.literal(1),
   source: v.picklist(["simulation", "log"]),
   protocol: v.pipe(v.string(), v.description("the protocol's name; each protocol has its own event types")),
+  preset: v.optional(
+    v.pipe(v.string(), v.description("the system whose settings the protocol ran with, such as etcd")),
+  ),
   cluster: v.looseObject({
     servers: v.pipe(
       v.array(

@@ -4,7 +4,7 @@ import { main } from "../../../src/cli/main.ts";
 import { fakeIo, run, runAndGetErrors } from "../fake-io.ts";
 import { runProgram } from "../run-program.ts";
 
-const knownProtocols = ["zookeeper", ...Object.keys(protocols)].join(", ");
+const knownProtocols = "zookeeper, raft, etcd, elasticsearch, curator, znode-race, kafka-controller";
 
 /** The notes about the fields of the classic example that some protocols ignore. */
 const notes = `zk-elect: note: elasticsearch and kafka-controller ignore epoch in your input
@@ -318,15 +318,15 @@ test("the built program runs compare, and writes an output file only when it is 
   expect(output).toMatchObject({ code: 2, out: "" });
 });
 
-test("a comparison with etcd says that it uses the paper's timeout, and names an option that gives etcd's", async () => {
-  const argv = ["compare", "three-server-leader-fails", "--protocols", "zookeeper,etcd"];
+test("a comparison with Raft says that it uses the paper's timeout, and names an option that adds etcd", async () => {
+  const argv = ["compare", "three-server-leader-fails"];
   const { out } = await run(argv);
   expect(out).toContain("the election timeout of the Raft paper, 150 to 300 ms");
-  const [, setting = ""] = /--set "(.*)"/.exec(out) ?? [];
-  const slower = await run([...argv, "--set", setting]);
-  expect(slower.out).toMatch(/raft +\S S1 +\S S1 +\S 1\d{3} ms/);
-  expect(slower.out).not.toContain("paper");
-  expect((await run([...argv.slice(0, -1), "zookeeper,curator"])).out).not.toContain("paper");
+  const [option = ""] = /--protocols .*/.exec(out) ?? [];
+  const both = await run([...argv, ...option.split(" ")]);
+  expect(both.out).toMatch(/raft +\S S1 +\S S1 +\S \d{3} ms.*\n.*etcd +\S S1 +\S S1 +\S 1\d{3} ms/);
+  expect(both.out).not.toContain("150 to 300");
+  expect((await run([...argv, "--protocols", "zookeeper,curator"])).out).not.toContain("paper");
 });
 
 test("a protocol name that every JavaScript object has as a property is rejected as unknown", async () => {
