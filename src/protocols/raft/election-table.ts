@@ -13,10 +13,11 @@ import {
   analyzeRun,
   type Candidacy,
   initialMembers,
+  type Period,
+  periodsOf,
   type RaftRun,
   type RaftTrace,
   type Round,
-  roundsOf,
   type Step,
   votesOf,
 } from "./run.ts";
@@ -55,7 +56,8 @@ export function renderRaftElectionTable(trace: RaftTrace, options: ElectionTable
     },
     rows({ from }) {
       const step = run.steps.find((one) => one.from === from);
-      return step ? buildTermRows(step, { run, words, check: signs.check }) : [];
+      const context = { run, words, check: signs.check };
+      return step ? periodsOf(step, run).flatMap((period) => buildTermRows(period, step, context)) : [];
     },
     below(segments) {
       const shown = new Set(segments.map(({ number }) => number));
@@ -75,8 +77,7 @@ interface Context {
 const maxFailedRows = 3;
 
 /** One row per term. Consecutive identical terms share a row. */
-function buildTermRows(step: Step, context: Context): ProtocolRow[] {
-  const { shown, likewise, rest } = roundsOf(step, context.run);
+function buildTermRows({ shown, likewise, rest }: Period, step: Step, context: Context): ProtocolRow[] {
   const equalRounds: Round[][] = [];
   let previousRowKey: string | undefined;
   for (const round of [...shown, ...(likewise?.rounds ?? []), ...rest]) {

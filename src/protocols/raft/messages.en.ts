@@ -330,9 +330,9 @@ const electionTable = {
         const [alive] = no.filter(({ why }) => why === "leader-alive");
         if (alive && votes < need && isNew(`alive ${sid}`))
           return `S${sid} loses its trial election (pre-vote), because S${alive.leader} still leads. So S${sid} starts no new term.`;
-        return silent.length > of - need && isNew(`alone ${sid}`)
-          ? `S${sid} cannot reach a majority, so it starts no new term. When S${sid} reconnects, it has no new term that would force a leader to step down.`
-          : undefined;
+        if (silent.length <= of - need || !isNew(`alone ${sid}`)) return undefined;
+        const benefit = ` When S${sid} reconnects, it has no new term that would force a leader to step down.`;
+        return `S${sid} cannot reach a majority, so it starts no new term.${isNew("alone") ? benefit : ""}`;
       }
       if (won) {
         if (encouraged) return `S${sid} wins term ${term}: a majority had agreed to vote for S${sid} in the pre-vote.`;

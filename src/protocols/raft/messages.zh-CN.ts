@@ -264,9 +264,8 @@ const electionTable: Messages["electionTable"] = {
         const [alive] = no.filter(({ why }) => why === "leader-alive");
         if (alive && votes < need && isNew(`alive ${sid}`))
           return `S${alive.leader} 仍是 Leader，所以 S${sid} 没有通过预投票（pre-vote），不开始新的 term。`;
-        return silent.length > of - need && isNew(`alone ${sid}`)
-          ? `S${sid} 联系不到过半的服务器，所以不开始新的 term，重新连上时也就不会干扰其他服务器。`
-          : undefined;
+        if (silent.length <= of - need || !isNew(`alone ${sid}`)) return undefined;
+        return `S${sid} 联系不到过半的服务器，所以不开始新的 term${isNew("alone") ? "，重新连上时也就不会干扰其他服务器" : ""}。`;
       }
       if (won) {
         if (encouraged) return `S${sid} 在 term ${term} 当选：过半的服务器事先表示愿意投给它。`;

@@ -1,7 +1,7 @@
 import type { ServerState } from "../../trace/format/events.ts";
 import type { AnyEvent, ProtocolEvent, ProtocolTrace, RoleEvent } from "../../trace/format/protocol-events.ts";
 import type { Leadership, Occurrence, Overlap } from "../../trace/leaderships.ts";
-import { maxOf, minOf, sortUnique } from "../../trace/lists.ts";
+import { groupBy, maxOf, minOf, sortUnique } from "../../trace/lists.ts";
 import { oncePerTrace, viewOf } from "../../trace/trace-view.ts";
 import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { RaftEvent } from "./events.ts";
@@ -223,16 +223,21 @@ export interface RepeatedFailedTerms {
 const maxFailedRounds = 4;
 const shownFailedRounds = 2;
 
-/** If many rounds fail in a row, `likewise` summarizes those between `shown` and `rest`. */
-export function roundsOf(
-  step: Step,
-  run: RaftRun,
-): {
+/** The rounds between two changes of leader. If many fail in a row, `likewise` summarizes those between `shown` and `rest`. */
+export interface Period {
   readonly shown: readonly Round[];
   readonly likewise: RepeatedFailedTerms | undefined;
   readonly rest: readonly Round[];
-} {
-  const rounds = groupIntoRounds(step.candidacies);
+}
+
+/** A round never spans a win or a loss of quorum, because it would show a leader as a candidate too early. */
+export function periodsOf(step: Step, run: RaftRun): Period[] {
+  const changes = [...eventsOfType(step, "won"), ...quorumLossesIn(step)];
+  const periods = groupBy(step.candidacies, ({ line }) => String(changes.filter((one) => one.line < line).length));
+  return periods.map((candidacies) => periodOf(groupIntoRounds(candidacies), run));
+}
+
+function periodOf(rounds: readonly Round[], run: RaftRun): Period {
   const wonIndex = rounds.findIndex(isWon);
   const failedCount = wonIndex < 0 ? rounds.length : Math.max(0, wonIndex - 1);
   if (failedCount <= maxFailedRounds) return { shown: rounds, likewise: undefined, rest: [] };

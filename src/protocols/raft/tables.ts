@@ -13,13 +13,13 @@ import {
   type Candidacy,
   eventsOfType,
   type Member,
+  periodsOf,
   quorumLossesIn,
   type RaftEventOf,
   type RaftRun,
   type RaftTrace,
   type RepeatedFailedTerms,
   type Round,
-  roundsOf,
   type Step,
   silentVoters,
   sortBySid,
@@ -54,13 +54,14 @@ export function renderSection(
 
 function stepBlocks(context: Context): Block[] {
   const { step, run, texts } = context;
-  const { shown, likewise, rest } = roundsOf(step, run);
   const rounds = (list: readonly Round[]): PositionedBlocks[] =>
     list.map((round) => ({ line: round.candidacies[0]?.line ?? 0, blocks: roundBlocks(round, context) }));
   const positioned = [
-    ...rounds(shown),
-    ...(likewise ? [{ line: likewise.lines[0] ?? 0, blocks: [repeatedTermsBlock(likewise, context)] }] : []),
-    ...rounds(rest),
+    ...periodsOf(step, run).flatMap(({ shown, likewise, rest }) => [
+      ...rounds(shown),
+      ...(likewise ? [{ line: likewise.lines[0] ?? 0, blocks: [repeatedTermsBlock(likewise, context)] }] : []),
+      ...rounds(rest),
+    ]),
     ...stepDownLines(context),
     ...quorumLossLines(context),
     ...lateLines(context),

@@ -6,10 +6,11 @@ import type { End } from "./log.ts";
 import {
   type Candidacy,
   eventsOfType,
+  periodsOf,
   type RaftEventOf,
   type RaftRun,
   type RepeatedFailedTerms,
-  roundsOf,
+  type Round,
   type Step,
   silentVoters,
   sortBySid,
@@ -89,10 +90,13 @@ type LateFact = Extract<VoteFact, { kind: "late" }>;
 type WonLateFact = Extract<VoteFact, { kind: "won-late" }>;
 
 export function buildElectionFacts(step: Step, run: RaftRun): Statement<VoteFact>[] {
-  const { shown, likewise, rest } = roundsOf(step, run);
-  const rounds = (list: typeof shown) =>
+  const rounds = (list: readonly Round[]) =>
     list.flatMap(({ candidacies }) => candidacies.map((one) => candidacyFact(one, candidacies, step, run)));
-  return [...rounds(shown), ...(likewise ? [repeatedTermsFact(likewise, run)] : []), ...rounds(rest)];
+  return periodsOf(step, run).flatMap(({ shown, likewise, rest }) => [
+    ...rounds(shown),
+    ...(likewise ? [repeatedTermsFact(likewise, run)] : []),
+    ...rounds(rest),
+  ]);
 }
 
 function candidacyFact(candidacy: Candidacy, all: readonly Candidacy[], step: Step, run: RaftRun): Statement<VoteFact> {

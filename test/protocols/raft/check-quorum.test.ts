@@ -92,3 +92,19 @@ describe.each([
     }
   });
 });
+
+test("the table shows an isolated leader as a candidate only after it has stepped down", async () => {
+  for (let seed = 1; seed <= 40; seed++) {
+    const steps = [
+      {
+        partition: [
+          [1, 2],
+          [3, 4, 5],
+        ],
+      },
+    ];
+    const text = await table({ protocol: "etcd", servers: 5, leader: 1, steps, network: { seed } }, { width: 200 });
+    expect(text).toMatch(/^ +before term 2 +asks /m);
+    expect(text).not.toMatch(/^ +before term 2 +(asks|would) .*LEADS t1/ms);
+  }
+});
