@@ -58,7 +58,7 @@ function handleRoutineInput(broker: Broker, input: Input<KafkaMessage>): readonl
   if (input.kind === "disconnected") return isFollowerOf(broker, input.from) ? null : [];
   if (input.kind !== "message") return null;
   const { from, message } = input;
-  if (message.kind === "pong" && !broker.client.suspended) return clientStep(broker.client, input).effects;
+  if (message.kind === "pong" && broker.client.connection === "open") return clientStep(broker.client, input).effects;
   const isHeartbeat = message.kind === "Fetch" && message.partitions.length === 0;
   return isHeartbeat && from !== "zookeeper" && !broker.lagging.has(from) ? [lagTimer(broker, from)] : null;
 }

@@ -15,6 +15,7 @@ import type {
   Outcome,
   Protocol,
 } from "../../simulation/protocol-runner/protocol.ts";
+import { sessionQuietMs } from "../zookeeper-clients/client.ts";
 import { areSessionsStable } from "../zookeeper-clients/service.ts";
 import { brokerStep, crashedBroker, wipedBroker } from "./broker.ts";
 import type { KafkaEvent, StateEvent } from "./events.ts";
@@ -60,7 +61,7 @@ export const kafkaController: Protocol<Actor, KafkaMessage, KafkaEvent | StateEv
   status,
   takesWrites: (state) => state.kind === "broker" && state.role !== "DOWN",
   // Outlasts the session and replica lag timeouts.
-  quietMs: ({ options }) => Math.max(options.sessionTimeout, options.replicaLagMs) + 1000,
+  quietMs: ({ options }) => Math.max(sessionQuietMs(options.sessionTimeout), options.replicaLagMs + 1000),
   outcome,
   atRest: isAtRest,
 };

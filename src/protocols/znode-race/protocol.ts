@@ -1,5 +1,5 @@
 import type { Address, ClusterView, Input, Outcome, Protocol } from "../../simulation/protocol-runner/protocol.ts";
-import { newClient, pingIntervalMs } from "../zookeeper-clients/client.ts";
+import { newClient, sessionQuietMs } from "../zookeeper-clients/client.ts";
 import { areSessionsStable, emptyStore, storeStep, storeWithLeader } from "../zookeeper-clients/service.ts";
 import {
   leaderPath,
@@ -39,10 +39,7 @@ export const znodeRace: Protocol<RaceState, RaceMessage, RaceEvent, RaceOptions>
     const leads = state.leaders.filter((leader) => leader === state.sid).length;
     return { state: roleOf(state), leader: state.leaders[0] ?? null, leads };
   },
-  quietMs({ options: { sessionTimeout } }) {
-    // A session can expire after a long silence. Two pings let the client notice an expiry.
-    return sessionTimeout + 2 * pingIntervalMs(sessionTimeout);
-  },
+  quietMs: ({ options }) => sessionQuietMs(options.sessionTimeout),
   outcome,
   // The servers only react to ZooKeeper, so nothing more happens once no session is about to open or expire.
   atRest(view, _, latencyMs) {

@@ -8,9 +8,9 @@ export interface Client {
   readonly timeoutMs: number;
   /** Null if the client has no session, or knows that it has expired. */
   readonly session: number | null;
-  /** True if ZooKeeper has been silent for two thirds of the session timeout. The session may still be alive. */
-  readonly suspended: boolean;
-  /** Replies that are held back while the client is `suspended`. */
+  /** The client drops it after two thirds of the session timeout without a reply. The session may still be alive. */
+  readonly connection: "open" | "dropped" | "reopening";
+  /** Replies that are held back until the connection is open again. */
   readonly late: readonly Reply[];
 }
 
@@ -28,15 +28,15 @@ interface ClientStep {
 }
 
 export function newClient(timeoutMs: number): Client {
-  return { timeoutMs, session: null, suspended: false, late: [] };
+  return { timeoutMs, session: null, connection: "open", late: [] };
 }
 
 /** Creates a client that is already connected, for a scenario that starts with a leader. */
 export function clientWithLeader(timeoutMs: number, session: number): Omit<ClientStep, "sessionChange" | "replies"> {
   const together = pingTimerKey(session);
   const effects: ClientEffect[] = [
-    { kind: "timer", name: "ping", ms: remainingIntervalRange(pingIntervalMs(timeoutMs), timeoutMs), together },
-    { kind: "timer", name: "silent", ms: remainingIntervalRange(readTimeoutMs(timeoutMs), timeoutMs), together },
+    { ...pingTimer(timeoutMs), ms: remainingIntervalRange(pingIntervalMs(timeoutMs), timeoutMs), together },
+    { ...silentTimer(timeoutMs), ms: remainingIntervalRange(readTimeoutMs(timeoutMs), timeoutMs), together },
   ];
   return { client: { ...newClient(timeoutMs), session }, effects };
 }
@@ -53,52 +53,63 @@ function connect({ timeoutMs }: Client): ClientEffect {
   return { kind: "send", to: "zookeeper", message: { kind: "connect", timeoutMs } };
 }
 
-function silentTimer(timeoutMs: number): ClientEffect {
-  return { kind: "timer", name: "silent", ms: readTimeoutMs(timeoutMs) };
+function pingTimer(timeoutMs: number) {
+  return { kind: "timer", name: "ping", ms: pingIntervalMs(timeoutMs) } as const;
 }
 
-/** Maximum delay before a disconnected client tries to reconnect (ClientCnxn.SendThread.startConnect). */
-const reconnectEveryMs = 1000;
+/** After a pause, the client checks its read timeout before it pings, so an overdue ping cannot save the session. */
+function silentTimer(timeoutMs: number) {
+  return { kind: "timer", name: "silent", ms: readTimeoutMs(timeoutMs), urgent: true } as const;
+}
+
+/**
+ * A client sleeps for 100 ms after it closes its socket (ClientCnxnSocketNIO.cleanup), for a second once it has tried
+ * every server (StaticHostProvider.next), and for up to another second (SendThread.startConnect). The simulated service
+ * is one server.
+ */
+const reconnectMs = [1100, 2100] as const;
+/** TCP repeats an unanswered attempt to connect. */
+const retryMs = 1000;
 
 function onTimer(client: Client, name: string): ClientStep {
-  const { session, suspended, timeoutMs } = client;
-  const pingMs = pingIntervalMs(timeoutMs);
-  if (name === "ping" && session !== null) {
-    const effects: ClientEffect[] = [
-      { kind: "send", to: "zookeeper", message: { kind: "ping", session }, heartbeat: true },
-      { kind: "timer", name: "ping", ms: suspended ? Math.min(pingMs, reconnectEveryMs) : pingMs },
-    ];
-    return { client, effects, sessionChange: null, replies: [] };
+  const { session, connection, timeoutMs } = client;
+  const nothing: ClientStep = { client, effects: [], sessionChange: null, replies: [] };
+  if (session === null) return nothing;
+  const ping: ClientEffect = { kind: "send", to: "zookeeper", message: { kind: "ping", session }, heartbeat: true };
+  if (name === "ping" && connection === "open") return { ...nothing, effects: [ping, pingTimer(timeoutMs)] };
+  if (name === "silent" && connection === "open") {
+    const effects: ClientEffect[] = [{ kind: "timer", name: "reconnect", ms: reconnectMs }];
+    return { client: { ...client, connection: "dropped" }, effects, sessionChange: "suspended", replies: [] };
   }
-  if (name === "silent" && session !== null && !suspended) {
-    const effects: ClientEffect[] =
-      pingMs > reconnectEveryMs ? [{ kind: "timer", name: "ping", ms: reconnectEveryMs }] : [];
-    return { client: { ...client, suspended: true }, effects, sessionChange: "suspended", replies: [] };
+  if (name === "reconnect" && connection !== "open") {
+    const effects: ClientEffect[] = [ping, { kind: "timer", name: "reconnect", ms: retryMs }];
+    return { ...nothing, client: { ...client, connection: "reopening" }, effects };
   }
-  return { client, effects: [], sessionChange: null, replies: [] };
+  return nothing;
 }
 
 function onReply(client: Client, reply: Reply): ClientStep {
-  const { session, suspended } = client;
+  const { session, connection, timeoutMs } = client;
   const nothing: ClientStep = { client, effects: [], sessionChange: null, replies: [] };
   if (reply.kind === "connected") return onConnected(client, reply.session);
+  // Only a new connection tells the client what has become of its session.
+  if (connection === "dropped" && (reply.kind === "pong" || reply.kind === "expired")) return nothing;
   if (reply.kind === "expired") return reply.session === session ? onExpired(client) : nothing;
   const stale = session === null || (reply.kind === "watch" && reply.session !== session);
   if (stale) return nothing;
-  const alive = silentTimer(client.timeoutMs);
+  const alive = silentTimer(timeoutMs);
   if (reply.kind === "pong") {
-    if (!suspended) return { client, effects: [alive], sessionChange: null, replies: [] };
-    const back = { ...client, suspended: false, late: [] };
-    return { client: back, effects: [alive], sessionChange: "reconnected", replies: client.late };
+    if (connection === "open") return { client, effects: [alive], sessionChange: null, replies: [] };
+    const back: Client = { ...client, connection: "open", late: [] };
+    return { client: back, effects: [pingTimer(timeoutMs), alive], sessionChange: "reconnected", replies: client.late };
   }
-  if (suspended) return { ...nothing, client: { ...client, late: [...client.late, reply] } };
+  if (connection !== "open") return { ...nothing, client: { ...client, late: [...client.late, reply] } };
   return { client, effects: [alive], sessionChange: null, replies: [reply] };
 }
 
 function onConnected({ timeoutMs }: Client, session: number): ClientStep {
-  const ping: ClientEffect = { kind: "timer", name: "ping", ms: pingIntervalMs(timeoutMs) };
   const client = { ...newClient(timeoutMs), session };
-  return { client, effects: [ping, silentTimer(timeoutMs)], sessionChange: "connected", replies: [] };
+  return { client, effects: [pingTimer(timeoutMs), silentTimer(timeoutMs)], sessionChange: "connected", replies: [] };
 }
 
 function onExpired(client: Client): ClientStep {
@@ -110,10 +121,19 @@ function onExpired(client: Client): ClientStep {
   return { client: newClient(client.timeoutMs), effects, sessionChange: "expired", replies: [] };
 }
 
-/** The time between an idle client's pings (ClientCnxn.SendThread.run). */
+/** SendThread.run has shorter limits too, but an idle client sleeps through them. */
 export function pingIntervalMs(timeoutMs: number): number {
-  const third = Math.floor(timeoutMs / 3);
-  return Math.min(third, Math.max(1000, third - 1000), 10_000);
+  return Math.floor(timeoutMs / 3);
+}
+
+/** ZooKeeper's usual tickTime. A session lasts at least two ticks, so a very short one implies a shorter tick. */
+export function tickMs(timeoutMs: number): number {
+  return Math.min(2000, Math.floor(timeoutMs / 2));
+}
+
+/** How long a session can take to expire, and its client to find out. */
+export function sessionQuietMs(timeoutMs: number): number {
+  return timeoutMs + tickMs(timeoutMs) + reconnectMs[1];
 }
 
 /** Returns how long a client waits for a reply before it drops the connection (ClientCnxn.readTimeout). */

@@ -13,13 +13,11 @@ export const fullSessions: FactMessages<SessionFact> = {
   expired({ sid, crashed, since, timeout, znodes }) {
     const gone =
       znodes === 0 ? "" : ` Only then did ZooKeeper delete S${sid}'s ${znodes === 1 ? "znode" : `${znodes} znodes`}.`;
-    const rule = `ZooKeeper ends a session ${timeout} ms after the last heartbeat that it received.`;
+    const rule = `ZooKeeper ends a session at its first tick after ${timeout} ms without a heartbeat.`;
     const moment = crashed ? "the crash" : "this step began";
     const expired = `session expired ${since} ms ${crashed ? "after the crash" : "into this step"}.`;
     const when =
-      since < timeout
-        ? `S${sid}'s last heartbeat arrived ${timeout - since} ms before ${moment}, so its ${expired}`
-        : `S${sid}'s ${expired}`;
+      since < timeout ? `S${sid}'s last heartbeat arrived before ${moment}, so its ${expired}` : `S${sid}'s ${expired}`;
     return crashed
       ? `ZooKeeper did not notice that S${sid} crashed. ${rule} ${when}${gone}`
       : `${rule} ${when}${gone} S${sid} was not notified.`;
@@ -39,7 +37,7 @@ export const fullSessions: FactMessages<SessionFact> = {
   gap: ({ ms, next }) => `There was no leader for ${ms} ms, until S${next} took over.`,
   nothing: () => "Nothing changed.",
   simulated: () =>
-    "In this run, the simulated servers are clients of ZooKeeper. ZooKeeper itself is treated as a single service that is always up. If the network splits, only the larger side can reach ZooKeeper. A real ZooKeeper rounds a session's expiry time up to a multiple of tickTime, but the simulation does not.",
+    "In this run, the simulated servers are clients of ZooKeeper. ZooKeeper itself is treated as a single service that is always up. If the network splits, only the larger side can reach ZooKeeper. A client that has dropped its connection needs 1.1 to 2.1 s to reconnect, like a real client with one server in its connect string. With more servers, a real client needs a second less.",
 };
 
 export interface SessionShortMessages {
@@ -70,7 +68,7 @@ export const shortSessions: SessionShortMessages = {
         ? `${formatThousands(since)} ms after the crash`
         : `${formatThousands(since)} ms into the step`;
       if (!isNew("session")) return `S${sid}'s session expires ${when}${andZnodesDeleted}.`;
-      return `${crashed ? "ZooKeeper does not notice a crash at once. " : ""}S${sid}'s session expires ${when} (${formatThousands(timeout)} ms after ZooKeeper last heard from S${sid})${andZnodesDeleted}.`;
+      return `${crashed ? "ZooKeeper does not notice a crash at once. " : ""}S${sid}'s session expires ${when} (at ZooKeeper's first tick after ${formatThousands(timeout)} ms of silence)${andZnodesDeleted}.`;
     },
     learned: ({ sid, since, led }) =>
       led

@@ -11,13 +11,10 @@ export const fullSessions: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
   expired({ sid, crashed, since, timeout, znodes }) {
     const gone = znodes === 0 ? "" : `，它的${znodes === 1 ? "" : ` ${znodes} 个`} znode 这时才被删除`;
-    const rule = `ZooKeeper 在收到最后一次心跳的 ${timeout} ms 之后才结束会话。`;
+    const rule = `ZooKeeper 连续 ${timeout} ms 收不到心跳，才在随后的第一个 tick 结束会话。`;
     const moment = crashed ? "宕机" : "本步开始";
     const expired = `会话在${moment}后 ${since} ms 过期${gone}。`;
-    const when =
-      since < timeout
-        ? `S${sid} 的最后一次心跳在${moment}前 ${timeout - since} ms 到达，所以${expired}`
-        : `S${sid} 的${expired}`;
+    const when = since < timeout ? `S${sid} 的最后一次心跳在${moment}前到达，所以${expired}` : `S${sid} 的${expired}`;
     return crashed ? `ZooKeeper 并不知道 S${sid} 已宕机。${rule}${when}` : `${rule}${when}S${sid} 并未得到通知。`;
   },
   learned: ({ sid, since, led }) =>
@@ -36,7 +33,7 @@ export const fullSessions: FactMessages<SessionFact> = {
   gap: ({ ms, next }) => `有 ${ms} ms 的时间没有 Leader，直到 S${next} 成为 Leader。`,
   nothing: () => "没有变化。",
   simulated: () =>
-    "这里不模拟 ZooKeeper 集群本身，而是把它当作一个始终在线的服务；网络分区时，只有较大的一侧连得上它。真实的 ZooKeeper 会把会话（session）的过期时间向上取整到 tickTime 的整数倍，模拟中不取整。",
+    "这里不模拟 ZooKeeper 集群本身，而是把它当作一个始终在线的服务；网络分区时，只有较大的一侧连得上它。客户端断开连接后要 1.1 到 2.1 s 才能重连，与连接串里只有一台服务器的真实客户端相同；有多台时，真实客户端会快 1 s。",
 };
 
 export const shortSessions: SessionShortMessages = {
@@ -48,7 +45,7 @@ export const shortSessions: SessionShortMessages = {
       const gone = znodes === 0 ? "" : `，它的${znodes === 1 ? "" : ` ${formatThousands(znodes)} 个`} znode 随之删除`;
       const when = crashed ? `宕机后 ${formatThousands(since)} ms` : `本步开始后 ${formatThousands(since)} ms`;
       if (!isNew("session")) return `${when}，S${sid} 的会话过期${gone}。`;
-      return `${crashed ? "ZooKeeper 无法立即发现宕机。" : ""}${when}，S${sid} 的会话过期（距 ZooKeeper 上次收到它的消息已有 ${formatThousands(timeout)} ms）${gone}。`;
+      return `${crashed ? "ZooKeeper 无法立即发现宕机。" : ""}${when}，S${sid} 的会话过期（ZooKeeper 连续 ${formatThousands(timeout)} ms 没有收到它的消息，在随后的第一个 tick 结束会话）${gone}。`;
     },
     learned: ({ sid, since, led }) =>
       led

@@ -1,9 +1,6 @@
-/**
- * Simulates the ZooKeeper service as one process that is always up, without an ensemble or elections. Sessions expire
- * exactly at their timeout. A real session can last up to one tickTime longer (SessionTrackerImpl).
- */
+/** Simulates the ZooKeeper service as one process that is always up, without an ensemble or elections. */
 import type { ClusterView, Input, Message } from "../../simulation/protocol-runner/protocol.ts";
-import { type Client, pingIntervalMs, pingTimerKey, readTimeoutMs, remainingIntervalRange } from "./client.ts";
+import { type Client, pingIntervalMs, pingTimerKey, readTimeoutMs, remainingIntervalRange, tickMs } from "./client.ts";
 import type { Reply, Request, ZnodeEvent } from "./model.ts";
 import { ShardedMap } from "./sharded-map.ts";
 import {
@@ -20,7 +17,6 @@ import {
   parentOf,
   removeWatch,
   reply,
-  type Session,
   type Store,
   type StoreEffect,
   type StoreStep,
@@ -67,7 +63,7 @@ export function storeWithLeader(store: Store, leadership: InitialLeadership): St
   for (const { sid, path, on } of leadership.watches) addWatch(draft, on, path, initialSession(up, sid));
   for (const session of draft.sessions.keys()) {
     const ms = remainingIntervalRange(timeoutMs, timeoutMs);
-    draft.effects.push({ kind: "timer", name: timerOf(session), ms, together: pingTimerKey(session) });
+    draft.effects.push({ ...touchSession(session, timeoutMs), ms, together: pingTimerKey(session) });
   }
   return finishDraft(draft);
 }
@@ -78,7 +74,7 @@ export function storeStep<M extends Message>(store: Store, input: Input<M>): Sto
     const { session: number } = input.message as Message as Extract<Request, { kind: "ping" }>;
     const session = store.sessions.get(number);
     const pong: StoreEffect = { kind: "send", to: input.from, message: { kind: "pong" }, heartbeat: true };
-    if (session) return { state: store, effects: [touchSession(number, session), pong] };
+    if (session) return { state: store, effects: [touchSession(number, session.timeoutMs), pong] };
   }
   const draft = draftOf(store);
   if (input.kind === "message" && typeof input.from === "number" && isRequest(input.message)) {
@@ -118,7 +114,7 @@ function handleRequest(draft: Draft, sid: number, request: Request): void {
     reply(draft, sid, { kind: "expired", session: request.session });
     return;
   }
-  draft.effects.push(touchSession(request.session, session));
+  draft.effects.push(touchSession(request.session, session.timeoutMs));
   if (request.kind !== "ping") answer(draft, sid, request);
 }
 
@@ -248,16 +244,16 @@ function timerOf(session: number): string {
   return `${timerPrefix}${session}`;
 }
 
-/** Called for every message from the client (SessionTrackerImpl.touchSession). */
-function touchSession(number: number, { timeoutMs }: Session): StoreEffect {
-  return { kind: "timer", name: timerOf(number), ms: timeoutMs };
+/** Called for every message from the client (SessionTrackerImpl.touchSession, ExpiryQueue.update). */
+function touchSession(session: number, timeoutMs: number) {
+  return { kind: "timer", name: timerOf(session), ms: timeoutMs, tickMs: tickMs(timeoutMs) } as const;
 }
 
 /** Follows SessionTrackerImpl.createSession. */
 function openSession(draft: Draft, sid: number, timeoutMs: number): void {
   const session = ++draft.lastSession;
   draft.sessions = new Map(draft.sessions).set(session, { sid, timeoutMs });
-  draft.effects.push({ kind: "timer", name: timerOf(session), ms: timeoutMs });
+  draft.effects.push(touchSession(session, timeoutMs));
   emitEvent(draft, { type: "session", sid, session, change: "opened", dropped: 0, held: draft.held });
   reply(draft, sid, { kind: "connected", session });
 }
@@ -306,10 +302,10 @@ export function areSessionsStable(
   const up = servers.filter(({ sid }) => running(sid));
   return (
     sessions.size === up.length &&
-    up.every(({ sid, client: { session, suspended, timeoutMs } }) => {
+    up.every(({ sid, client: { session, connection, timeoutMs } }) => {
       // The reply to each ping must arrive before the client's read timeout.
       const inTime = pingIntervalMs(timeoutMs) + 2 * latencyMs < readTimeoutMs(timeoutMs);
-      const alive = session !== null && sessions.get(session)?.sid === sid && !suspended;
+      const alive = session !== null && sessions.get(session)?.sid === sid && connection === "open";
       return alive && inTime && reachable(sid, "zookeeper");
     })
   );

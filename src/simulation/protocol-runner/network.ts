@@ -41,7 +41,10 @@ export class Network<M> {
   }
 
   send(now: number, envelope: Envelope<M>): void {
-    const due = this.#channels.between(envelope.from, envelope.to).arrivalTimeOverTcp(now, !envelope.heartbeat);
+    const { from, to, heartbeat } = envelope;
+    // A lost heartbeat is soon repeated anyway, but a ZooKeeper client cannot afford to lose a single ping.
+    const isResent = !heartbeat || from === "zookeeper" || to === "zookeeper";
+    const due = this.#channels.between(from, to).arrivalTimeOverTcp(now, isResent);
     if (due !== undefined) this.#add(due, envelope);
   }
 

@@ -58,6 +58,10 @@ export type Effect<M, E> =
       readonly awaited?: true;
       /** The time in which the process is paused does not count. */
       readonly stopsInPause?: true;
+      /** The timer fires at the first tick after its delay. The phase of the ticks is random, and the same for all timers. */
+      readonly tickMs?: number;
+      /** The timer fires before others that are overdue after a pause. */
+      readonly urgent?: true;
       /** At the start of a simulation, timers with the same key choose their delay with the same random number. */
       readonly together?: string;
     }

@@ -16,6 +16,7 @@ import { Timers } from "./timers.ts";
 
 /** Timers and the network need independent random numbers, so the timers' seed is XORed with this. */
 const seedOfTimers = 0x7135;
+const seedOfTicks = 0x71c5;
 /** The most messages, timeouts and other inputs in one simulation. It stops a protocol that never ends. */
 export const maxInputs = 5_000_000;
 /** The most trace lines that `wait` and `for` may produce in total, if the caller keeps the trace in memory. */
@@ -43,6 +44,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   /** The sids of the servers that have just resumed. */
   readonly #catchingUp = new Timeline<number>();
   readonly #hasLinks: boolean;
+  /** From 0 to 1. It is drawn when a timer first needs it. */
+  #tickPhase: number | undefined;
   #waitLines = 0;
   #now = 0;
   #lastChangeMs = 0;
@@ -292,9 +295,16 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   /** `fraction` selects the delay from the timer's range. By default, it is random. */
-  #setTimer(address: Address, { name, ms, awaited, stopsInPause }: TimerEffect<M, E>, fraction?: number): void {
+  #setTimer(address: Address, timer: TimerEffect<M, E>, fraction?: number): void {
+    const { ms, tickMs } = timer;
     const delay = typeof ms === "number" ? ms : ms[0] + Math.floor((fraction ?? this.#random()) * (ms[1] - ms[0] + 1));
-    this.#timers.set(address, name, this.#now + delay, awaited && this.#now, stopsInPause);
+    const due = this.#now + delay;
+    this.#timers.set(address, timer, this.#now, tickMs === undefined ? due : this.#tickAfter(due, tickMs));
+  }
+
+  #tickAfter(time: number, tickMs: number): number {
+    this.#tickPhase ??= createSeededRandom(this.#cluster.network.seed ^ seedOfTicks, this.#listener?.onRandomNumber)();
+    return time + tickMs - ((time + Math.floor(this.#tickPhase * tickMs)) % tickMs);
   }
 
   #nextTime(): number {

@@ -1,10 +1,13 @@
-import type { Address } from "./protocol.ts";
+import type { Address, Effect } from "./protocol.ts";
+
+type TimerSettings = Omit<Extract<Effect<never, never>, { kind: "timer" }>, "kind" | "ms">;
 
 interface Timer {
   readonly address: Address;
   readonly name: string;
   due: number;
-  readonly stopsInPause: boolean;
+  readonly stopsInPause: boolean | undefined;
+  readonly urgent: boolean | undefined;
   /** When the timer was set. Recorded only if the step must wait for it. */
   readonly awaitedSince: number | undefined;
   /** Timers that are due at the same time fire in the order they were set. */
@@ -28,8 +31,9 @@ export class Timers {
     return this.#stalled.size > 0 && this.#stalled.has(address);
   }
 
-  set(address: Address, name: string, due: number, awaitedSince?: number, stopsInPause = false): void {
-    const timer: Timer = { address, name, due, stopsInPause, awaitedSince, sequence: this.#sequence++ };
+  set(address: Address, { name, awaited, stopsInPause, urgent }: TimerSettings, now: number, due: number): void {
+    const awaitedSince = awaited && now;
+    const timer: Timer = { address, name, due, stopsInPause, urgent, awaitedSince, sequence: this.#sequence++ };
     const at = this.#find(address, name);
     const before = this.#timers[at];
     if (before) this.#timers[at] = timer;
@@ -100,6 +104,8 @@ export class Timers {
     for (const timer of this.#timers) (timer.due <= now && !this.#isStalled(timer.address) ? due : left).push(timer);
     this.#timers = left;
     this.invalidateCache();
-    return due.sort((a, b) => a.due - b.due || a.sequence - b.sequence);
+    return due.sort(
+      (a, b) => Number(b.urgent ?? false) - Number(a.urgent ?? false) || a.due - b.due || a.sequence - b.sequence,
+    );
   }
 }

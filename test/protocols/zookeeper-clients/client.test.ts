@@ -11,6 +11,7 @@ import type { Reply } from "../../../src/protocols/zookeeper-clients/model.ts";
 const deliverReply = (client: Client, message: Reply) =>
   clientStep(client, { kind: "message", from: "zookeeper", message });
 const fireTimer = (client: Client, name: string) => clientStep<Reply>(client, { kind: "timer", name });
+const reopening = () => fireTimer(fireTimer(clientWithLeader(6000, 2).client, "silent").client, "reconnect").client;
 const watch = (session: number): Reply => ({ kind: "watch", session, path: "/a", change: "deleted" });
 
 test("a starting client requests a session", () => {
@@ -22,8 +23,8 @@ test("a connected client pings and starts its read timeout", () => {
   const { client, effects, sessionChange } = deliverReply(newClient(6000), { kind: "connected", session: 4 });
   expect([client.session, sessionChange]).toEqual([4, "connected"]);
   expect(effects).toEqual([
-    { kind: "timer", name: "ping", ms: 1000 },
-    { kind: "timer", name: "silent", ms: 4000 },
+    { kind: "timer", name: "ping", ms: 2000 },
+    { kind: "timer", name: "silent", ms: 4000, urgent: true },
   ]);
   expect(fireTimer(client, "ping").effects[0]).toEqual({
     kind: "send",
@@ -33,33 +34,32 @@ test("a connected client pings and starts its read timeout", () => {
   });
 });
 
-test("the ping interval matches that of ClientCnxn", () => {
-  expect([900, 3000, 6000, 9000, 30_000, 40_000].map(pingIntervalMs)).toEqual([300, 1000, 1000, 2000, 9000, 10_000]);
+test("an idle client pings every third of its session", () => {
+  expect([900, 6000, 40_000].map(pingIntervalMs)).toEqual([300, 2000, 13_333]);
 });
 
-test("a client that hears nothing for two thirds of the timeout is suspended until a ping is answered", () => {
-  const { client } = clientWithLeader(6000, 2);
-  const silent = fireTimer(client, "silent");
-  expect(silent.sessionChange).toBe("suspended");
-  expect(fireTimer(silent.client, "silent").sessionChange).toBeNull();
-  const back = deliverReply(silent.client, { kind: "pong" });
-  expect([back.sessionChange, back.client.suspended]).toEqual(["reconnected", false]);
+test("a client that hears nothing for two thirds of the timeout drops its connection for 1.1 to 2.1 s", () => {
+  const { client, effects, sessionChange } = fireTimer(clientWithLeader(6000, 2).client, "silent");
+  expect([sessionChange, effects]).toEqual(["suspended", [{ kind: "timer", name: "reconnect", ms: [1100, 2100] }]]);
+  const nothing = { client, effects: [], sessionChange: null };
+  for (const timer of ["ping", "silent"]) expect(fireTimer(client, timer)).toMatchObject(nothing);
+  expect(deliverReply(client, { kind: "pong" })).toMatchObject(nothing);
+  expect(deliverReply(client, { kind: "expired", session: 2 })).toMatchObject(nothing);
 });
 
-test("a suspended client retries at least once per second, whatever its ping interval", () => {
-  const pingAfter = (timeoutMs: number) => {
-    const { client, effects } = fireTimer(clientWithLeader(timeoutMs, 2).client, "silent");
-    return [...effects, ...fireTimer(client, "ping").effects].filter(({ kind }) => kind === "timer");
-  };
-  const everySecond = { kind: "timer", name: "ping", ms: 1000 };
-  expect(pingAfter(60_000)).toEqual([everySecond, everySecond]);
-  expect(pingAfter(6000)).toEqual([everySecond]);
-  expect(pingAfter(900)).toEqual([{ ...everySecond, ms: 300 }]);
+test("a client tries to reconnect every second until it is answered, and then pings as before", () => {
+  const retry = fireTimer(reopening(), "reconnect");
+  expect(retry.effects).toMatchObject([{ message: { kind: "ping" } }, { name: "reconnect", ms: 1000 }]);
+  const back = deliverReply(retry.client, { kind: "pong" });
+  expect(back).toMatchObject({
+    sessionChange: "reconnected",
+    effects: [{ name: "ping", ms: 2000 }, { name: "silent" }],
+  });
+  expect(fireTimer(back.client, "reconnect").effects).toEqual([]);
 });
 
 test("replies to a suspended client are delivered once its session proves to be alive", () => {
-  const suspended = fireTimer(clientWithLeader(6000, 2).client, "silent").client;
-  const late = deliverReply(suspended, watch(2));
+  const late = deliverReply(reopening(), watch(2));
   expect(late).toMatchObject({ sessionChange: null, replies: [], effects: [] });
   expect(deliverReply(late.client, { kind: "pong" })).toMatchObject({
     sessionChange: "reconnected",

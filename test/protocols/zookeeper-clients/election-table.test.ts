@@ -105,7 +105,7 @@ test("the election table shows two simultaneous leaders, and a session that outl
   expect(out).toMatch(/S1 pauses +paused +watches +watches +S1's znode/);
   expect(out).toMatch(/S1's session ends +paused +woken +woken +no znode/);
   expect(out).toMatch(/S1 continues +LEADS +LEADS/);
-  expect(out).toContain("S1 and S2 were leaders at the same time for 41 ms.");
+  expect(out).toContain("S1 and S2 were leaders at the same time for 1,337 ms.");
 });
 
 test("the election table shows a race waking all servers, and a latch waking only one", async () => {
@@ -117,5 +117,5 @@ test("the election table shows a race waking all servers, and a latch waking onl
 
 test("the election table shows a stale controller being rejected because of its epoch", async () => {
   const { out } = await run(["simulate", "kafka-zombie-controller", "--lang", "zh-CN"]);
-  expect(out).toMatch(/S3 迟到的消息 +拒绝 +拒绝 +控制器 +拒绝 +拒绝 +S1，epoch 2/);
+  expect(out).toMatch(/S3 迟到的消息 +拒绝 +拒绝 +控制器 +拒绝 +拒绝 +S4，epoch 2/);
 });

@@ -43,7 +43,7 @@ test.each(names)("%s: all output names servers in the form S3", async (name) => 
 
 test("--step explains a single step, and rejects a step that does not exist", async () => {
   const { out } = await run(["explain", "kafka-zombie-controller", "--step", "4"]);
-  expect(out).toContain("S1 is");
+  expect(out).toContain("S4 is the controller");
   expect(out).not.toContain("S4 fails");
   const { code, err } = await run(["explain", "kafka-zombie-controller", "--step", "6"]);
   expect([code, err]).toEqual([2, expect.stringContaining("--step")]);

@@ -11,7 +11,7 @@ function serviceWithThreeSessions(paths: readonly string[] = []): Service {
 test("connecting opens a session and starts its expiry timer", () => {
   const service = new Service().ask(7, { kind: "connect", timeoutMs: 4000 });
   expect(service.said).toEqual([[7, { kind: "connected", session: 1 }]]);
-  expect(service.effects).toContainEqual({ kind: "timer", name: "session-1", ms: 4000 });
+  expect(service.effects).toContainEqual({ kind: "timer", name: "session-1", ms: 4000, tickMs: 2000 });
 });
 
 test("every client request postpones the session's expiry", () => {
@@ -24,7 +24,7 @@ test("every client request postpones the session's expiry", () => {
   ] as const) {
     service.ask(2, request);
     expect(service.effects.filter(({ kind }) => kind === "timer")).toEqual([
-      { kind: "timer", name: "session-2", ms: 6000 },
+      { kind: "timer", name: "session-2", ms: 6000, tickMs: 2000 },
     ]);
   }
 });
