@@ -44,8 +44,6 @@ export type Request =
   | { readonly kind: "get"; readonly session: number; readonly path: string; readonly watch: boolean }
   /** With `watch`, it sets a watch even on a missing znode. */
   | { readonly kind: "exists"; readonly session: number; readonly path: string; readonly watch: boolean }
-  /** Removes this session's data watch from a znode. */
-  | { readonly kind: "removeWatches"; readonly session: number; readonly path: string }
   | { readonly kind: "children"; readonly session: number; readonly path: string; readonly watch: boolean };
 
 export type Reply =
@@ -56,14 +54,14 @@ export type Reply =
   | { readonly kind: "created"; readonly path: string; readonly asked: string; readonly znode: Znode }
   | {
       readonly kind: "done";
-      readonly request: "set" | "delete" | "close" | "removeWatches";
+      readonly request: "set" | "delete" | "close";
       readonly path: string;
       readonly znode: Znode | null;
     }
   /**
    * A request failed. `znode` is the znode at `path`, if there is one. Each `reason` stands for a ZooKeeper error:
    * - `exists`: NodeExists
-   * - `none`: NoNode or NoWatcher
+   * - `none`: NoNode
    * - `version`: BadVersion
    * - `children`: NotEmpty
    */
@@ -125,7 +123,7 @@ export type ZnodeEvent =
       readonly path: string;
       /** Whether the watch is on the znode itself (exists, getData) or on its children. */
       readonly on: "data" | "children";
-      /** What happened to the watch. `removed` means that the client removed it before it fired. */
+      /** What happened to the watch. `removed` occurs only in traces from before zk-elect 0.4. */
       readonly change: "set" | "fired" | "removed";
       /** The change that fired the watch. */
       readonly event?: WatchEventType;

@@ -15,7 +15,6 @@ import {
   finishDraft,
   noWatches,
   parentOf,
-  removeWatch,
   reply,
   type Store,
   type StoreEffect,
@@ -97,7 +96,6 @@ const requestKinds: ReadonlySet<string> = new Set<Request["kind"]>([
   "get",
   "exists",
   "children",
-  "removeWatches",
 ]);
 
 function isRequest(message: Message): message is Request {
@@ -142,9 +140,6 @@ function answer(draft: Draft, sid: number, request: Exclude<Request, { kind: "co
       break;
     case "children":
       children(draft, sid, request);
-      break;
-    case "removeWatches":
-      unwatch(draft, sid, request);
       break;
   }
 }
@@ -216,14 +211,6 @@ function children(draft: Draft, sid: number, request: Extract<Request, { kind: "
   const prefix = path === "/" ? "/" : `${path}/`;
   const names = childrenOf(draft, path).map((child) => child.path.slice(prefix.length));
   reply(draft, sid, { kind: "names", path, names });
-}
-
-/** Fails if the watch has already fired (NoWatcherException). */
-function unwatch(draft: Draft, sid: number, request: Extract<Request, { kind: "removeWatches" }>): void {
-  const { path, session } = request;
-  const znode = draft.znodes.get(path) ?? null;
-  if (removeWatch(draft, path, session)) reply(draft, sid, { kind: "done", request: "removeWatches", path, znode });
-  else reply(draft, sid, { kind: "failed", request: "removeWatches", path, reason: "none", znode });
 }
 
 function refuse(

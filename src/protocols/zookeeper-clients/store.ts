@@ -97,17 +97,6 @@ export function addWatch(draft: Draft, on: "data" | "children", path: string, se
   if (sid !== undefined) emitEvent(draft, { type: "watch", sid, session, path, on, change: "set", held: draft.held });
 }
 
-/** Removes a session's data watch (DataTree.removeWatch). Returns false if it has none on that path. */
-export function removeWatch(draft: Draft, path: string, session: number): boolean {
-  const watches = withoutWatch(draft.dataWatches, path, session);
-  const sid = draft.sessions.get(session)?.sid;
-  if (watches === null || sid === undefined) return false;
-  draft.dataWatches = watches;
-  draft.held--;
-  emitEvent(draft, { type: "watch", sid, session, path, on: "data", change: "removed", held: draft.held });
-  return true;
-}
-
 /**
  * Follows WatchManager.triggerWatch, and returns the watching sessions. Those in `notified` get no second notification.
  */
@@ -154,13 +143,6 @@ function setWatch(watches: Watches, path: string, session: number): Watches | nu
 }
 
 /** Returns null if there is no such watch (WatchManager.removeWatcher). */
-function withoutWatch(watches: Watches, path: string, session: number): Watches | null {
-  const sessions = watches.get(path) ?? [];
-  if (!sessions.includes(session)) return null;
-  const others = sessions.filter((other) => other !== session);
-  return others.length > 0 ? watches.with(path, others) : watches.without(path);
-}
-
 /** Removes all watches of a session (WatchManager.removeWatcher). */
 export function dropWatches(watches: Watches, session: number): { readonly left: Watches; readonly dropped: number } {
   let left = watches;
