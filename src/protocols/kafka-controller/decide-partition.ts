@@ -90,11 +90,10 @@ function decideReassignment(
   if (!target.every((sid) => stored.isr.includes(sid))) {
     if (stored.target && String(stored.target) === String(target)) return null;
     const replicas = [...target, ...stored.replicas.filter((sid) => !target.includes(sid))];
-    const isr = replicas.filter((sid) => stored.isr.includes(sid));
-    return { next: withChange(controller, stored, { replicas, isr, target }), selector: null, reason: "reassigning" };
+    return { next: withChange(controller, stored, { replicas, target }), selector: null, reason: "reassigning" };
   }
   const { target: _, ...settled } = stored;
-  const isr = target.filter((sid) => stored.isr.includes(sid));
+  const isr = stored.isr.filter((sid) => target.includes(sid));
   const stays = stored.leader !== null && target.includes(stored.leader) && live.has(stored.leader);
   const choice = stays ? selectNoOp(stored) : selectReassigned(stored, target, live);
   if ("none" in choice) return { kept: "reassigned", reason: "no-target-in-sync" };

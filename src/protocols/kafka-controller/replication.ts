@@ -225,7 +225,7 @@ function reviewIsr(draft: Draft, partition: string): void {
     const end = led.followers.get(sid)?.end ?? -1;
     return end >= replica.highWatermark && end >= led.epochStartOffset;
   };
-  const asked = led.replicas.filter(inSync);
+  const asked = [...new Set([...led.isr, ...led.replicas])].filter(inSync);
   if (String(asked) === String(led.isr)) return;
   const { replicas, version, controllerEpoch, target } = led;
   const state = { replicas, isr: asked, leader: draft.sid, leaderEpoch: replica.epoch, controllerEpoch };

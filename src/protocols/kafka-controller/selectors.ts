@@ -6,7 +6,7 @@
 export interface PartitionState {
   /** Preferred leader first. */
   readonly replicas: readonly number[];
-  /** In the same order as `replicas`. */
+  /** A replica that catches up is added at the end. */
   readonly isr: readonly number[];
   /** Null if the partition is offline. */
   readonly leader: number | null;

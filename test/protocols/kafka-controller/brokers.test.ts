@@ -36,7 +36,7 @@ test("a broker that starts again after its previous session has expired register
   const steps = [fails(3, 1000), restarts(3), fails(3), restarts(3)];
   const trace = traceOf(clusterOf(three, steps), { partitions });
   expect(statesOf(trace)).toEqual(["LEADING", "FOLLOWING", "FOLLOWING"]);
-  expect(trace.result).toMatchObject({ partitions: [{ leader: 1, isr: [3, 1, 2] }] });
+  expect(trace.result).toMatchObject({ partitions: [{ leader: 1, isr: [1, 2, 3] }] });
 });
 
 /**
