@@ -365,6 +365,7 @@ export const texts: GlossaryMessages = {
       not: "KRaft 只用 Raft 选举控制器，不用它选举分区的 Leader。分区的 Leader 仍是按分配顺序第一个存活且在 ISR 中的副本。",
     },
     PartitionLeaderSelector: {
+      found: ["首选副本", "偏爱分区"],
       what: "Kafka 1.0 及以前，控制器选择分区 Leader 的策略。Offline 选第一个存活且同步的副本；Reassigned 在新分配的副本中选第一个存活且同步的；PreferredReplica 选分配的第一个副本；ControlledShutdown 选一个不在关闭中的副本",
       not: "各种 PartitionLeaderSelector 中，只有 PreferredReplica 总是选首选副本（分配的第一个）。第五种选择器 NoOp 不选 Leader，也从未被调用。",
     },

@@ -52,7 +52,7 @@ export const myths = {
     "kafka-no-herd": { run: "simulate kafka-controller-fails", about: ["controller", "herd-effect"] },
     "kafka-no-split-brain": { run: "simulate kafka-zombie-controller", about: ["controller", "split-brain"] },
     "offline-preferred": { run: "simulate kafka-controller-fails", about: ["PartitionLeaderSelector", "ISR"] },
-    "all-preferred": { run: "simulate kafka-reassignment", about: ["PartitionLeaderSelector"] },
+    "all-preferred": { run: "simulate kafka-controller-fails", about: ["PartitionLeaderSelector"] },
   },
 } as const satisfies Record<string, Record<string, Myth>>;
 

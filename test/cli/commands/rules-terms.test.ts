@@ -44,7 +44,16 @@ const synonymsByTerm: Record<string, readonly string[]> = {
   state: ["ServerState"],
   LeaderLatch: ["CloseMode", "hasLeadership()", "NOTIFY_LEADER"],
   LeaderSelector: ["takeLeadership", "autoRequeue"],
-  PartitionLeaderSelector: ["NoOpLeaderSelector", "ControlledShutdownLeaderSelector"],
+  PartitionLeaderSelector: [
+    "NoOpLeaderSelector",
+    "ControlledShutdownLeaderSelector",
+    "NoOpLeader",
+    "offlinepartitionleader",
+    "ReassignedPartitionLeader",
+    "PreferredReplicaPartitionLeader",
+    "ControlledShutdownLeader",
+    "偏愛分割槽",
+  ],
 };
 
 test.each(Object.entries(synonymsByTerm))("%s is found by every name", async (id, names) => {
