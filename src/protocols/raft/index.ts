@@ -83,12 +83,11 @@ const schemas = [
   }),
 ];
 
-/** New columns go last, so that those of zk-elect 0.1 keep their positions. */
-const csvColumns = buildCsvColumns(`index action.fail sid from to reason term pre cause lastLogTerm lastLogIndex kind
+/** Scripts rely on the positions of these columns, so new ones follow them. */
+const firstColumns = buildCsvColumns(`index action.fail sid from to reason term pre cause lastLogTerm lastLogIndex kind
   content.term content.lastLogTerm content.lastLogIndex was by candidate granted why voterTerm candidateLogTerm
   candidateLogIndex content.asked content.voteGranted votes leader first last entries noop content.prevLogIndex
-  content.prevLogTerm content.entries content.leaderCommit content.success content.index content.retry content.vain votedFor
-  ignored`);
+  content.prevLogTerm content.entries content.leaderCommit content.success content.index content.retry content.vain votedFor`);
 
 function labelMessage({ kind, content = {} }: MessageEvent): ArrowLabel | undefined {
   const { term, asked, voteGranted } = content;
@@ -111,7 +110,7 @@ const shortExplanation: NonNullable<Presenter<TimedRaftEvent, RaftFact>["short"]
 
 export const presenter: Presenter<TimedRaftEvent, RaftFact> = {
   schemas,
-  columns: csvColumns,
+  columns: [...firstColumns, "ignored"],
   section: renderSection,
   electionTable: renderRaftElectionTable,
   labelMessage,

@@ -62,6 +62,11 @@ test("CSV has the preset in its last column", async () => {
   expect(csv).toMatch(/^protocol,.*,preset\r\nraft,.*,\r\nraft,.*,etcd\r\n$/);
 });
 
+test("a trace's CSV has `ignored` after the columns of earlier releases", async () => {
+  const { out } = await runProgram(["simulate", "raft-leader-fails", "--protocol", "etcd", "--format", "csv"]);
+  expect(out).toMatch(/,votedFor,repeats,.*,action\.at,ignored\r\n/);
+});
+
 test("an option of Raft is not reported as ignored by etcd", async () => {
   const flags = ["--servers", "3", "--set", "raft.preVote=false"];
   expect(await runProgram(["simulate", ...flags, "--protocol", "etcd"])).toMatchObject({ code: 0, err: "" });
