@@ -4,19 +4,10 @@
 //   node test/recordings/record.mjs [--out DIR] NAME…    records into DIR/NAME, by default into fixtures/logs/NAME
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { build } from "esbuild";
+import { importTypeScript } from "./import-typescript.mjs";
 
-// Node.js 20 cannot import TypeScript, so the recorder is bundled in memory.
-const { outputFiles } = await build({
-  stdin: { contents: 'export * from "./recipes.ts"; export * from "./recorder.ts";', resolveDir: import.meta.dirname },
-  bundle: true,
-  platform: "node",
-  format: "esm",
-  write: false,
-});
-const { recipes, Recorder } = await import(
-  `data:text/javascript;base64,${Buffer.from(outputFiles[0].contents).toString("base64")}`
-);
+const entry = 'export * from "./recipes.ts"; export * from "./recorder.ts";';
+const { recipes, Recorder } = await importTypeScript(entry, import.meta.dirname);
 
 const { values, positionals: names } = parseArgs({
   options: { out: { type: "string", default: join(import.meta.dirname, "../../fixtures/logs") } },
