@@ -9,7 +9,7 @@ export interface Envelope<M> {
   readonly from: Address;
   readonly to: Address;
   readonly message: M;
-  /** A step does not wait for heartbeats, and they are dropped if the receiver is unreachable. */
+  /** A step does not wait for heartbeats, and most are dropped if the receiver is unreachable. See `isResent`. */
   readonly heartbeat: boolean;
   /** The message has no effect on its receiver, so the step may end before it arrives. */
   readonly redundant: boolean;
@@ -18,6 +18,11 @@ export interface Envelope<M> {
 /** The cluster is not settled while such a message is in flight. */
 export function isAwaited({ heartbeat, redundant }: Pick<Envelope<unknown>, "heartbeat" | "redundant">): boolean {
   return !heartbeat && !redundant;
+}
+
+/** A lost heartbeat is soon repeated anyway, but a ZooKeeper client cannot afford to lose a single ping. */
+function isResent({ heartbeat, from, to }: Envelope<unknown>): boolean {
+  return !heartbeat || from === "zookeeper" || to === "zookeeper";
 }
 
 /**
@@ -41,10 +46,7 @@ export class Network<M> {
   }
 
   send(now: number, envelope: Envelope<M>): void {
-    const { from, to, heartbeat } = envelope;
-    // A lost heartbeat is soon repeated anyway, but a ZooKeeper client cannot afford to lose a single ping.
-    const isResent = !heartbeat || from === "zookeeper" || to === "zookeeper";
-    const due = this.#channels.between(from, to).arrivalTimeOverTcp(now, isResent);
+    const due = this.#channels.between(envelope.from, envelope.to).arrivalTimeOverTcp(now, isResent(envelope));
     if (due !== undefined) this.#add(due, envelope);
   }
 
@@ -138,8 +140,15 @@ export class Backlog<M> {
   readonly #missedCrashes = new Map<Address, number[]>();
 
   add(envelope: Envelope<M>): void {
+    if (!isResent(envelope)) return;
+    const { heartbeat, from, to } = envelope;
+    // Only the latest ping matters, so a long partition does not fill the backlog.
+    const older = heartbeat
+      ? this.#envelopes.findIndex((one) => one.heartbeat && one.from === from && one.to === to)
+      : -1;
+    if (older >= 0) this.#envelopes.splice(older, 1);
     // The receiver's state can change during the delay, so the message may no longer be redundant.
-    if (!envelope.heartbeat) this.#envelopes.push({ ...envelope, redundant: false });
+    this.#envelopes.push({ ...envelope, redundant: false });
   }
 
   take(canRead: (envelope: Envelope<M>) => boolean): Envelope<M>[] {

@@ -37,7 +37,7 @@ export type Input<M> =
 export type Effect<M, E> =
   /**
    * The step continues until the message arrives, unless it has one of these flags:
-   * - `heartbeat`: not counted or traced, and dropped if the receiver is unreachable.
+   * - `heartbeat`: not counted or traced, and dropped if the receiver is unreachable, except to and from ZooKeeper.
    * - `redundant`: without effect on the receiver, but counted and traced.
    */
   | {
@@ -130,8 +130,8 @@ export interface Protocol<S, M extends Message, E extends UntimedEvent, O> {
   minElectionInputs?(servers: number): number;
   outcome(view: ClusterView<S>, ensemble: Ensemble<O>): Outcome;
   /**
-   * Whether the state is final, so that the simulation can stop early. False is always safe. Called only if the network
-   * loses no messages. `latencyMs` is the longest delay.
+   * Whether the state is final, so that the simulation can stop early. False is always safe. Called only if no message
+   * is ever lost or held back. `latencyMs` is the longest delay.
    */
   atRest?(view: ClusterView<S>, ensemble: Ensemble<O>, latencyMs: number): boolean;
 }

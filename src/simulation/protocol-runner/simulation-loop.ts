@@ -43,7 +43,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   readonly #backlog = new Backlog<M>();
   /** The sids of the servers that have just resumed. */
   readonly #catchingUp = new Timeline<number>();
-  readonly #hasLinks: boolean;
+  /** A heartbeat that was held back can still cause a timeout later, although the state looks final. */
+  readonly #holdsMessages: boolean;
   /** From 0 to 1. It is drawn when a timer first needs it. */
   #tickPhase: number | undefined;
   #waitLines = 0;
@@ -65,7 +66,8 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     this.#listener = listener;
     const onDraw = listener?.onRandomNumber;
     const links = Links.of(cluster);
-    this.#hasLinks = links !== null;
+    this.#holdsMessages =
+      links !== null || cluster.steps.some(({ action }) => ["pause", "partition"].includes(action.kind));
     this.#network = new Network(cluster.network, links, onDraw);
     this.#random = createSeededRandom((cluster.network.seed ^ seedOfTimers) >>> 0, onDraw);
     this.#states = new Map(initialState.states);
@@ -356,8 +358,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
 
   #atRest(): boolean {
     const { loss, latency } = this.#cluster.network;
-    if (!this.#network.idle || loss > 0 || this.#hasLinks) return false;
-    if (this.#catchingUp.next() < Number.POSITIVE_INFINITY) return false;
+    if (!this.#network.idle || loss > 0 || this.#holdsMessages) return false;
     return this.#protocol.atRest?.(this.#view(), this.#ensemble, latency.max) === true;
   }
 

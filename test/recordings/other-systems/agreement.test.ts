@@ -7,7 +7,8 @@ import { type Measured, measure, median, readRecordedRuns, simulateRuns } from "
 import { type Situation, sessionMsOf, situations } from "./situations.ts";
 
 const times = ["withoutLeaderMs", "twoLeadersMs"] as const;
-const accuracyPage = readFileSync("docs/accuracy.md", "utf8");
+/** The table has one row per situation, in the same order. */
+const documentedRows = readFileSync("docs/accuracy.md", "utf8").match(/^\|.*\| \d+ \/ \d+ \| \d+ \/ \d+ \|$/gm) ?? [];
 
 async function measureBoth(name: string, situation: Situation) {
   const real = readRecordedRuns(name).map((run) => measure(situation, run));
@@ -32,7 +33,9 @@ function findDisagreements(real: readonly Measured[], simulated: readonly Measur
     const agrees = Math.abs(simulatedMs - realMs) <= Math.max(0.3 * realMs, 500, knownGapMs);
     return agrees ? [] : [`${what}: real ${realMs}, simulated ${simulatedMs}`];
   });
-  return [...outcomes, ...medians];
+  const realLeaders = new Set(real.flatMap(({ leaders }) => leaders.split(" ")));
+  const strangers = simulated.flatMap(({ leaders }) => leaders.split(" ")).filter((one) => !realLeaders.has(one));
+  return [...outcomes, ...medians, ...new Set(strangers.map((one) => `never a real leader: ${one}`))];
 }
 
 test.each(Object.entries(situations))("%s agrees with the real runs, as the docs say", async (name, situation) => {
@@ -40,7 +43,7 @@ test.each(Object.entries(situations))("%s agrees with the real runs, as the docs
   expect(real).toHaveLength(situation.runs);
   expect(findDisagreements(real, simulated, situation.knownGapMs)).toEqual([]);
   const cells = times.map((what) => [real, simulated].map((runs) => median(runs.map((run) => run[what]))).join(" / "));
-  expect(accuracyPage).toContain(`| ${real.length} | ${cells.join(" | ")} |`);
+  expect(documentedRows[Object.keys(situations).indexOf(name)]).toContain(`| ${real.length} | ${cells.join(" | ")} |`);
 });
 
 test.each(

@@ -121,6 +121,7 @@ export const situations: Readonly<Record<string, Situation>> = {
 
   "latch-leader-killed": latch([{ fail: [1] }]),
   "latch-short-pause": latch([{ pause: [1], for: 4500 }, { resume: [1] }]),
+  "latch-short-partition": latch([{ partition: [[1], [2, 3]], for: 1900 }, { heal: true }], 10),
   "latch-waiter-closes": latch([{ command: { close: [2] } }, { command: { close: [1] } }], 10),
   "latch-closes": builtin("latch-closes"),
   "latch-middle-fails": builtin("latch-middle-fails"),
