@@ -120,9 +120,9 @@ export function buildProtocolTableBlocks(
   { messages, words, signs, leaderTitle, step }: RenderContext,
 ): Block[] {
   const { header, result } = trace;
-  const { cluster, protocol } = header;
+  const { cluster, protocol, preset = protocol } = header;
   const { segments, steps } = viewOf(trace);
-  const servers = [sanitize(protocol), words.servers(cluster.servers.length)];
+  const servers = [sanitize(preset), words.servers(cluster.servers.length)];
   const initialLeaderNote = cluster.leader == null ? [] : [words.inOffice(leaderTitle, cluster.leader)];
   const blocks: Block[] = [buildClusterTitleBlock(cluster, [...servers, ...initialLeaderNote], messages, signs)];
   for (const segment of segments) {

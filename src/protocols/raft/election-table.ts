@@ -136,7 +136,7 @@ function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: Texts
   return {
     cells,
     most: maxVotes,
-    wins: candidacies.some(({ won, event }) => won || (event.pre && maxVotes >= majority)),
+    wins: rounds.some(isWon) || (rounds.every(({ pre }) => pre) && maxVotes >= majority),
   };
 }
 

@@ -47,8 +47,8 @@ export type RaftFact =
       readonly behind: readonly number[];
       /** Number of earlier terms in which several candidates split the votes, so that none of them won. */
       readonly split: number;
-      /** The other servers that asked for votes before the winner did, and failed for another reason than their logs. */
-      readonly failed: readonly number[];
+      /** The other servers that asked for votes before the winner did, except those in `behind`. */
+      readonly earlier: readonly number[];
     }
   /** Server `leader` won with votes that it had requested in an earlier scenario step. */
   | {
@@ -73,6 +73,8 @@ export type RaftFact =
       readonly term: number;
       readonly need: number;
       readonly of: number;
+      /** Set if `leader` won in the last scenario step, so it may be able to reach a majority. */
+      readonly justWon?: true;
     }
   /**
    * The Raft simulation ended without a leader. `won` counts the elections in the last scenario step whose winner
@@ -197,10 +199,13 @@ function answerOf({ header, events, result }: RaftTrace, run: RaftRun): RaftStat
   const lines = [...last.candidacies.map(({ line }) => line), ...resultLine];
   if (up < need) return { fact: { kind: "too-few", up, of, need, terms: rounds.size }, lines };
   const [isolatedLeader] = last.leaders;
-  if (isolatedLeader)
-    return { fact: { kind: "cut-off", leader: isolatedLeader.sid, term: isolatedLeader.term, need, of }, lines };
-  if (last.candidacies.length === 0) return { fact: { kind: "unknown" }, lines };
   const won = eventsOfType(last, "won");
+  if (isolatedLeader) {
+    const { sid, term } = isolatedLeader;
+    const justWon = won.some(({ event }) => event.term === term);
+    return { fact: { kind: "cut-off", leader: sid, term, need, of, ...(justWon && { justWon }) }, lines };
+  }
+  if (last.candidacies.length === 0) return { fact: { kind: "unknown" }, lines };
   const terms = new Set([...rounds, ...won.map(({ event }) => event.term)]).size;
   const split = last.candidacies.every(({ ballots }) => ballots.some(({ event }) => event.why === "already-voted"));
   const fact = {
@@ -236,7 +241,7 @@ function leadsFact(candidacy: Candidacy, step: Step, run: RaftRun): RaftStatemen
       first: before.length === 0,
       split: countSplitTerms(before, event.term, run),
       behind,
-      failed: sortUnique(before.map((one) => one.event.sid)).filter(
+      earlier: sortUnique(before.map((one) => one.event.sid)).filter(
         (sid) => sid !== event.sid && !behind.includes(sid),
       ),
     },

@@ -21,7 +21,7 @@ function ignoring({ sids, leader }: Answer, whom: string): string {
   const reason =
     leader === sids[0]
       ? "it is the leader"
-      : `${pluralForm(sids, "it still hears", "they still hear")} from leader S${leader}`;
+      : `${pluralForm(sids, "it has", "they have")} just heard from leader S${leader}`;
   return `${shortServers(sids)} ${pluralForm(sids, "ignores", "ignore")} ${whom}, because ${reason}`;
 }
 
@@ -80,8 +80,10 @@ const words: FactMessages<RaftFact> = {
     `S${leader} leads in term ${term}, as it did from the beginning: no other server won an election.`,
   "too-few": ({ up, of: total, need, terms }) =>
     `There is no leader: a leader needs ${need} of ${total} votes, but ${up === 0 ? "no voter is up" : `only ${plural(up, "voter is", "voters are")} up`}.${terms > 0 ? ` Every election fails.` : ""}`,
-  "cut-off": ({ leader, term, need, of: total }) =>
-    `There is no working leader. S${leader} considers itself the leader of term ${term}, but cannot reach enough voters. A leader needs ${need} of ${total}.`,
+  "cut-off": ({ leader, term, need, of: total, justWon }) =>
+    justWon
+      ? `There is no working leader. S${leader} has won term ${term}, but no majority follows it when the run ends.`
+      : `There is no working leader. S${leader} considers itself the leader of term ${term}, but cannot reach enough voters. A leader needs ${need} of ${total}.`,
   "no-winner": ({ terms, won, split, slow }) => {
     const begun =
       terms === 0
@@ -252,7 +254,7 @@ const tables = {
   leaderAlive: (leader: number, many: boolean) =>
     `refused: ${many ? "they still hear from" : "it still hears from"} leader S${leader}`,
   ignored: (leader: number | undefined, many: boolean) =>
-    `ignored the request: ${leader === undefined ? "it is the leader" : `${many ? "they still hear" : "it still hears"} from leader S${leader}`}`,
+    `ignored the request: ${leader === undefined ? "it is the leader" : `${many ? "they have" : "it has"} just heard from leader S${leader}`}`,
   silent: "did not answer",
   amount: (have: number, total: number) => `${have} of ${total}`,
   leads: "leads",
@@ -393,20 +395,19 @@ const electionTable = {
 
 const short: ShortFactMessages<RaftFact> = {
   ...electionTable.reasons,
-  leads({ leader, term, votes, of: total, behind, split, failed }) {
+  leads({ leader, term, votes, of: total, behind, split, earlier: rivals }) {
     const others = votes.filter((sid) => sid !== leader);
     if (others.length === 0) return `S${leader} leads: it is the only voting server.`;
+    const wasFirst = rivals.length > 0 ? "" : ` S${leader} was the first candidate whose log was new enough to win.`;
     const why =
       split > 0
-        ? `${split === 1 ? "An earlier term" : "Earlier terms"} ended in a split vote, and S${leader} was the first candidate in term ${term}.`
-        : failed.length > 0
-          ? `${shortServers(failed)} asked for votes first, but did not win.`
-          : `S${leader} was the first candidate whose log was new enough to win.`;
+        ? ` ${split === 1 ? "An earlier term" : "Earlier terms"} ended in a split vote, and S${leader} was the first candidate in term ${term}.`
+        : wasFirst;
     const earlier =
       behind.length > 0
         ? ` ${shortServers(behind)} asked for votes earlier, but had ${pluralForm(behind, "an older log", "older logs")}.`
         : "";
-    return `S${leader} leads with ${votes.length} of ${total} votes (${shortServers(votes)}). ${why}${earlier}`;
+    return `S${leader} leads with ${votes.length} of ${total} votes (${shortServers(votes)}).${why}${earlier}`;
   },
   "leads-late": ({ leader, votes, of: total }) =>
     `S${leader} leads with ${votes.length} of ${total} votes (${shortServers(votes)}). S${leader} had requested these votes in an earlier scenario step.`,

@@ -20,7 +20,7 @@ function describeUncommitted(later: number | undefined): string {
 }
 
 function ignoring({ sids, leader }: Answer, whom: string): string {
-  return `${servers(sids)} 忽略${whom}：${leader === sids[0] ? "自己就是 Leader" : `仍能收到 Leader S${leader} 的心跳`}`;
+  return `${servers(sids)} 忽略${whom}：${leader === sids[0] ? "它自己就是 Leader" : `刚收到过 Leader S${leader} 的消息`}`;
 }
 
 function refusal(answer: Answer): string {
@@ -59,8 +59,10 @@ const words: FactMessages<RaftFact> = {
   "still-leads": ({ leader, term }) => `S${leader} 一直是 term ${term} 的 Leader：没有其他服务器当选。`,
   "too-few": ({ up, of, need, terms }) =>
     `没有 Leader：需要 ${of} 票中的 ${need} 票，而有投票权的服务器${up === 0 ? "一台都不在线" : `只有 ${up} 台在线`}。${terms > 0 ? "每次选举都失败。" : ""}`,
-  "cut-off": ({ leader, term, need, of }) =>
-    `没有能正常工作的 Leader：S${leader} 自认为是 term ${term} 的 Leader，却联系不到过半的服务器（${of} 台中需要 ${need} 台）。`,
+  "cut-off": ({ leader, term, need, of, justWon }) =>
+    justWon
+      ? `没有能正常工作的 Leader：S${leader} 已在 term ${term} 当选，但模拟结束时，跟随它的服务器没有过半。`
+      : `没有能正常工作的 Leader：S${leader} 自认为是 term ${term} 的 Leader，却联系不到过半的服务器（${of} 台中需要 ${need} 台）。`,
   "no-winner": ({ terms, won, split, slow }) => {
     const begun = terms === 0 ? "没有 Leader：没有开始新的 term，" : `没有 Leader：一共开始了 ${terms} 个 term，`;
     const why = slow
@@ -201,7 +203,7 @@ const tables: Messages["tables"] = {
   olderTerm: (term) => `拒绝，已在 term ${term}`,
   leadsItself: () => "拒绝，自己是 Leader",
   leaderAlive: (leader) => `拒绝，收到 Leader S${leader} 的心跳`,
-  ignored: (leader) => `忽略，${leader === undefined ? "自己是 Leader" : `收到 Leader S${leader} 的心跳`}`,
+  ignored: (leader) => `忽略，${leader === undefined ? "自己是 Leader" : `刚收到过 Leader S${leader} 的消息`}`,
   silent: "没有回答",
   amount: (have, of) => `${have}/${of}`,
   leads: "当选",
@@ -314,10 +316,9 @@ const electionTable: Messages["electionTable"] = {
 
 const short: ShortFactMessages<RaftFact> = {
   ...electionTable.reasons,
-  leads({ leader, term, votes, of, behind, split, failed }) {
+  leads({ leader, term, votes, of, behind, split, earlier: rivals }) {
     if (votes.length < 2) return `Leader 是 S${leader}：有投票权的只有它一台。`;
-    const order =
-      failed.length > 0 ? `${servers(failed)} 拉票更早，但没有当选。` : "在日志够新的候选者中，它最先拉票。";
+    const order = rivals.length > 0 ? "" : "在日志够新的候选者中，它最先拉票。";
     const why = split > 0 ? `它在 term ${term} 最先拉票；此前选票被瓜分。` : order;
     const earlier = behind.length > 0 ? `${servers(behind)} 拉票更早，但日志较旧。` : "";
     return `Leader 是 S${leader}：${servers(votes)} 都投给它，${of} 票中的 ${votes.length} 票。${why}${earlier}`;

@@ -83,7 +83,8 @@ export function checkElection(
   settings: CheckSettings,
   { stopsAtViolation = false, onProgress }: CheckControl = {},
 ): CheckResult {
-  if (cluster.protocol !== undefined) throw new InputError([{ path: "check", fault: ["notIn", cluster.protocol] }]);
+  if (cluster.protocol !== undefined)
+    throw new InputError([{ path: "check", fault: ["notIn", cluster.preset ?? cluster.protocol] }]);
   const configured = cluster.servers.filter(({ role }) => role === "participant").length;
   if (configured > maxVoters) throw new InputError([{ fault: ["tooManyVoters", configured, maxVoters] }]);
   const { wait = "any", slow, seed = 1 } = settings;

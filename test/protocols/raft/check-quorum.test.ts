@@ -41,6 +41,21 @@ test("the explanation agrees with the events on who stepped down, was ignored or
       const trace = traceOf(random);
       const { events } = trace;
       const statements = presenter.explain(trace).parts.flatMap(({ told }) => told);
+      const { fact: answer } = presenter.explain(trace).answer;
+      if (
+        answer.kind === "leads" &&
+        presenter.short
+          ?.words("en")
+          .leads?.(answer, () => true)
+          ?.includes("first candidate whose")
+      ) {
+        const won = events.findIndex((event) => event.type === "won" && event.term === answer.term);
+        const step = events.findLastIndex((event, at) => at < won && event.type === "step");
+        const first = events
+          .slice(step)
+          .find((event) => event.type === "candidate" && !answer.behind.includes(event.sid));
+        expect(first).toMatchObject({ sid: answer.leader });
+      }
       const losses = events.filter((event) => event.type === "state" && event.reason === "no-quorum");
       expect(statements.filter(({ fact }) => fact.kind === "loses-quorum")).toHaveLength(losses.length);
       for (const { fact, lines, label } of statements) {
@@ -64,7 +79,7 @@ test("the explanation agrees with the events on who stepped down, was ignored or
     }),
     runs(600),
   );
-  expect([...seen]).toEqual(expect.arrayContaining(["lost-quorum", "steps-down", "deposed"]));
+  expect([...seen]).toEqual(expect.arrayContaining(["lost-quorum", "steps-down", "deposed", "ignored"]));
 });
 
 describe.each([
@@ -79,7 +94,7 @@ describe.each([
   {
     what: "why a candidate was ignored",
     steps: [{ cut: [{ from: 1, to: 3 }], for: 500 }],
-    reasons: { en: /S2 ignore.*still hears from leader S1/, "zh-CN": /S2.{1,2}忽略.*Leader S1/ },
+    reasons: { en: /S2 ignore.*just heard from leader S1/, "zh-CN": /S2.{1,2}忽略.*Leader S1/ },
   },
 ])("$what", ({ steps, reasons }) => {
   const scenario = { protocol: "raft", raft: { checkQuorum: true }, servers: 3, leader: 1, steps };
@@ -107,4 +122,9 @@ test("the table shows an isolated leader as a candidate only after it has steppe
     expect(text).toMatch(/^ +before term 2 +asks /m);
     expect(text).not.toMatch(/^ +before term 2 +(asks|would) .*LEADS t1/ms);
   }
+});
+
+test("a leader that wins just before the run ends is not said to be out of reach", async () => {
+  const scenario = { protocol: "etcd", servers: 3, leader: 3, steps: [{ fail: [1] }], network: { latency: 600 } };
+  expect(await explain(scenario, { brief: true })).toMatch(/S2 has won term \d+, but no majority follows it/);
 });

@@ -47,7 +47,7 @@ test("compare gives etcd a row only if the options or the scenario name it", asy
     );
   expect(await presetsOf(leaderFails)).toEqual([undefined]);
   expect(await presetsOf(leaderFails, { protocols: "etcd" })).toEqual(["etcd"]);
-  expect(await presetsOf({ ...leaderFails, protocol: "etcd" })).toEqual([undefined, "etcd"]);
+  expect(await presetsOf({ ...leaderFails, protocol: "etcd", raft: { heartbeat: 200 } })).toEqual(["etcd"]);
 });
 
 test("the differences in JSON name etcd only if it must be told from Raft", async () => {
