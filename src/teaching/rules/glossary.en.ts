@@ -326,6 +326,11 @@ export const texts: GlossaryMessages = {
       what: "a trial vote in Raft: a candidate asks whether it could win before it starts a new term. So a server that reconnects cannot force a working leader to step down",
       not: "ZooKeeper has no such trial vote. When a ZooKeeper server reconnects, it learns who leads and follows that leader.",
     },
+    "check-quorum": {
+      label: "check quorum",
+      what: "two safeguards of etcd's Raft. A leader steps down if it has not heard from a majority for an election timeout. A server that has just heard from its leader ignores candidates",
+      not: "Two servers can still consider themselves the leader for a moment. Only the one with a majority can commit writes.",
+    },
     "zen-discovery": {
       label: "Zen discovery",
       what: "the way that Elasticsearch elects its master, up to version 6. A node without a master contacts the other nodes, and joins the node with the newest cluster state. On a tie, the lowest id wins. Since version 7, nodes vote once per term, and more than half must agree",

@@ -325,6 +325,7 @@ export const terms = {
   },
   candidate: { names: [], found: ["Raft term", "term"], run: "simulate raft-leader-fails" },
   "pre-vote": { names: ["preVote"], run: "simulate raft-pre-vote" },
+  "check-quorum": { names: ["checkQuorum"], run: "simulate raft-stale-leader --protocol etcd" },
   "zen-discovery": { names: ["Zen"], found: ["elected master"], run: "simulate elasticsearch-master-fails" },
   minimum_master_nodes: {
     names: ["discovery.zen.minimum_master_nodes"],

@@ -381,6 +381,11 @@ export const texts: GlossaryMessages = {
       what: "Raft 中的试探性投票：候选者先询问自己能否当选，再开始新的 term。这样，恢复连接的服务器不会迫使正常工作的 Leader 退位",
       not: "ZooKeeper 的选举没有预投票。恢复的服务器得知谁是 Leader 后，直接跟随。",
     },
+    "check-quorum": {
+      label: "check quorum",
+      what: "etcd 的 Raft 中的两项保护措施：Leader 在一个选举超时内收不到过半服务器的回应，就自行退位；刚收到过 Leader 消息的服务器忽略拉票请求",
+      not: "短时间内仍可能有两台服务器自认为是 Leader，但只有得到过半支持的那台能提交写入。",
+    },
     "zen-discovery": {
       label: "Zen discovery",
       what: "Elasticsearch 6 及以前选 master 的方式：发现没有 master 的节点询问其他节点，加入集群状态最新的那个；相同时，加入 ID 最小的。7 起改为投票：每个 term 投一票，过半才能当选",
