@@ -75,18 +75,13 @@ export function buildStepRows<E extends OwnEvent>(
   const protocolRows = extension.rows?.(segment) ?? [];
   const drafts: PlannedRow[] = [
     ...protocolRows,
-    ...changes.map(({ index: began, electedAt, elected, formerLeaders }) => {
-      // If other rows, such as Raft's votes, fall between the start of the change and the win, put this row at the win,
-      // so that the votes come before their result.
+    ...changes.flatMap(({ index: began, electedAt, elected, formerLeaders }) => {
+      const stepDown = { index: began, label: protocolWords.stepsDown(formerLeaders) };
+      if (elected.length === 0) return [stepDown];
+      const label = (extension.elected ?? protocolWords.elected)(elected);
+      // If other rows, such as Raft's votes, fall between the step-down and the win, each of the two needs its own row.
       const isBetween = protocolRows.some((row) => row.index >= began && row.index < electedAt);
-      const index = isBetween ? electedAt : began;
-      return {
-        index,
-        label:
-          elected.length > 0
-            ? (extension.elected ?? protocolWords.elected)(elected)
-            : protocolWords.stepsDown(formerLeaders),
-      };
+      return isBetween ? [stepDown, { index: electedAt, label }] : [{ index: began, label }];
     }),
   ].sort((a, b) => a.index - b.index);
   const last = drafts.at(-1);
@@ -209,7 +204,14 @@ function findLeaderChanges<E extends AnyEvent>(view: TraceView<E>, segment: Segm
     const previous = changes.at(-1);
     const takesOver = previous?.elected.length === 0 && elected.length > 0 && t - previous.t <= takeoverWindowMs;
     if (takesOver) changes.pop();
-    changes.push({ t, index: takesOver ? previous.index : first, electedAt: first, elected, formerLeaders });
+    changes.push({
+      t,
+      index: first,
+      electedAt: first,
+      elected,
+      formerLeaders,
+      ...(takesOver && { index: previous.index, formerLeaders: previous.formerLeaders }),
+    });
   }
   return changes;
 }

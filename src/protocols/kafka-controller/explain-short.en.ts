@@ -80,8 +80,8 @@ const facts: ShortFactMessages<KafkaFact> = {
     const gone = controller ? ", and /controller is deleted" : "";
     if (how === "closed") return `S${sid} closes its session${gone}.`;
     return isNew("session")
-      ? `ZooKeeper does not notice a failure at once: S${sid}'s session expires after ${formatThousands(ms)} ms${gone}.`
-      : `S${sid}'s session expires after ${formatThousands(ms)} ms${gone}.`;
+      ? `ZooKeeper does not notice a failure at once: S${sid}'s session expires ${formatThousands(ms)} ms into the step${gone}.`
+      : `S${sid}'s session expires ${formatThousands(ms)} ms into the step${gone}.`;
   },
   woken: ({ woken, followers, partitions: count }, isNew) =>
     isNew("woken") && count > 100

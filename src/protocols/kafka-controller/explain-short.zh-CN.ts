@@ -69,8 +69,8 @@ const facts: ShortMessages["facts"] = {
     const gone = controller ? "，/controller 随之消失" : "";
     if (how === "closed") return `S${sid} 关闭会话${gone}。`;
     return isNew("session")
-      ? `ZooKeeper 无法立即发现故障：${formatThousands(ms)} ms 后 S${sid} 的会话才过期${gone}。`
-      : `${formatThousands(ms)} ms 后 S${sid} 的会话过期${gone}。`;
+      ? `ZooKeeper 无法立即发现故障：本步开始后 ${formatThousands(ms)} ms，S${sid} 的会话才过期${gone}。`
+      : `本步开始后 ${formatThousands(ms)} ms，S${sid} 的会话过期${gone}。`;
   },
   woken: ({ woken, followers, partitions: count }, isNew) =>
     isNew("woken") && count > 100

@@ -160,7 +160,7 @@ export const full: FactMessages<KafkaFact> = {
   rebalance: () =>
     "Kafka 也会自动让首选副本重新担任 Leader：从 0.8.2 起，它每 300 s 检查一次，一台 broker 的首选分区若有超过 10 % 由别的 broker 领导，就重新选举（auto.leader.rebalance.enable）。模拟中只有收到命令才会这样做。",
   epochs: () =>
-    "在模拟中，控制器每更新一次分区，leader epoch 就加 1。真实的 Kafka 有些更新分几步完成，所以可能加得更多。例如从 2.3 起，新控制器先把已离线的 Leader 移出 ISR，再选举；迁移的分区每退出一个旧副本加 1，ISR 的顺序不变。",
+    "在模拟中，控制器每更新一次分区，leader epoch 就加 1。真实的 Kafka 有些更新分几步完成，所以可能加得更多。例如从 2.3 起，新控制器先把已离线的 Leader 移出 ISR，再选举；迁移的分区每退出一个旧副本加 1。",
   model: () =>
     "模拟的规则取自多个 Kafka 版本：（1）broker 先创建 /controller，再递增 /controller_epoch，同 2.0 及以前。（2）按 leader epoch 截断日志，同 0.11 及以后。（3）由新控制器把已宕机的副本移出 ISR，同 2.3 及以后。（4）挑选分区 Leader 的各个类沿用 0.8 到 1.0 的类名；从 1.1 起，它们改为 PartitionLeaderElectionAlgorithms 中的函数。模拟还做了一些简化：（5）落后的跟随者恰好在 replica.lag.time.max.ms 后退出 ISR，真实的 Kafka 最多会再晚 50 %。（6）控制器 watch /brokers/ids；真实的控制器还 watch /admin、/brokers/topics 和每个 topic，从 1.1 起还有每台 broker。（7）不模拟事务、配额、写入失败后客户端的处理，以及 min.insync.replicas（ISR 里的副本少于这个数时，Leader 拒绝 acks=all 的写入）。",
 };

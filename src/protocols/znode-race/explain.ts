@@ -111,6 +111,9 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
   const woken = new Set<number>();
   const won = new Map<number, number>();
   const races: Race[number][][] = [[]];
+  // A server that connects after a race was won did not take part in it.
+  const latecomers = new Set<number>();
+  const lateTries: Race[] = [];
   const views = new Map<number, LeaderDiscovery>();
   const firedLines: number[] = [];
   events.forEach((event, at) => {
@@ -121,6 +124,7 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
         after = event.watches;
         break;
       case "session":
+        if (event.change === "opened" && races.at(-1)?.some(({ won }) => won)) latecomers.add(event.sid);
         after = event.held;
         break;
       case "watch":
@@ -132,7 +136,10 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
         else firedLines[1] = line;
         break;
       case "znode":
-        if (event.change === "deleted" && event.path === leaderPath(1)) races.push([]);
+        if (event.change === "deleted" && event.path === leaderPath(1)) {
+          races.push([]);
+          latecomers.clear();
+        }
         if (event.change !== "created" || event.owner === null) break;
         tried++;
         won.set(event.owner, (won.get(event.owner) ?? 0) + 1);
@@ -142,7 +149,9 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
         if (event.request !== "create") break;
         tried++;
         refused++;
-        if (event.path === leaderPath(1)) races.at(-1)?.push({ sid: event.sid, won: false, line });
+        if (event.path !== leaderPath(1)) break;
+        if (latecomers.has(event.sid)) lateTries.push([{ sid: event.sid, won: false, line }]);
+        else races.at(-1)?.push({ sid: event.sid, won: false, line });
         break;
       case "view":
         recordView(views, event, line);
@@ -154,7 +163,7 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
         break;
     }
   });
-  const run = races.filter(({ length }) => length > 0);
+  const run = [...races.filter(({ length }) => length > 0), ...lateTries];
   return { before, after, fired, woken: [...woken], tried, refused, won, races: run, messages, views, firedLines };
 }
 

@@ -27,6 +27,8 @@ export type SessionFact =
       readonly timeout: number;
       /** Number of ephemeral znodes that were deleted with the session. */
       readonly znodes: number;
+      /** Set if the server had resumed after a pause, but had not reconnected yet. */
+      readonly resumed?: true;
     }
   /** Server `sid` learned that its session had expired, `since` ms after the scenario step began. */
   | { readonly kind: "learned"; readonly sid: number; readonly since: number; readonly led: boolean }
@@ -59,8 +61,9 @@ export function sessionExpiryFacts(trace: ProtocolTrace, step: Step, timeout: nu
     const crash = findCrash(view, sid, session, index);
     const znodes = view.ofType("znode", step).filter(({ event }) => event.session === session && event.t === t).length;
     const since = t - (crash?.event.t ?? step.start);
+    const resumed = !crash && parseSidList(step.step.action["resume"]).includes(sid);
     return {
-      fact: { kind: "expired", sid, crashed: crash !== undefined, since, timeout, znodes },
+      fact: { kind: "expired", sid, crashed: crash !== undefined, since, timeout, znodes, ...(resumed && { resumed }) },
       lines: crash ? [crash.line, line] : [line],
     };
   });

@@ -8,9 +8,12 @@ import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { FactMessages, ShortFactMessages } from "../presenter.ts";
 import type { Absence, SessionFact } from "./explain.ts";
 
+const tooLate = (sid: number, resumed: boolean | undefined) =>
+  resumed ? ` S${sid} dropped its connection after the pause, and has not reconnected in time.` : "";
+
 export const fullSessions: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
-  expired({ sid, crashed, since, timeout, znodes }) {
+  expired({ sid, crashed, since, timeout, znodes, resumed }) {
     const gone =
       znodes === 0 ? "" : ` Only then did ZooKeeper delete S${sid}'s ${znodes === 1 ? "znode" : `${znodes} znodes`}.`;
     const rule = `ZooKeeper ends a session at its first tick after ${timeout} ms without a heartbeat.`;
@@ -20,7 +23,7 @@ export const fullSessions: FactMessages<SessionFact> = {
       since < timeout ? `S${sid}'s last heartbeat arrived before ${moment}, so its ${expired}` : `S${sid}'s ${expired}`;
     return crashed
       ? `ZooKeeper did not notice that S${sid} crashed. ${rule} ${when}${gone}`
-      : `${rule} ${when}${gone} S${sid} was not notified.`;
+      : `${rule} ${when}${gone} S${sid} was not notified.${tooLate(sid, resumed)}`;
   },
   learned: ({ sid, since, led }) =>
     led
@@ -57,7 +60,7 @@ export const shortSessions: SessionShortMessages = {
     sentence(command ?? describePartition(action, electionTable) ?? electionTable.step(action, undefined)),
   facts: {
     step: ({ action }) => shortSessions.step(action),
-    expired({ sid, crashed, since, timeout, znodes }, isNew) {
+    expired({ sid, crashed, since, timeout, znodes, resumed }, isNew) {
       const andZnodesDeleted =
         znodes === 0
           ? ""
@@ -67,8 +70,8 @@ export const shortSessions: SessionShortMessages = {
       const when = crashed
         ? `${formatThousands(since)} ms after the crash`
         : `${formatThousands(since)} ms into the step`;
-      if (!isNew("session")) return `S${sid}'s session expires ${when}${andZnodesDeleted}.`;
-      return `${crashed ? "ZooKeeper does not notice a crash at once. " : ""}S${sid}'s session expires ${when} (at ZooKeeper's first tick after ${formatThousands(timeout)} ms of silence)${andZnodesDeleted}.`;
+      if (!isNew("session")) return `S${sid}'s session expires ${when}${andZnodesDeleted}.${tooLate(sid, resumed)}`;
+      return `${crashed ? "ZooKeeper does not notice a crash at once. " : ""}S${sid}'s session expires ${when} (at ZooKeeper's first tick after ${formatThousands(timeout)} ms of silence)${andZnodesDeleted}.${tooLate(sid, resumed)}`;
     },
     learned: ({ sid, since, led }) =>
       led

@@ -7,15 +7,20 @@ import type { FactMessages } from "../presenter.ts";
 import type { SessionFact } from "./explain.ts";
 import { describePartition, type SessionShortMessages, type ZnodeElectionTableMessages } from "./messages.en.ts";
 
+const tooLate = (sid: number, resumed: boolean | undefined) =>
+  resumed ? `S${sid} 在暂停结束后断开了连接，没来得及重连。` : "";
+
 export const fullSessions: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),
-  expired({ sid, crashed, since, timeout, znodes }) {
+  expired({ sid, crashed, since, timeout, znodes, resumed }) {
     const gone = znodes === 0 ? "" : `，它的${znodes === 1 ? "" : ` ${znodes} 个`} znode 这时才被删除`;
     const rule = `ZooKeeper 连续 ${timeout} ms 收不到心跳，才在随后的第一个 tick 结束会话。`;
     const moment = crashed ? "宕机" : "本步开始";
     const expired = `会话在${moment}后 ${since} ms 过期${gone}。`;
     const when = since < timeout ? `S${sid} 的最后一次心跳在${moment}前到达，所以${expired}` : `S${sid} 的${expired}`;
-    return crashed ? `ZooKeeper 并不知道 S${sid} 已宕机。${rule}${when}` : `${rule}${when}S${sid} 并未得到通知。`;
+    return crashed
+      ? `ZooKeeper 并不知道 S${sid} 已宕机。${rule}${when}`
+      : `${rule}${when}S${sid} 并未得到通知。${tooLate(sid, resumed)}`;
   },
   learned: ({ sid, since, led }) =>
     led
@@ -41,11 +46,11 @@ export const shortSessions: SessionShortMessages = {
     `${command ?? describePartition(action, electionTable) ?? electionTable.step(action, undefined)}。`,
   facts: {
     step: ({ action }) => shortSessions.step(action),
-    expired({ sid, crashed, since, timeout, znodes }, isNew) {
+    expired({ sid, crashed, since, timeout, znodes, resumed }, isNew) {
       const gone = znodes === 0 ? "" : `，它的${znodes === 1 ? "" : ` ${formatThousands(znodes)} 个`} znode 随之删除`;
       const when = crashed ? `宕机后 ${formatThousands(since)} ms` : `本步开始后 ${formatThousands(since)} ms`;
-      if (!isNew("session")) return `${when}，S${sid} 的会话过期${gone}。`;
-      return `${crashed ? "ZooKeeper 无法立即发现宕机。" : ""}${when}，S${sid} 的会话过期（ZooKeeper 连续 ${formatThousands(timeout)} ms 没有收到它的消息，在随后的第一个 tick 结束会话）${gone}。`;
+      if (!isNew("session")) return `${when}，S${sid} 的会话过期${gone}。${tooLate(sid, resumed)}`;
+      return `${crashed ? "ZooKeeper 无法立即发现宕机。" : ""}${when}，S${sid} 的会话过期（ZooKeeper 连续 ${formatThousands(timeout)} ms 没有收到它的消息，在随后的第一个 tick 结束会话）${gone}。${tooLate(sid, resumed)}`;
     },
     learned: ({ sid, since, led }) =>
       led

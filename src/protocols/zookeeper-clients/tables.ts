@@ -103,10 +103,13 @@ function raceRow<E extends AnyEvent>(
   const next = serviceEventsOfType(view, "znode", { from: index + 1, to: range.to }).find(
     (one) => one.event.path === path,
   );
-  const late = serviceEventsOfType(view, "refused", { from: index, to: next?.index ?? range.to }).flatMap(
-    ({ event: refused }) =>
-      refused.request === "create" && refused.path === path && refused.sid !== owner ? [refused.sid] : [],
-  );
+  const afterwards = { from: index, to: next?.index ?? range.to };
+  // A server that connects only after the race did not take part in it.
+  const opened = serviceEventsOfType(view, "session", afterwards).filter(({ event }) => event.change === "opened");
+  const late = serviceEventsOfType(view, "refused", afterwards)
+    .filter(({ event }) => event.request === "create" && event.path === path && event.sid !== owner)
+    .filter((refused) => !opened.some(({ event, index }) => event.sid === refused.event.sid && index < refused.index))
+    .map(({ event }) => event.sid);
   if (owner === null || late.length === 0) return [];
   const cells = new Map(late.map((sid): [number, ElectionTableCell] => [sid, { text: words.late }]));
   cells.set(owner, { text: words.creates, tone: "leads" });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { run } from "../../../src/index.ts";
+import { explain, run, table } from "../../../src/index.ts";
 
 const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
 
@@ -35,4 +35,19 @@ test("a step waits until a client with a very short session has reconnected", as
     const { result } = await run(scenario, { protocol: "znode-race", set: "znode-race.sessionTimeout=300" });
     expect(result.servers[0]?.state).toBe("FOLLOWING");
   }
+});
+
+const shortPause = { servers: 3, leader: 1, steps: [{ pause: [1], for: 4500 }, { resume: [1] }] };
+
+test("a leader that reconnects after the race is not counted as one of the racers", async () => {
+  const trace = await run(shortPause, { protocol: "znode-race" });
+  expect(await table(trace)).toMatch(/2 race for it +LEADS/);
+  const text = await explain(trace, { width: 1000 });
+  expect(text).toContain("2 servers tried to create the leader znode");
+  expect(text).toContain("S1 dropped its connection after the pause, and has not reconnected in time.");
+});
+
+test("the table shows a latch's leader stepping down before its session ends", async () => {
+  const trace = await run(shortPause, { protocol: "curator", set: "curator.sessionTimeout=6000" });
+  expect(await table(trace)).toMatch(/S1 continues +LEADS.*\n +S1 steps down.*\n +S1's session ends/);
 });
