@@ -45,7 +45,8 @@ export function renderRaftElectionTable(trace: RaftTrace, options: ElectionTable
       words.needed(run.voters.length, run.majority, firstTerm),
       words.rule,
       ...(usesPreVote ? [words.preVote] : []),
-      ...(optionsIn(trace.header).checkQuorum ? [words.checkQuorum] : []),
+      // A slide has no room for a third rule.
+      ...(optionsIn(trace.header).checkQuorum && !options.isSlide ? [words.checkQuorum] : []),
     ],
     counts: words.votes,
     cell(sid, status, index) {
