@@ -7,7 +7,6 @@ import type { ServerState } from "../election/server-state.ts";
 import { compareVotes, type Notification, sameVote, type Vote } from "../election/vote.ts";
 import type { VoteSet } from "../election/vote-set.ts";
 import type { Ballot } from "./context.ts";
-import { ballotOf } from "./lookahead.ts";
 
 /** The votes that a server should log next, according to the election algorithm. */
 export class ExpectedVotes {
@@ -31,21 +30,21 @@ export class ExpectedVotes {
 
   /** Returns undefined if the logged vote is correct. Otherwise returns the vote that was due, or null if none was. */
   matchLoggedVote(ballot: Ballot): Ballot | null | undefined {
-    const at = this.#expected.findIndex((each) => same(each.ballot, ballot));
+    const at = this.#expected.findIndex((each) => sameBallot(each.ballot, ballot));
     const skipped = this.#expected.slice(0, Math.max(at, 0)).find(({ optional }) => !optional);
     if (at >= 0) {
       this.#expected.splice(0, at + 1);
       this.#last = ballot;
       return skipped?.ballot;
     }
-    if (this.#last && same(this.#last, ballot)) return undefined;
+    if (this.#last && sameBallot(this.#last, ballot)) return undefined;
     this.#last = ballot;
     const due = this.#expected.findIndex(({ optional }) => !optional);
     return due < 0 ? null : (this.#expected.splice(0, due + 1).at(-1)?.ballot ?? null);
   }
 }
 
-function same(a: Ballot, b: Ballot): boolean {
+export function sameBallot(a: Ballot, b: Ballot): boolean {
   return a.electionEpoch === b.electionEpoch && sameVote(a.vote, b.vote);
 }
 
@@ -65,12 +64,9 @@ export class VotesBeforeElection {
     if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
   }
 
-  /** Removes and returns the vote from the last second that explains why the server now votes for `own`. */
-  take(own: Ballot, ms: number): NotificationEntry | undefined {
-    const late = this.#kept.find(({ heard, ms: heardMs }) => {
-      const { vote, electionEpoch } = ballotOf(heard);
-      return heardMs > ms - maxLogLineGapMs && electionEpoch === own.electionEpoch && sameVote(vote, own.vote);
-    });
+  /** Removes and returns a vote from the last second that the server must have counted. */
+  take(ms: number, wasCounted: (heard: NotificationEntry) => boolean): NotificationEntry | undefined {
+    const late = this.#kept.find(({ heard, ms: heardMs }) => heardMs > ms - maxLogLineGapMs && wasCounted(heard));
     this.#kept = this.#kept.filter((each) => each !== late);
     return late?.heard;
   }
@@ -109,6 +105,21 @@ export function countNotificationsAhead(
   requeued: Notification,
   later: readonly Notification[],
 ): number {
+  const { inputs, logged } = untilLastOwnVote(server, later);
+  for (let count = 0; count < inputs.length; count++) {
+    if (castsVotes({ ...server, finalizing: false }, inputs.toSpliced(count, 0, requeued), logged)) return count;
+  }
+  return 0;
+}
+
+/** Whether the server's logged votes are explained only if it handled `first` before the notifications in `later`. */
+export function wasHandledFirst(server: ServerState, first: Notification, later: readonly Notification[]): boolean {
+  const { inputs, logged } = untilLastOwnVote(server, later);
+  return logged.length > 0 && !castsVotes(server, inputs, logged) && castsVotes(server, [first, ...inputs], logged);
+}
+
+/** `logged` has the server's new votes, and `inputs` has the notifications up to the last of them. */
+function untilLastOwnVote(server: ServerState, later: readonly Notification[]) {
   const isNewOwnVote = ({ from, state, electionEpoch, vote }: Notification) =>
     from === server.self.sid &&
     state === "LOOKING" &&
@@ -117,12 +128,7 @@ export function countNotificationsAhead(
   const own = later.filter(isNewOwnVote);
   const logged = own.filter(({ vote }, index) => own.findIndex((other) => sameVote(other.vote, vote)) === index);
   const last = logged.at(-1);
-  if (!last) return 0;
-  const inputs = later.slice(0, later.indexOf(last) + 1);
-  for (let count = 0; count < inputs.length; count++) {
-    if (castsVotes({ ...server, finalizing: false }, inputs.toSpliced(count, 0, requeued), logged)) return count;
-  }
-  return 0;
+  return { logged, inputs: last ? later.slice(0, later.indexOf(last) + 1) : [] };
 }
 
 function castsVotes(server: ServerState, inputs: readonly Notification[], logged: readonly Notification[]): boolean {

@@ -16,7 +16,9 @@ import {
   endsFinalizeWait,
   inferLoggedDecision,
   interruptsFinalizeWait,
+  sameBallot,
   VotesBeforeElection,
+  wasHandledFirst,
 } from "./logged-votes.ts";
 import { ballotOf, type Lookahead } from "./lookahead.ts";
 import { PhaseReporter, ServerReporter } from "./reporters.ts";
@@ -217,6 +219,7 @@ export class Replica {
     const early = this.#queuedBeforeElection;
     this.#queuedBeforeElection = [];
     this.#hasVotes = early.length > 0;
+    this.#countLateVoteFirst(ms, ahead, early);
     for (const { record, ...timed } of early) {
       this.#reporter.currentRecord = record;
       const entry = record.entry as LoggedNotification;
@@ -235,9 +238,10 @@ export class Replica {
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
     if (entry.myState !== "LOOKING") {
       if (this.#looking && ahead.isStillLooking()) {
-        // This vote arrived just before the election began, but was logged afterwards. It does not count.
+        // This vote arrived just before the election began, but was logged afterwards. It rarely counts.
         this.#votesBeforeElection.add(entry, timed);
         this.#answer(timed.ms, entry);
+        this.#countLateVoteFirst(timed.ms, ahead);
         return;
       }
       if (this.#looking) this.#decide(timed.ms, entry.myState);
@@ -353,8 +357,29 @@ export class Replica {
   #countLateVote(own: Ballot, ms: number): void {
     const before = this.fle;
     if (!before || !this.#looking || this.#pendingJoin || sameVote(own.vote, before.proposal)) return;
-    const late = this.#votesBeforeElection.take(own, ms);
-    if (!late) return;
+    const late = this.#votesBeforeElection.take(ms, (heard) => sameBallot(ballotOf(heard), own));
+    if (late) this.#adoptLateVote(ms, before, late);
+  }
+
+  /** Such a vote is first in the queue, so it can change what the server makes of the votes that are logged after it. */
+  #countLateVoteFirst(ms: number, ahead: Lookahead, queued: readonly TimedRecord[] = []): void {
+    const before = this.fle;
+    if (!before || this.#pendingJoin) return;
+    const late = this.#votesBeforeElection.take(ms, (heard) => {
+      const later = [
+        ...queued.map(({ record }) => record.entry as LoggedNotification),
+        ...ahead.notificationsWhileLooking(),
+      ];
+      return wasHandledFirst(
+        before,
+        this.#notificationOf(heard),
+        later.map((each) => this.#notificationOf(each)),
+      );
+    });
+    if (late) this.#adoptLateVote(ms, before, late);
+  }
+
+  #adoptLateVote(ms: number, before: ServerState, late: LoggedNotification): void {
     const notification = this.#notificationOf(late);
     const { state, effects } = stepElection(before, { kind: "receive", notification });
     this.fle = state;

@@ -11,8 +11,9 @@ type LoggedNotification = readonly [from: number, state: string, leader: number,
 type Line = LoggedNotification | string | number;
 
 /** Replays the log of S5, which starts with an old epoch, logs the lines, and then follows. */
-function replay(lines: readonly Line[]) {
+function replay(lines: readonly Line[], before: readonly Line[] = []) {
   const all: Line[] = [
+    ...before,
     "LOOKING",
     "New election. My id = 5, proposed zxid=0x8",
     [5, "LOOKING", 5, 1],
@@ -80,4 +81,20 @@ test("a timeout is judged by its own timestamp, even if it is written after a la
   const laterLine: Line[] = [230, "Connection broken for id 4, my id = 5", -180];
   const { divergences } = await replay([...quorum, ...laterLine, "Notification time out: 400 ms", 180, ownVoteFor(3)]);
   expect(divergences).toEqual([]);
+});
+
+// A real 3.8.0 server logged the first order. The receiving thread logs a vote first, and checks the state afterwards.
+test.each([
+  ["the best vote, so the worse ones change nothing", 4, [2, 3, 4], [4]],
+  ["a vote that a better one replaces before the server logs it", 2, [4], [2, 4]],
+])("a vote that is logged just before the election can be handled first: %s", async (_, first, others, own) => {
+  const late = formatNotification([first, "LOOKING", first, 2]).replace("my state:LOOKING", "my state:FOLLOWING");
+  const votes = others.map((leader): Line => [leader === 4 ? 1 : leader, "LOOKING", leader, 2]);
+  const quorum: Line[] = [[2, "LOOKING", 4, 2], [3, "LOOKING", 4, 2], 200];
+  const { divergences, events } = await replay([...votes, ...own.map(ownVoteFor), ...quorum], [late]);
+  expect(divergences).toEqual([]);
+  expect(events.flatMap((event) => (event.type === "vote" && event.sid === 5 ? [event.vote.leader] : []))).toEqual([
+    5,
+    ...own,
+  ]);
 });
