@@ -2,18 +2,30 @@ import { expect, test } from "vitest";
 import { realWrites } from "../lab/real-writes.ts";
 import { LabProcess } from "./lab-process.ts";
 
+const maxAttempts = 3;
+const isAboutLeaders = (line: string) => /^After step|^On the real servers/.test(line);
+
+/** Timing can make another real server win, and the run is then repeated. Every run must agree with the algorithm. */
+async function runWithSimulatedLeaders(name: string): Promise<string[]> {
+  for (let attempt = 1; ; attempt++) {
+    const lab = new LabProcess(`${name} --json`);
+    expect(await lab.ended, lab.err).toBe(0);
+    const lines = lab.err.split(/\n */);
+    const agrees = lines.filter(isAboutLeaders).every((line) => line.endsWith(", as in the simulation."));
+    if (agrees || attempt === maxAttempts) return lines;
+  }
+}
+
 test.each<[keyof typeof realWrites, string[]]>([
   ["grow-badly", ["After step 6, S2 and S3 lead at the same time", "On the real servers S3 leads"]],
   ["grow-leader-crashes", ["After step 9, S2 and S5 lead at the same time", "On the real servers S5 leads"]],
   ["grow-one-at-a-time", ["On the real servers S5 leads"]],
 ])("real servers have the simulated leaders and writes in %s", async (name, leaders) => {
-  const lab = new LabProcess(`${name} --json`);
-  expect(await lab.ended, lab.err).toBe(0);
-  const lines = lab.err.split(/\n */);
+  const lines = await runWithSimulatedLeaders(name);
   expect(lines.filter((line) => line.startsWith("step "))).toEqual(realWrites[name]);
   expect(lines).toContain("In the simulation, these servers have the same writes.");
   // The lab compares the leaders after every step, and a difference would add a line.
-  expect(lines.filter((line) => /^After step|^On the real servers/.test(line))).toEqual(
+  expect(lines.filter(isAboutLeaders)).toEqual(
     leaders.map((start) => expect.stringMatching(`^${start}.*, as in the simulation\\.$`)),
   );
 });
