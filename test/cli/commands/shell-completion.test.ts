@@ -31,7 +31,14 @@ test.each([
   [["diagnose", "--ignore", "clock-skew,slow-d"], ["clock-skew,slow-disk"]],
   [
     ["compare", "--set", "raft."],
-    ["raft.electionTimeout=", "raft.heartbeat=", "raft.preVote=false", "raft.preVote=true"],
+    [
+      "raft.checkQuorum=false",
+      "raft.checkQuorum=true",
+      "raft.electionTimeout=",
+      "raft.heartbeat=",
+      "raft.preVote=false",
+      "raft.preVote=true",
+    ],
   ],
   [["simulate", "--set", "elasticsearch.faultDetection.r"], ["elasticsearch.faultDetection.retries="]],
   [["simulate", "--format=mar"], ["--format=markdown"]],
