@@ -9,7 +9,7 @@ import type { FactMessages, ShortFactMessages } from "../presenter.ts";
 import type { Absence, SessionFact } from "./explain.ts";
 
 const tooLate = (sid: number, resumed: boolean | undefined) =>
-  resumed ? ` S${sid} dropped its connection after the pause, and has not reconnected in time.` : "";
+  resumed ? ` S${sid} has dropped its connection, and has not reconnected in time.` : "";
 
 export const fullSessions: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),

@@ -44,7 +44,7 @@ test("a leader that reconnects after the race is not counted as one of the racer
   expect(await table(trace)).toMatch(/2 race for it +LEADS/);
   const text = await explain(trace, { width: 1000 });
   expect(text).toContain("2 servers tried to create the leader znode");
-  expect(text).toContain("S1 dropped its connection after the pause, and has not reconnected in time.");
+  expect(text).toContain("S1 has dropped its connection, and has not reconnected in time.");
 });
 
 test("the table shows a latch's leader stepping down before its session ends", async () => {
