@@ -106,7 +106,7 @@ function findStrangers(reports: readonly ServerReport[]): readonly ServerReport[
   return keeper && other ? [keeper, other] : pairLists(reports).find(([a, b]) => areDifferentEnsembles(a, b));
 }
 
-/** This is no conflict, because two addresses can reach the same port, for example through a proxy. */
+/** This is not a conflict, because two addresses can reach the same port, for example through a proxy. */
 function findLineDifference(reports: readonly ServerReport[]): StatusNote[] {
   for (const pair of pairLists(reports)) {
     const [sid] = findDifferingLines(...pair);

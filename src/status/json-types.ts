@@ -78,7 +78,7 @@ export type Doubt =
  */
 export type StopDoubt = Doubt | "no-leader" | "conflict" | "keeper";
 
-/** What happens if the servers of `--without` stop now. */
+/** The predicted effect of stopping the servers of `--without` now. */
 export interface StopAnswer {
   /** The servers that stop. */
   readonly sids: readonly number[];

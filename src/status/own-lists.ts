@@ -1,4 +1,4 @@
-/** What follows if the servers list different voters, as during a resize. */
+/** Conclusions for servers that list different voters, as during a resize. */
 import { findDisjointMajorities } from "../trace/cluster/member-lists.ts";
 import { sidsOf, sortUnique } from "../trace/lists.ts";
 import { epochOf } from "../zxid.ts";

@@ -30,7 +30,7 @@ export function describeSituation(findings: readonly Finding[], facts: Facts, ru
     return have >= need;
   };
   const isGuessed = Boolean(members.supportOf(working).guessed);
-  // Guessed members may be too few, so their number alone is no reason for a warning.
+  // Guessed members may be too few, so their number alone does not justify a warning.
   const isCountable = members.participants.length > 1 && (!isGuessed || idle.length > 0);
   const isCertain = isSeen && !isGuessed;
   const behind = ofKind("cannot-follow", problems).filter(({ cause }) => cause === "leader-older");

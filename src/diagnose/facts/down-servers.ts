@@ -44,7 +44,7 @@ export function isServerGone(sid: number, facts: Facts): boolean {
   });
 }
 
-/** A leader timed out on the server, and no log shows a sign of life since. The process may be frozen. */
+/** A leader timed out on the server, and no log shows any activity of it since. The process may be frozen. */
 export function isSilentSinceTimeout(sid: number, { logs }: Facts): boolean {
   const timeoutMs = Math.max(...logs.flatMap(({ roles }) => roles.timedOutMs.get(sid) ?? []));
   const lastSigns = logs.flatMap((log) => (log.sid === sid ? log.until : (log.heard.get(sid)?.last ?? [])));

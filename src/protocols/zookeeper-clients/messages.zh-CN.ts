@@ -7,8 +7,7 @@ import type { FactMessages } from "../presenter.ts";
 import type { SessionFact } from "./explain.ts";
 import { describePartition, type SessionShortMessages, type ZnodeElectionTableMessages } from "./messages.en.ts";
 
-const tooLate = (sid: number, resumed: boolean | undefined) =>
-  resumed ? `S${sid} 已断开连接，没来得及重连。` : "";
+const tooLate = (sid: number, resumed: boolean | undefined) => (resumed ? `S${sid} 已断开连接，没来得及重连。` : "");
 
 export const fullSessions: FactMessages<SessionFact> = {
   step: ({ number, of, action }) => tables.step(number, of, action),

@@ -123,7 +123,7 @@ export type ZnodeEvent =
       readonly path: string;
       /** Whether the watch is on the znode itself (exists, getData) or on its children. */
       readonly on: "data" | "children";
-      /** What happened to the watch. `removed` occurs only in traces from before zk-elect 0.4. */
+      /** The value `removed` occurs only in traces from before zk-elect 0.4. */
       readonly change: "set" | "fired" | "removed";
       /** The change that fired the watch. */
       readonly event?: WatchEventType;

@@ -4,7 +4,7 @@ import { groupBy, sidsOf } from "../lists.ts";
 import { parseSidList } from "./leadership-tracker.ts";
 import { NetworkSplit } from "./reachability.ts";
 
-/** What keeps a server LOOKING. */
+/** The reason why a server stays LOOKING. */
 export type Obstacle =
   /**
    * A leader exists, so the server needs no votes:

@@ -238,7 +238,7 @@ export class Replica {
     if (entry.from === this.sid && entry.state === "LOOKING") this.#checkVote(timed, entry);
     if (entry.myState !== "LOOKING") {
       if (this.#looking && ahead.isStillLooking()) {
-        // This vote arrived just before the election began, but was logged afterwards. It rarely counts.
+        // This vote arrived just before the election began, but was logged afterwards. It counts only if later votes show that.
         this.#votesBeforeElection.add(entry, timed);
         this.#answer(timed.ms, entry);
         this.#countLateVoteFirst(timed.ms, ahead);
@@ -361,7 +361,7 @@ export class Replica {
     if (late) this.#adoptLateVote(ms, before, late);
   }
 
-  /** Such a vote is first in the queue, so it can change what the server makes of the votes that are logged after it. */
+  /** A vote from the start of an election is first in the queue, so it can make the server skip worse votes. */
   #countLateVoteFirst(ms: number, ahead: Lookahead, queued: readonly TimedRecord[] = []): void {
     const before = this.fle;
     if (!before || this.#pendingJoin) return;

@@ -2,7 +2,7 @@ import { type Animation, type Scene, splitIntoCaptions } from "../../render/anim
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
 import { labelWithCount } from "../../render/election-table/table.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
-import { tellStep } from "./explanation.ts";
+import { describeStepResult } from "./explanation.ts";
 import { findOutcome } from "./outcome.ts";
 import { buildResizeTable, type ResizeTableOptions } from "./table.ts";
 import { describeOutcome, describeStep, explainOutcome } from "./verdict.ts";
@@ -25,7 +25,9 @@ export function buildResizeAnimation(view: ZooKeeperView, options: ResizeTableOp
       presence: sids.map((sid) => view.servers.of(sid, moment)?.presence ?? "off"),
       moment: { steps: segment?.number ?? 0 },
     };
-    const story = segment ? words.sentences(tellStep(segment, view, outcome, options).map(texts.sentence)) : "";
+    const story = segment
+      ? words.sentences(describeStepResult(segment, view, outcome, options).map(texts.sentence))
+      : "";
     const label = segment?.step ? describeStep(segment.step.action, options) : row.label;
     return [
       { ...scene, caption: texts.sentence(labelWithCount({ ...row, label })), begins: label },

@@ -17,7 +17,10 @@ export function renderResizeExplanation(
   const { words, texts } = wording;
   const steps = view.steps.filter(({ number }) => number === (only ?? number));
   const entries = steps.map((segment): Block => {
-    const clauses = [describeStep(segment.step.action, wording), ...tellStep(segment, view, outcome, wording)];
+    const clauses = [
+      describeStep(segment.step.action, wording),
+      ...describeStepResult(segment, view, outcome, wording),
+    ];
     return { kind: "entry", label: texts.step(segment.number), text: words.sentences(clauses.map(texts.sentence)) };
   });
   const groups = groupBy(
@@ -37,8 +40,8 @@ export function renderResizeExplanation(
   ];
 }
 
-/** What follows from a step, as clauses. */
-export function tellStep(
+/** Returns clauses, not sentences. */
+export function describeStepResult(
   segment: ZooKeeperSegment,
   view: ZooKeeperView,
   outcome: ResizeOutcome,

@@ -1,4 +1,4 @@
-/** What a run did to the servers' data. */
+/** The effect of a run on the servers' data. */
 import type { PhaseEvent, TraceCluster, ZxidRange } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/leaderships.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
