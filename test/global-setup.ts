@@ -1,9 +1,40 @@
 import { execFileSync } from "node:child_process";
-import { join } from "node:path";
-import { isBuilt } from "../src/build/checkout.mjs";
+import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { TestProject } from "vitest/node";
+import { isUpToDate, setUp } from "../src/build/checkout.mjs";
 
-/** Bundles the program if it is out of date, because some tests run it as its users do. */
-export default function setup(): void {
-  const root = join(import.meta.dirname, "..");
-  if (!isBuilt(root)) execFileSync(process.execPath, ["src/build/build-all.mjs"], { cwd: root, stdio: "inherit" });
+const root = join(import.meta.dirname, "..");
+const testFolder = import.meta.dirname;
+
+/** Returns the source of the test files, and of the helpers that they import. */
+function readWithHelpers(testFiles: readonly string[]): string {
+  const files = new Set(testFiles);
+  let sources = "";
+  // `files` grows during the loop.
+  for (const file of files) {
+    const source = readFileSync(file, "utf8");
+    sources += source;
+    for (const [path] of source.matchAll(/(?<= from ")\.[^"]+\.ts(?=";$)/gm)) {
+      const imported = join(dirname(file), path);
+      if (imported.startsWith(testFolder)) files.add(imported);
+    }
+  }
+  return sources;
+}
+
+/** Most tests import the source, and need no build. A test that needs one names the built file that it uses. */
+function buildFor(testFiles: readonly string[]): void {
+  const sources = readWithHelpers(testFiles);
+  if (/dist\/(types|schemas\.json)/.test(sources)) setUp(root);
+  else if (/dist\/|bin\/zk-elect|npm-start\.cjs/.test(sources) && !isUpToDate(root, "bundles")) {
+    execFileSync(process.execPath, ["src/build/build-all.mjs"], { stdio: "inherit" });
+  }
+}
+
+export default function setup(project: TestProject): void {
+  // Tests name fixtures relative to the root, wherever Vitest was started.
+  process.chdir(root);
+  buildFor(project.vitest.state.getPaths());
+  project.onTestsRerun((specifications) => buildFor(specifications.map(({ moduleId }) => moduleId)));
 }

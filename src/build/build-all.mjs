@@ -4,6 +4,7 @@ import { build } from "esbuild";
 import { writeCodeCache } from "../../bin/code-cache.cjs";
 import { buildProgram } from "./bundle-cli.mjs";
 import { bundlePage, esbuildPlugin as pagePlugin } from "./bundle-html-page.mjs";
+import { beginBuild } from "./checkout.mjs";
 import { esbuildPlugin as builtinsPlugin } from "./embed-builtin-scenarios.mjs";
 import { esbuildPlugin as schemasPlugin } from "./embed-json-schemas.mjs";
 import { esbuildPlugin as traditionalPlugin } from "./generate-traditional-chinese.mjs";
@@ -21,6 +22,7 @@ const common = {
   },
 };
 
+const writeStamp = beginBuild(".", "bundles");
 // Delete the previous build, so that no outdated V8 code caches or library files remain.
 for (const folder of ["dist/cli", "dist/lib"]) rmSync(folder, { recursive: true, force: true });
 
@@ -49,3 +51,4 @@ writeFileSync("dist/.contents.json", JSON.stringify(contents));
 writeFileSync("dist/THIRD_PARTY_LICENSES.txt", licencesOf([program, library, ...page]));
 
 for (const file of Object.keys(program.contents)) writeCodeCache(basename(file, ".cjs"), readFileSync(file, "latin1"));
+writeStamp();

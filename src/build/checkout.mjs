@@ -3,13 +3,13 @@
 // installed, so it may import only Node's own modules.
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 const buildInputs = ["src", "bin", "fixtures/scenarios", "package.json", "package-lock.json", "tsconfig.json"];
 
-/** Holds a hash of the build inputs. */
-const stampFile = "dist/.built-from";
+/** A stamp holds a hash of the inputs: of the last whole build, and of the last time that the bundles were written. */
+const stamps = { build: "dist/.built-from", bundles: "dist/.bundled-from" };
 
 /**
  * Returns true if every required package of the lock file is installed in its locked version.
@@ -42,13 +42,28 @@ function fingerprint(root) {
 }
 
 /**
- * Returns true if no build input has changed since `setUp` last built the checkout.
+ * Returns true if no build input has changed since the stamp was written.
  *
  * @param {string} root
+ * @param {keyof typeof stamps} part
  */
-export function isBuilt(root) {
-  const stamp = join(root, stampFile);
+export function isUpToDate(root, part) {
+  const stamp = join(root, stamps[part]);
   return existsSync(stamp) && readFileSync(stamp, "utf8") === fingerprint(root);
+}
+
+/**
+ * Removes a stamp, and returns a function that writes the new one. The inputs are hashed now, so that a file that is
+ * edited during the build causes another build.
+ *
+ * @param {string} root
+ * @param {keyof typeof stamps} part
+ */
+export function beginBuild(root, part) {
+  const stamp = join(root, stamps[part]);
+  const inputs = fingerprint(root);
+  rmSync(stamp, { force: true });
+  return () => writeFileSync(stamp, inputs);
 }
 
 /**
@@ -81,9 +96,8 @@ function runNpm(root, args) {
  */
 export function setUp(root, npm = runNpm) {
   if (!isInstalled(root)) npm(root, ["ci", "--ignore-scripts", "--include=dev", "--global=false"]);
-  if (isBuilt(root)) return;
-  // Hash before the build, so that a file that is edited during it causes another build.
-  const inputs = fingerprint(root);
+  if (isUpToDate(root, "build")) return;
+  const writeStamp = beginBuild(root, "build");
   npm(root, ["run", "--silent", "build"]);
-  writeFileSync(join(root, stampFile), inputs);
+  writeStamp();
 }
