@@ -234,6 +234,7 @@ export type ErrorCode = Readonly<
   // Command-line arguments, and the files that they name
   | ["noServers"]
   | ["flagTwice", first: string, second: string]
+  | ["zxidsOfRunning", values: number, servers: number, suggestion: string]
   | ["valueCount", values: number, servers: number, sids: SidSummary]
   | ["noScenario", name: string]
   /** The user passed a command-line option that exists only as a field of scenario files. */

@@ -330,6 +330,8 @@ export const texts: ErrorMessages = {
   // Arguments, logs and archives.
   noServers: "no servers given; pass --servers, a file, or the name of a built-in scenario",
   flagTwice: (first, second) => `this option is given twice, as ${first} and as ${second}; give it only once`,
+  zxidsOfRunning: (values, servers, suggestion) =>
+    `${values} values for ${servers} servers; expected one per server, with - for a failed server whose zxid is unknown: --zxid ${suggestion}`,
   valueCount: (values, servers, sids) =>
     `${values} values for ${servers} servers (${sidsText(sids)}); expected one value for all, or one per server`,
   noScenario: (name) => `no scenario or file ${name}; zk-elect scenarios lists the built-in ones`,

@@ -320,6 +320,8 @@ export const texts: ErrorMessages = {
 
   noServers: "没有服务器；请给出 --servers、文件或内置场景的名称",
   flagTwice: (first, second) => `给了两次（${first} 和 ${second}），只应给一次`,
+  zxidsOfRunning: (values, servers, suggestion) =>
+    `${servers} 台服务器给了 ${values} 个值；应为每台一个，宕机服务器的 zxid 未知时写 -：--zxid ${suggestion}`,
   valueCount: (values, servers, sids) =>
     `${servers} 台服务器（${sidsText(sids)}）给了 ${values} 个值；应为共用一个，或每台一个`,
   noScenario: (name) => `没有场景或文件 ${name}；zk-elect scenarios 可列出内置场景`,

@@ -42,6 +42,8 @@ export function findScenarioNotices(description: Description, cluster: Cluster):
     findNotice(notices, "unsimulated-settings"),
     findNotice(notices, "unread-fields"),
     findNotice(notices, "renamed-servers"),
+    findNotice(notices, "replaced-steps"),
+    findNotice(notices, "late-start"),
     assumed && { ...assumed, kind: "assumed-zxids" },
     isZooKeeper &&
       voter &&
@@ -67,7 +69,7 @@ export interface FollowersAhead {
 }
 
 /** An initial state that is impossible. Zxids are compared only if no follower has a higher epoch. */
-function findFollowersAhead({ leader, servers, steps }: Cluster): FollowersAhead | undefined {
+export function findFollowersAhead({ leader, servers, steps }: Cluster): FollowersAhead | undefined {
   const initialLeader = servers.find(({ sid }) => sid === leader);
   if (!initialLeader) return undefined;
   const later = new Set(steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : [])));

@@ -3,8 +3,8 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { type ScenarioFlags, type StepFlag, stepFlags } from "../../scenario/flags/apply-flags.ts";
 
-/** Each with its placeholder for the help. */
-const singleUseFlags = {
+/** Each flag with its placeholder, in the order of the help. */
+const placeholders: Readonly<Record<SingleUseFlag | StepFlag["flag"], string>> = {
   servers: "<n|sids>",
   zxid: "<zxids>",
   epoch: "<epochs>",
@@ -12,13 +12,23 @@ const singleUseFlags = {
   leader: "<sid>",
   down: "<sids>",
   start: "<sids>",
+  fail: "<sids>",
+  restart: "<sids>",
+  pause: "<sids>",
+  resume: "<sids>",
   partition: "<sides>",
+  heal: "",
+  write: "<n>",
+  wipe: "<sids>",
   seed: "<n>",
   latency: "<ms>",
   loss: "<p>",
-} as const;
+  members: "<sids>",
+};
 
-type SingleUseFlag = keyof typeof singleUseFlags;
+const singleUseFlags = ["servers", "zxid", "epoch", "observers", "leader", "down", "seed", "latency", "loss"] as const;
+
+type SingleUseFlag = (typeof singleUseFlags)[number];
 
 /** Every value is an array, so that a repeated flag can be detected. */
 export type ScenarioOptions = { readonly [Flag in SingleUseFlag]?: readonly string[] } & {
@@ -27,12 +37,9 @@ export type ScenarioOptions = { readonly [Flag in SingleUseFlag]?: readonly stri
 
 export function addScenarioOptions(command: Command): Command {
   const gather = (text: string, before: readonly string[] = []) => [...before, text];
-  for (const [name, value] of Object.entries(singleUseFlags)) {
-    command.addOption(new Option(`--${name} ${value}`).argParser(gather));
-    if (name === "start") for (const flag of ["fail", "restart", "pause", "resume"]) command.option(`--${flag} <sids>`);
-    if (name === "partition") command.option("--heal").option("--write <n>").option("--wipe <sids>");
+  for (const [name, placeholder] of Object.entries(placeholders)) {
+    command.addOption(new Option(`--${name} ${placeholder}`.trimEnd()).argParser(gather));
   }
-  command.option("--members <sids>");
   for (const flag of stepFlags) {
     command.on(`option:${flag}`, (text: string | null) => {
       const before = (command.getOptionValue("steps") ?? []) as readonly StepFlag[];
@@ -45,14 +52,11 @@ export function addScenarioOptions(command: Command): Command {
 export function toScenarioFlags(options: ScenarioOptions): ScenarioFlags {
   const flags: Record<string, string> = {};
   const faults: LocatedError[] = [];
-  for (const name of Object.keys(singleUseFlags) as SingleUseFlag[]) {
+  for (const name of singleUseFlags) {
     const [first, second] = options[name] ?? [];
     if (first === undefined) continue;
-    // A resize starts the old servers and the new ones with different lists.
-    const mayRepeat = name === "start" && options.steps?.some(({ flag }) => flag === "members");
-    if (second !== undefined && !mayRepeat)
-      faults.push({ path: `--${name}`, fault: ["flagTwice", quote(first), quote(second)] });
-    if (name !== "start" && name !== "partition") flags[name] = first;
+    if (second !== undefined) faults.push({ path: `--${name}`, fault: ["flagTwice", quote(first), quote(second)] });
+    flags[name] = first;
   }
   if (faults.length > 0) throw new InputError(faults);
   return { ...flags, ...(options.steps && { steps: options.steps }) };

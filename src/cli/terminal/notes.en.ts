@@ -57,6 +57,10 @@ export const texts = {
   /** QuorumPeerConfig makes this check. */
   observersAlone: (sid: number) =>
     `note: a real S${sid} would not start: ZooKeeper rejects a configuration that has observers but only one participant, unless standaloneEnabled=false`,
+  replacedSteps: (count: number) =>
+    `note: your step flags replace the scenario's own ${count === 1 ? "step" : `${count} steps`}. To keep ${pluralForm(count, "it", "them")}, add your steps to the scenario's file`,
+  lateStart:
+    "note: a single --start runs before the first --fail, wherever you type it. To bring a server back after a failure, use --restart",
   aheadOfLeader: (sids: readonly number[], leader: number, by: "epoch" | "zxid") =>
     `note: ${list(sids.map((sid) => `S${sid}`))} ${pluralForm(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}. This cannot happen in a real ensemble, because followers get all their data from the leader`,
   leftOut: (sids: readonly number[], total: number) =>

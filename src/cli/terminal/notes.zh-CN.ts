@@ -43,6 +43,9 @@ export const texts: NoticeMessages = {
   observersAlone: (sid) =>
     `注意：真实的 S${sid} 按此配置无法启动：只有一个参与者时不能配置观察者，除非 standaloneEnabled=false`,
   assumedZxid: (sids, zxid) => `注意：没有给出 ${serversInOrder(sids)} 最后的 zxid；按其他服务器中最大的 ${zxid} 处理`,
+  replacedSteps: (count) => `注意：命令行中的步骤取代了场景原有的 ${count} 个步骤；如需保留，请把新步骤写进场景文件`,
+  lateStart:
+    "注意：只有一个 --start 时，无论写在哪里，它都在第一个 --fail 之前执行；要让服务器在宕机后恢复，请用 --restart",
   aheadOfLeader: (sids, leader, by) =>
     `注意：${serversInOrder(sids)} 的${by === "epoch" ? " epoch " : "写入"}比 Leader S${leader} 还新；正常运行的集群不会这样，因为跟随者的数据都来自 Leader`,
   leftOut: (sids, of) =>

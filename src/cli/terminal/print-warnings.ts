@@ -30,6 +30,10 @@ export function formatNotice(notice: Notice, language: Language): string {
         notice.servers.map(({ name }) => name),
         notice.servers.map(({ sid }) => sid),
       );
+    case "replaced-steps":
+      return messages.replacedSteps(notice.count);
+    case "late-start":
+      return messages.lateStart;
     case "assumed-zxids":
       return messages.assumedZxid(notice.sids, shortZxid(notice.zxid));
     case "single-voter-with-observers":

@@ -1,9 +1,10 @@
+import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { epochOf, parseZxid } from "../../zxid.ts";
-import type { Description, PodOrder } from "../model/description.ts";
+import type { Description, ImportNotice, PodOrder } from "../model/description.ts";
 import { mergeNotices, renamedServerNotices } from "../model/description.ts";
 import { maxServers } from "../model/limits.ts";
 import { findLetteredServers } from "../model/server-names.ts";
@@ -14,10 +15,10 @@ import {
   parseFlags,
   type ScenarioFlags,
   type StepFlag,
-  type StepValue,
   stepFlags,
   toAsciiPunctuation,
 } from "./parse-flags.ts";
+import { findLateStart, findUnusedLists, type StepWithFlag, stepsOf } from "./step-flags.ts";
 
 export { type ScenarioFlags, type StepFlag, stepFlags };
 
@@ -67,12 +68,22 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
     faults,
     ...(base?.implied && { implied: base.implied }),
     ...((steps.length > 0 ? steps[0]?.flag === "fail" : base?.describesFailure) && { describesFailure: true }),
-    notices: mergeNotices(notices, renamedServerNotices(lettered)),
+    notices: mergeNotices(notices, [...renamedServerNotices(lettered), ...findStepNotices(base, values)]),
     ...(base?.isTable && !values.servers && { isTable: true }),
     ...(pods && { pods }),
     ...(keepsContainers && base?.off && { off: base.off }),
     place: (path, key) => locateInFlags(values, steps, path, entries) ?? locateInFile(base, path, key, entries),
   };
+}
+
+function findStepNotices(base: Description | undefined, { steps = [] }: FlagValues): ImportNotice[] {
+  const notices: ImportNotice[] = [];
+  const ownSteps = isMapping(base?.data) && !base.implied?.includes("steps") && base.data.steps;
+  if (Array.isArray(ownSteps) && ownSteps.length > 0 && stepsOf(steps).length > 0) {
+    notices.push({ kind: "replaced-steps", count: ownSteps.length });
+  }
+  if (findLateStart(steps)) notices.push({ kind: "late-start" });
+  return notices;
 }
 
 /** `--zxid 8,8,7` and `--start 1,2,3` both imply three servers. */
@@ -133,7 +144,11 @@ function setFields(
     if (!given) continue;
     if (given.length !== 1 && given.length !== servers.length) {
       const sids = servers.map((server) => (isMapping(server) ? Number(server.sid) : Number.NaN));
-      faults.push({ path: `--${field}`, fault: ["valueCount", given.length, servers.length, summarizeSids(sids)] });
+      const suggestion = field === "zxid" ? suggestUnknownZxids(values, sids) : undefined;
+      const fault: ErrorCode = suggestion
+        ? ["zxidsOfRunning", given.length, servers.length, suggestion]
+        : ["valueCount", given.length, servers.length, summarizeSids(sids)];
+      faults.push({ path: `--${field}`, fault });
       continue;
     }
     servers = servers.map((server, index) =>
@@ -143,6 +158,16 @@ function setFields(
   if (!values.zxid && !values.epoch) return servers;
   const known = servers.every(isMapping) ? convertZxidPairs(servers) : servers;
   return known.map((server) => (isMapping(server) ? dropStaleAcceptedEpoch(server, epoch) : server));
+}
+
+/** If `--zxid` has one value for each server that keeps running, returns the list with `-` for the others. */
+function suggestUnknownZxids({ zxid = [], down = [], steps = [] }: FlagValues, sids: number[]): string | undefined {
+  const failed = steps.find(({ flag }) => flag === "fail")?.stepArguments.flat() ?? [];
+  const running = sids.filter((sid) => !down.includes(sid) && !failed.includes(sid));
+  // Other notations, such as `(1,8)`, would need quotes in a shell.
+  const arePlain = zxid.every((value) => /^[\w:]{1,21}$/.test(String(value)));
+  if (running.length !== zxid.length || !arePlain) return undefined;
+  return sids.map((sid) => zxid[running.indexOf(sid)] ?? "-").join(",");
 }
 
 function withObservers(
@@ -224,39 +249,6 @@ function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLead
 
 function sidsIn(servers: unknown): unknown[] {
   return Array.isArray(servers) ? servers.map((server) => (isMapping(server) ? server.sid : undefined)) : [];
-}
-
-interface StepWithFlag {
-  readonly flag: StepFlag["flag"];
-  readonly step: Data;
-}
-
-/** In command-line order. Without `--members`, `--start` always comes before the first `--fail`. */
-function stepsOf(values: readonly StepValue[]): StepWithFlag[] {
-  const hasLists = values.some(({ flag }) => flag === "members");
-  const firstFailure = hasLists ? -1 : values.findIndex(({ flag }) => flag === "fail");
-  const late = values.filter(({ flag }, at) => flag === "start" && firstFailure !== -1 && at > firstFailure);
-  const others = values.filter((value) => !late.includes(value));
-  const ordered = late.length === 0 ? values : others.toSpliced(firstFailure, 0, ...late);
-  let members: unknown;
-  return ordered.flatMap(({ flag, stepArguments }) => {
-    if (flag === "members") {
-      [members] = stepArguments;
-      return [];
-    }
-    const list = members !== undefined && takesList(flag) && { members };
-    return stepArguments.map((argument) => ({ flag, step: { [flag]: argument, ...list } }));
-  });
-}
-
-function takesList(flag: StepFlag["flag"] | undefined): boolean {
-  return flag === "start" || flag === "restart";
-}
-
-function findUnusedLists(values: readonly StepValue[]): LocatedError[] {
-  const flags = values.slice(1).flatMap(({ flag }) => (flag === "members" || takesList(flag) ? [flag] : []));
-  const isAnyUnused = flags.some((flag, at) => flag === "members" && !takesList(flags[at + 1]));
-  return isAnyUnused ? [{ path: "--members", fault: ["membersUnused"] }] : [];
 }
 
 function setNetwork(data: Data, { latency, loss, seed }: FlagValues): void {

@@ -3,6 +3,7 @@ import { epochOf, shortZxid } from "../../zxid.ts";
 import type { Cluster, Server, Step } from "../model/cluster.ts";
 import { hasDifferentData } from "../normalize/initial-leader.ts";
 import type { ScenarioFlags, StepFlag } from "./apply-flags.ts";
+import { findLateStart } from "./step-flags.ts";
 
 /**
  * Leaves out settings such as weights and timing. Returns undefined if there are slow or cut links, member lists, or a
@@ -61,8 +62,7 @@ function stepsToFlags(steps: readonly Step[]): StepFlag[] | undefined {
     else if ("sids" in action) flags.push({ flag: action.kind, text: action.sids.join(",") });
     else return undefined;
   }
-  const isOnce = (flag: StepFlag["flag"]) => flags.filter((one) => one.flag === flag).length <= 1;
-  return isOnce("start") && isOnce("partition") ? flags : undefined;
+  return findLateStart(flags) === undefined ? flags : undefined;
 }
 
 function joinUnlessAllEqual(values: readonly string[]): string {

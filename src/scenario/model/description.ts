@@ -62,6 +62,10 @@ export type ImportNotice =
   | { readonly kind: "unread-fields"; readonly names: readonly string[] }
   /** The sids given to servers with names such as A, B and C. */
   | { readonly kind: "renamed-servers"; readonly servers: readonly NamedServer[] }
+  /** Step flags replace the `count` steps of the scenario. */
+  | { readonly kind: "replaced-steps"; readonly count: number }
+  /** The only `--start` runs before a `--fail` that was typed first. */
+  | { readonly kind: "late-start" }
   /** Servers that a deployment file configures (`server.N`) but has no container for. */
   | { readonly kind: "external-servers"; readonly sids: readonly number[] };
 
