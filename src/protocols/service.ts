@@ -6,6 +6,7 @@ import type { Style } from "../render/style.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import type { Description } from "../scenario/model/description.ts";
 import type { Change } from "../scenario/model/what-if-change.ts";
+import type { FollowersAhead } from "../scenario/warnings.ts";
 import type { AnyEvent, AnyLine, AnyResult } from "../trace/format/protocol-events.ts";
 import type { NumberedTraceLine } from "../trace/read/read-trace.ts";
 
@@ -70,6 +71,8 @@ export interface ExplainResult {
   readonly met: boolean;
   /** Set only when `explain` simulated a ZooKeeper scenario and printed its short format. */
   readonly outcome?: Pick<AnyResult, "leader" | "servers">;
+  /** Set if `--what-if` or `--why-not` gives a state that cannot happen in a real ensemble. */
+  readonly followersAhead?: FollowersAhead | undefined;
 }
 
 export interface TracePrinter {

@@ -87,10 +87,11 @@ async function run(inputs: readonly string[], options: ExplainOptions, context: 
     argumentsFor: (cluster: Cluster) => scenarioArguments ?? clusterToArguments(cluster),
     reportTruncatedTrace: (line: number) => notify({ kind: "truncated-trace-rerun", line }),
   };
-  const { text, met, outcome } =
+  const { text, met, outcome, followersAhead } =
     format === "html"
       ? await (await import("../terminal/explanation-page.ts")).renderExplanationPage(source, options, tools, context)
       : await explain(source, { ...options, format }, tools);
+  if (followersAhead) notify({ ...followersAhead, kind: "followers-ahead" });
   await writeOutput(io, options.output, (to) => to.write(text));
   if (format === "text" && !brief && whyNot === undefined && whatIf === undefined) {
     const picture = source.kind === "trace" ? "table" : "simulate";

@@ -44,3 +44,9 @@ export function targetOf(change: Change): string {
   if (change.field === "start") return "start";
   return `${change.sid}.${change.field === "down" ? "up" : change.field}`;
 }
+
+/** If both set the same field of a server, `others` takes precedence. */
+export function mergeChanges(changes: readonly Change[], others: readonly Change[]): Change[] {
+  const replaced = new Set(others.map(targetOf));
+  return [...changes.filter((change) => !replaced.has(targetOf(change))), ...others];
+}

@@ -1,6 +1,7 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { type Change, formatChange, formatChanges } from "../../scenario/model/what-if-change.ts";
+import { type Change, formatChange, formatChanges, mergeChanges } from "../../scenario/model/what-if-change.ts";
+import { type FollowersAhead, findFollowersAhead } from "../../scenario/warnings.ts";
 import { finalLeaderOf, findFirstDivergence } from "./first-difference.ts";
 import type { ChangeFact, ExplainedRun, StartOrder, WhatIf } from "./results.ts";
 
@@ -16,7 +17,9 @@ export interface RerunnableScenario extends Runner {
   readonly before: ExplainedRun;
 }
 
-interface Trial {
+export interface Trial {
+  /** The requested changes, and any that raise the initial leader. */
+  readonly changes: readonly Change[];
   readonly cluster: Cluster;
   readonly run: ExplainedRun;
 }
@@ -29,13 +32,16 @@ export class Trials {
   readonly cluster: Cluster;
   readonly sid: number;
   readonly #runner: Runner;
+  readonly #raisesLeader: boolean;
   readonly #known = new Map<string, Trial | undefined>();
 
-  constructor({ cluster, before, ...runner }: RerunnableScenario, sid: number) {
+  /** With `raisesLeader`, the initial leader gets any newer data that a change gives to a follower. */
+  constructor({ cluster, before, ...runner }: RerunnableScenario, sid: number, { raisesLeader = false } = {}) {
     this.cluster = cluster;
     this.sid = sid;
     this.#runner = runner;
-    this.#known.set("", { cluster, run: before });
+    this.#raisesLeader = raisesLeader;
+    this.#known.set("", { changes: [], cluster, run: before });
   }
 
   /** Undefined if the changes make the scenario invalid, or if `maxRuns` is reached. */
@@ -53,7 +59,9 @@ export class Trials {
   #try(changes: readonly Change[]): Trial | undefined {
     try {
       const cluster = this.#runner.change(this.cluster, changes);
-      return { cluster, run: this.#runner.run(cluster) };
+      const ahead = this.#raisesLeader && findFollowersAhead(cluster);
+      if (ahead) return this.#try(mergeChanges(changes, [raiseLeader(cluster, ahead)]));
+      return { changes, cluster, run: this.#runner.run(cluster) };
     } catch (error) {
       if (error instanceof InputError) return undefined;
       throw error;
@@ -61,15 +69,30 @@ export class Trials {
   }
 }
 
+/** Gives the leader the epoch or the zxid of a follower that is ahead of it. */
+function raiseLeader({ servers }: Cluster, { sids, leader, by }: FollowersAhead): Change {
+  const { epoch = 0, zxid = 0n } = servers.find(({ sid }) => sid === sids[0]) ?? {};
+  return by === "epoch" ? { field: by, sid: leader, value: epoch } : { field: by, sid: leader, value: zxid };
+}
+
+/** A scenario that is impossible itself gets its note when it is loaded. */
+export function findNewFollowersAhead(original: Cluster, changed: Cluster): FollowersAhead | undefined {
+  return findFollowersAhead(original) ? undefined : findFollowersAhead(changed);
+}
+
 /** @throws InputError if the changes make the cluster invalid */
 export function runWhatIf(cluster: Cluster, changes: readonly Change[], { change, run }: Runner): WhatIf {
-  const [before, after] = [run(cluster), run(change(cluster, changes))];
+  const before = run(cluster);
+  const changed = change(cluster, changes);
+  const after = run(changed);
+  const followersAhead = findNewFollowersAhead(cluster, changed);
   return {
     changes: changes.map((change) => toChangeFact(change, cluster)),
     text: formatChanges(changes),
     before,
     after,
     parting: findFirstDivergence(before.explanation, after.explanation),
+    ...(followersAhead && { followersAhead }),
   };
 }
 

@@ -1,3 +1,4 @@
+import type { FollowersAhead } from "../../scenario/warnings.ts";
 import type { ResultEvent } from "../../trace/format/events.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explain/explanation.ts";
 import { type FirstDivergence, finalLeaderOf } from "./first-difference.ts";
@@ -71,6 +72,13 @@ export type SmallestChange =
        * change, for example by using zxid 9 in place of 10. The server then no longer wins the election.
        */
       readonly attempts: readonly Attempt[];
+      /**
+       * The sid of the initial leader, if `changes` raise its zxid or epoch only because a follower cannot be ahead of
+       * it. These changes have no attempts.
+       */
+      readonly raisedLeader?: number;
+      /** Set if the changes put followers ahead of the initial leader, which cannot happen in a real ensemble. */
+      readonly followersAhead?: FollowersAhead;
     }
   | {
       readonly kind: "none";
@@ -108,6 +116,8 @@ export interface WhatIf {
    * same in both runs.
    */
   readonly parting: FirstDivergence | null;
+  /** Set if the changes put followers ahead of the initial leader, which cannot happen in a real ensemble. */
+  readonly followersAhead?: FollowersAhead;
 }
 
 interface Outcome
@@ -137,8 +147,8 @@ export function toWhyNotData({ sid, loss, gaveUp, smallest }: WhyNot): WhyNotDat
   return { sid, leads: loss === null, loss, gaveUp, smallest: smallest && smallestData(smallest) };
 }
 
-export function toWhatIfData({ changes, text, before, after, parting }: WhatIf): WhatIfData {
-  return { changes, text, before: outcomeData(before), after: outcomeData(after), parting };
+export function toWhatIfData(whatIf: WhatIf): WhatIfData {
+  return { ...whatIf, before: outcomeData(whatIf.before), after: outcomeData(whatIf.after) };
 }
 
 function smallestData(smallest: SmallestChange): WhyNotData["smallest"] {

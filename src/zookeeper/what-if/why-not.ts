@@ -1,10 +1,17 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
-import { type Change, formatChanges, targetOf } from "../../scenario/model/what-if-change.ts";
+import { type Change, formatChanges, mergeChanges } from "../../scenario/model/what-if-change.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explain/explanation.ts";
 import { finalLeaderOf } from "./first-difference.ts";
 import { moveInStartOrder, proposeFixes } from "./propose-changes.ts";
-import { type RerunnableScenario, startOrder, Trials, toChangeFact } from "./rerun.ts";
-import type { ExplainedRun, NoChange, SmallestChange, StartOrder, WhyNot } from "./results.ts";
+import {
+  findNewFollowersAhead,
+  type RerunnableScenario,
+  startOrder,
+  type Trial,
+  Trials,
+  toChangeFact,
+} from "./rerun.ts";
+import type { NoChange, SmallestChange, StartOrder, WhyNot } from "./results.ts";
 
 /** Real logs cannot be rerun, so for logs `baseline` is their explanation. */
 export function runWhyNot(baseline: RerunnableScenario | Explanation, sid: number): WhyNot {
@@ -35,9 +42,17 @@ function findSwitchToWinner(
 /** A large ensemble can need many, because each fix starts at most one missing server. */
 const maxFixes = 30;
 
-/** Repeats three steps: simulate, find why the server lost, and remove that cause. */
+/** Prefers a change that a real ensemble could have: one that puts no follower ahead of the initial leader. */
 export function findSmallestChange(scenario: RerunnableScenario, sid: number): SmallestChange {
-  const trials = new Trials(scenario, sid);
+  const smallest = search(new Trials(scenario, sid));
+  if (smallest.kind === "none" || !smallest.followersAhead) return smallest;
+  const possible = search(new Trials(scenario, sid, { raisesLeader: true }));
+  return possible.kind === "found" ? possible : smallest;
+}
+
+/** Repeats three steps: simulate, find why the server lost, and remove that cause. */
+function search(trials: Trials): SmallestChange {
+  const { sid } = trials;
   let changes: readonly Change[] = [];
   for (let fixes = 0; fixes < maxFixes; fixes++) {
     const trial = trials.runWith(changes);
@@ -54,12 +69,6 @@ export function findSmallestChange(scenario: RerunnableScenario, sid: number): S
     changes = next;
   }
   return notFound(trials, changes, "not-found");
-}
-
-/** If both set the same field of a server, `others` takes precedence. */
-function mergeChanges(changes: readonly Change[], others: readonly Change[]): Change[] {
-  const replaced = new Set(others.map(targetOf));
-  return [...changes.filter((change) => !replaced.has(targetOf(change))), ...others];
 }
 
 /** Progress is losing for another reason or to another vote, or starting a server while a quorum is still missing. */
@@ -83,20 +92,25 @@ function isUp(sid: number, explanation: Explanation | undefined): boolean {
 function found(trials: Trials, changes: readonly Change[]): SmallestChange {
   const isOwn = (change: Change) => !("sid" in change) || change.sid === trials.sid;
   const least = minimizeChanges(trials, [...changes.filter(isOwn), ...changes.filter((change) => !isOwn(change))]);
-  const after = least && trials.runWith(least.changes)?.run;
-  if (!least || !after) return notFound(trials, changes, "not-found");
+  const trial = least && trials.runWith(least.changes);
+  if (!least || !trial) return notFound(trials, changes, "not-found");
   const asFact = (change: Change) => toChangeFact(change, trials.cluster);
+  const { leader } = trials.cluster;
+  const isLeaderRaised = leader !== null && trial.changes.length > least.changes.length;
+  const followersAhead = findNewFollowersAhead(trials.cluster, trial.cluster);
   return {
     kind: "found",
-    changes: least.changes.map(asFact),
-    text: formatChanges(least.changes),
-    after,
-    attempts: least.attempts.map(({ change, instead, changes, run }) => ({
+    changes: trial.changes.map(asFact),
+    text: formatChanges(trial.changes),
+    after: trial.run,
+    attempts: least.attempts.map(({ change, instead, trial }) => ({
       change: asFact(change),
       instead: instead && asFact(instead),
-      text: formatChanges(changes),
-      leader: finalLeaderOf(run.explanation),
+      text: formatChanges(trial.changes),
+      leader: finalLeaderOf(trial.run.explanation),
     })),
+    ...(isLeaderRaised && { raisedLeader: leader }),
+    ...(followersAhead && { followersAhead }),
   };
 }
 
@@ -124,7 +138,7 @@ interface ReducedChanges {
 
 /** A run which shows that the reduced change is not enough. */
 interface FailedReduction extends ReducedChanges {
-  readonly run: ExplainedRun;
+  readonly trial: Trial;
 }
 
 /** Each of `attempts` partly or fully undoes one of the changes, and shows that the server then loses. */
@@ -155,8 +169,8 @@ function proveMinimal(
   smaller: readonly ReducedChanges[],
 ): Minimal | undefined {
   const attempts = smaller.flatMap((tried) => {
-    const run = trials.runWith(tried.changes)?.run;
-    return run ? [{ ...tried, run }] : [];
+    const trial = trials.runWith(tried.changes);
+    return trial ? [{ ...tried, trial }] : [];
   });
   return attempts.length === smaller.length ? { changes, attempts } : undefined;
 }

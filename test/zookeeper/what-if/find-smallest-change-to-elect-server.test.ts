@@ -6,6 +6,7 @@ import { applyChanges } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { parseChanges } from "../../../src/scenario/what-if.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
+import type { ChangeFact } from "../../../src/zookeeper/what-if/results.ts";
 import { findSmallestChange } from "../../../src/zookeeper/what-if/why-not.ts";
 import { property, runs } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
@@ -34,8 +35,11 @@ function check(cluster: Cluster, sid: number): void {
   if (found.kind === "none") return;
   expect(leaderWith(cluster, found.text), found.text).toBe(sid);
   expect(found.after.result.leader).toBe(sid);
-  // A group change is removed together with its role change, so it has no attempt of its own.
-  const needed = found.changes.filter(({ field }) => field !== "group").map(({ text }) => text);
+  // A group change is removed together with its role change, and the initial leader is only raised with a follower.
+  const isImplied = (change: ChangeFact) =>
+    change.field === "group" ||
+    ((change.field === "zxid" || change.field === "epoch") && change.sid === found.raisedLeader);
+  const needed = found.changes.filter((change) => !isImplied(change)).map(({ text }) => text);
   expect(found.attempts.map(({ change }) => change.text)).toEqual(needed);
   for (const { text, leader } of found.attempts) {
     expect(leader).not.toBe(sid);
@@ -68,12 +72,12 @@ describe.each(names.filter((name) => !cutOffScenarios.includes(name)))("in %s", 
 // The expected values are derived from the election rules. In five-server-restart, S2 wins with (2, 8), S1 and S4 are
 // up, S3 was the leader, and S5 has zxid 7.
 test.each([
-  ["five-server-restart", 1, "1.zxid=9: not [] 2"],
+  ["five-server-restart", 1, "1.zxid=9 3.zxid=9: not [] 2"],
   ["five-server-restart", 3, "3.up: not [] 2"],
   ["five-server-restart", 4, "4.zxid=8: not [] 2"],
   ["five-server-restart", 5, "5.up 5.zxid=8: not [5.zxid=8] 2, [5.up] 2"],
-  // S3 has zxid 9 and wins a tie against S1, so S1 needs 10. S2 was the leader.
-  ["five-server-zxid-wins", 1, "1.up 1.zxid=10: not [1.zxid=10] 3, [1.up] 3"],
+  // S3 has zxid 9 and wins a tie against S1, so S1 needs 10. S2 was the leader, so it must have that write too.
+  ["five-server-zxid-wins", 1, "1.up 1.zxid=10 2.zxid=10: not [1.zxid=10 2.zxid=10] 3, [1.up] 3"],
   ["five-server-zxid-wins", 2, "2.up: not [] 3"],
   ["five-server-zxid-wins", 5, "5.zxid=9: not [] 3"],
   // S3 completes the quorum, so a server must start no later than S3.

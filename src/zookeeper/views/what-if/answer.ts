@@ -47,7 +47,8 @@ async function explainWhyNot(
   const blocks = (words: WhyNotMessages) =>
     renderWhyNot(answer, (changes) => formatWhatIfCommand(rerunArguments, changes), words);
   const json = () => renderExplanationJson(answer.before, {}, { whyNot: toWhyNotData(answer) });
-  return { text: print(json, blocks, options, tools), met: expect?.met !== false };
+  const followersAhead = answer.smallest?.kind === "found" ? answer.smallest.followersAhead : undefined;
+  return { text: print(json, blocks, options, tools), met: expect?.met !== false, followersAhead };
 }
 
 async function explainWhatIf(
@@ -63,7 +64,8 @@ async function explainWhatIf(
   const blocks = (words: WhyNotMessages) => renderWhatIf(answer, words);
   const { explanation } = answer.before;
   const json = () => renderExplanationJson(explanation, {}, { whatIf: toWhatIfData(answer) });
-  return { text: print(json, blocks, options, tools), met: explanation.expect?.met !== false };
+  const { followersAhead } = answer;
+  return { text: print(json, blocks, options, tools), met: explanation.expect?.met !== false, followersAhead };
 }
 
 function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainOptions): void {

@@ -132,6 +132,7 @@ export const texts = {
   changes: (sid: number, changes: readonly ChangeText[]) => `S${sid} wins if ${list(changes.map(changeText))}.`,
   moreUp: (sid: number, count: number) =>
     `${count} more ${pluralForm(count, "server", "servers")} must be up for S${sid} to win.`,
+  raisedLeader: (leader: number) => `S${leader} changes too, because a follower never has newer data than its leader.`,
   each: (sid: number) => `Each of these changes is needed for S${sid} to win.`,
   lesser: (sid: number, change: ChangeText, instead: string | null, leader: number | null) =>
     `${capitalize(reducedChangeText(sid, change, instead))}, ${leads(leader)}.`,

@@ -118,6 +118,7 @@ export const texts: WhatIfMessages = {
   startOrder: (order) => order.map((sids) => `${servers(sids)}${sids.length > 1 ? " 同时" : ""}`).join("，然后 "),
   changes: (sid, changes) => `要让 S${sid} 当选，只需${changesText(changes)}。`,
   moreUp: (sid, count) => `还需要 ${count} 台服务器在线，S${sid} 才能当选。`,
+  raisedLeader: (leader) => `S${leader} 也要一起改，因为跟随者的数据不会比 Leader 还新。`,
   each: (sid) => `要让 S${sid} 当选，这些改动缺一不可。`,
   lesser: (sid, change, instead, leader) =>
     `${lesserText(sid, change, instead)}，则${padAfterChinese(leads(leader))}。`,

@@ -76,12 +76,14 @@ function smallestTexts(
     if (!after || changes.length === 0) return [whatIf.none(sid, reason)];
     return [whatIf.none(sid, reason), whatIf.tried(sid, changes, describeLoss(after.loss, after, tables, explain))];
   }
+  const { raisedLeader } = smallest;
   const others = smallest.changes.filter((change) => change.field === "up" && change.sid !== sid).length;
   return [
     whatIf.changes(sid, changes),
     ...(others > 0 ? [whatIf.moreUp(sid, others)] : []),
+    ...(raisedLeader === undefined ? [] : [whatIf.raisedLeader(raisedLeader)]),
     describeAnswer(smallest.after.explanation.answer, explain),
-    ...(changes.length > 1 ? [whatIf.each(sid)] : []),
+    ...(changes.length > 1 && raisedLeader === undefined ? [whatIf.each(sid)] : []),
     ...smallest.attempts.map((attempt) => attemptText(sid, attempt, textOf, whatIf)),
   ];
 }
