@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { closeSync, existsSync, openSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { slowTest } from "../tiers.ts";
 import { run } from "./fake-io.ts";
 import { runProgram, start, waitForExit } from "./run-program.ts";
 
@@ -70,7 +71,7 @@ describe("a closed pipe ends the program quietly", () => {
   // A complete run of this command writes gigabytes, so finishing before the timeout proves that it stopped early.
   const large = ["simulate", "--servers", "2000", "--json"];
 
-  test("when it closes in the middle of a large simulation", { timeout: 60_000 }, async () => {
+  slowTest("when it closes in the middle of a large simulation", { timeout: 60_000 }, async () => {
     const child = start(large);
     const end = waitForExit(child);
     await once(child.stdout ?? child, "data");
@@ -84,7 +85,7 @@ describe("a closed pipe ends the program quietly", () => {
     expect(await waitForExit(child)).toMatchObject({ code: 0, err: "" });
   });
 
-  test("when it closes while table copies a trace", { timeout: 60_000 }, async () => {
+  slowTest("when it closes while table copies a trace", { timeout: 60_000 }, async () => {
     const source = start(large);
     const copy = start(["table", "--format", "ndjson"], { input: source.stdout ?? "" });
     copy.stdin?.on("close", () => source.stdout?.destroy());
@@ -132,7 +133,7 @@ describe.each(["/dev/full"].filter(existsSync))("the full device %s", (device) =
   });
 });
 
-test("the election table handles a round with more votes than a function can take as arguments", async () => {
+slowTest("the election table handles a round with more votes than a function can take as arguments", async () => {
   const { code, out } = await runProgram(["simulate", "--servers", "600"]);
   expect([code, out.split("\n")[0]]).toEqual([0, "S1-S600 start: S600 becomes the leader."]);
 });

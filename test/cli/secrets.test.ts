@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import * as zk from "../../src/index.ts";
 import "../seed.ts";
+import { sampleRuns } from "../tiers.ts";
 import { run } from "./fake-io.ts";
 
 const servers = "server.1=zk1:2888:3888\nserver.2=zk2:2888:3888\nserver.3=zk3:2888:3888\n";
@@ -84,7 +85,7 @@ test.each(inputs)("a password planted in %s appears in no output of %s (%#)", as
     // The input is quoted, so the test fails without masking.
     expect(outputs.join("\n")).toContain("***");
   });
-  await fc.assert(property, { numRuns: 3, endOnFailure: true });
+  await fc.assert(property, { ...sampleRuns(3), endOnFailure: true });
 });
 
 test("a password in the details of a trace from an earlier version appears in no output", async () => {

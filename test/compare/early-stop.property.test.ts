@@ -9,8 +9,9 @@ import { InputError } from "../../src/errors/input-error.ts";
 import { builtinDescription } from "../../src/scenario/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import type { Description } from "../../src/scenario/model/description.ts";
-import { property, runs } from "../property-runs.ts";
+import { property } from "../property-runs.ts";
 import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
+import { sampleRuns } from "../tiers.ts";
 
 const scenarios = oneListScenarios.map(({ name }) => name);
 
@@ -52,7 +53,7 @@ test.each(comparableProtocolNames.filter((name) => name !== "zookeeper"))(
         ran++;
         expect(measurementsOf(one.run(seed, true))).toEqual(measurementsOf(one.run(seed)));
       }),
-      runs(60),
+      sampleRuns(60),
     );
     expect(ran).toBeGreaterThan(20);
   },

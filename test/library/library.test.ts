@@ -5,11 +5,12 @@ import { InputError } from "../../src/errors/input-error.ts";
 import * as zk from "../../src/index.ts";
 import { run as command, runIn } from "../cli/fake-io.ts";
 import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
+import { sample } from "../tiers.ts";
 
 const scenarios = oneListScenarios.map(({ name }) => name);
 
 describe("the library matches the commands' output", () => {
-  test.each(scenarios)("for %s", async (name) => {
+  test.each(sample(scenarios, 5))("for %s", async (name) => {
     const trace = await zk.run(name);
     expect(zk.traceText(trace)).toBe((await command(["simulate", name, "--json"])).out);
     expect(await zk.table(trace)).toBe((await command(["simulate", name])).out);

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { protocols } from "../../src/app/protocols/registry.ts";
 import { builtinScenarios } from "../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../cli/fake-io.ts";
+import { sample } from "../tiers.ts";
 
 async function headerOf(argv: readonly string[], files: Record<string, string> = {}): Promise<string[]> {
   const { code, out, err } = await run(["simulate", ...argv, "--format", "csv"], { files });
@@ -29,7 +30,12 @@ const steps = [
 describe.each(Object.entries(protocols))("%s", (name, { load }) => {
   const own = builtinScenarios().filter(({ protocol }) => protocol === name);
 
-  test.each(own.map((one) => one.name))("the CSV columns cover every event field in %s", async (scenario) => {
+  test.each(
+    sample(
+      own.map((one) => one.name),
+      1,
+    ),
+  )("the CSV columns cover every event field in %s", async (scenario) => {
     const { columns } = (await load()).presenter;
     const header = await headerOf([scenario]);
     expect(header.slice(0, columns.length)).toEqual(columns);

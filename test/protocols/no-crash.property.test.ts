@@ -4,8 +4,9 @@ import { expect, test } from "vitest";
 import { comparableProtocolNames } from "../../src/app/protocols/registry.ts";
 import { serializeStep } from "../../src/scenario/normalize/to-json.ts";
 import { run } from "../cli/fake-io.ts";
-import { property, runs } from "../property-runs.ts";
+import { property } from "../property-runs.ts";
 import { type Condition, possibleSteps } from "../scenario/arbitrary.ts";
+import { sample, sampleRuns } from "../tiers.ts";
 
 const commands = [
   ["simulate"],
@@ -82,19 +83,19 @@ for (const protocol of comparableProtocolNames) {
     { name: "13 to 60", scenario: medium, choices: commands, count: 5 },
     { name: "101 to 301", scenario: large, choices: summaries, count: 1 },
   ];
-  for (const { name, scenario, choices, count } of sizes) {
+  for (const { name, scenario, choices, count } of sample(sizes, 1)) {
     test(`${protocol} simulates and explains scenarios of ${name} servers`, slowProperty, async () => {
       const holds = fc.asyncProperty(scenario, fc.constantFrom(...choices), terminals, (text, command, terminal) =>
         expectOutput([...command, "--protocol", protocol], text, terminal),
       );
-      await fc.assert(holds, { ...runs(count), endOnFailure: scenario !== small });
+      await fc.assert(holds, { ...sampleRuns(count), endOnFailure: scenario !== small });
     });
   }
 }
 
 test("compare accepts scenarios of 1 to 60 servers", slowProperty, async () => {
   const holds = fc.asyncProperty(fc.constantFrom(...comparisons), fc.oneof(small, medium), terminals, expectOutput);
-  await fc.assert(holds, { ...runs(8), endOnFailure: true });
+  await fc.assert(holds, { ...sampleRuns(8), endOnFailure: true });
 });
 
 test.each([

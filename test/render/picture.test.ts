@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { run as simulated } from "../../src/library/simulate.ts";
 import { run } from "../cli/fake-io.ts";
 import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
+import { sample } from "../tiers.ts";
 
 const names = oneListScenarios.map(({ name }) => name);
 
@@ -45,7 +46,7 @@ async function renderSlide(args: readonly string[], files: Record<string, string
 }
 
 describe.each(["en", "zh-CN"])("a slide in %s", (language) => {
-  test.each(names)("of %s stays within its borders, and shows the leader", async (name) => {
+  test.each(sample(names))("of %s stays within its borders, and shows the leader", async (name) => {
     const elements = await renderSlide([name, "--lang", language]);
     const [svg] = elements;
     const [width, height] = [Number(svg?.attributes["width"]), Number(svg?.attributes["height"])];

@@ -32,6 +32,7 @@ import type { Segment } from "../../src/trace/trace-view.ts";
 import { row } from "../compare/rows.ts";
 import { property } from "../property-runs.ts";
 import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
+import { slowTest } from "../tiers.ts";
 
 const languages: readonly Language[] = ["en", "zh-CN", "zh-TW"];
 const width = 80;
@@ -58,7 +59,7 @@ describe.each(Object.keys(protocols))("tables of %s are no wider than a terminal
     }
   });
 
-  test("for fifty servers", property, async () => {
+  slowTest("for fifty servers", property, async () => {
     const loaded = await protocols[name]?.load();
     if (loaded) expectTablesFit("fifty servers", loaded, switchProtocol(await readScenario(large, "large.yaml"), name));
   });

@@ -2,11 +2,12 @@ import { stripVTControlCharacters } from "node:util";
 import stringWidth from "string-width";
 import { describe, expect, test } from "vitest";
 import { widthOf } from "../../src/render/text-width.ts";
+import { sample } from "../tiers.ts";
 import { builtinRoundLogs, roundLogFromYaml, textOf } from "./round-fixtures.ts";
 
 const roundLogs = builtinRoundLogs();
 
-describe.each(roundLogs)("the tables of %s", (_, story) => {
+describe.each(sample(roundLogs, 5))("the tables of %s", (_, story) => {
   test.each([
     [80, "en"],
     // zh-TW is not tested, because its characters are as wide as the zh-CN ones that they are converted from.

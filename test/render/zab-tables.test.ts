@@ -10,6 +10,7 @@ import { RoundLogBuilder } from "../../src/zookeeper/rounds/history.ts";
 import type { RoundLog } from "../../src/zookeeper/rounds/round-log.ts";
 import { roundLogToCsv } from "../../src/zookeeper/views/message-tables/csv.ts";
 import { renderMessageTables } from "../../src/zookeeper/views/message-tables/render.ts";
+import { sample } from "../tiers.ts";
 import {
   accepts,
   commit,
@@ -319,7 +320,7 @@ test("--server filters the rows but keeps the sentences", () => {
   expect(text).toContain("S1, S2 and S4 save epoch 2 in the currentEpoch file");
 });
 
-describe.each([["deposed", deposed()] as const, ...builtinRoundLogs()])("with --phases, %s", (_, story) => {
+describe.each(sample([["deposed", deposed()] as const, ...builtinRoundLogs()]))("with --phases, %s", (_, story) => {
   test.each([80, 140])("fits %i columns, in every language", (width) => {
     for (const language of ["en", "zh-CN", "zh-TW"] as const) {
       const lines = textOf(story, { width, language, selection: phases }).split("\n");

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run, runAndGetErrors } from "../cli/fake-io.ts";
+import { slowTest } from "../tiers.ts";
 import { problemsOf, read } from "./helpers.ts";
 
 test.each([
@@ -131,7 +132,7 @@ const swarm = (replicas: number) => `services:
       replicas: ${replicas}
 `;
 
-test("a scenario with more replicas than are read is refused", async () => {
+slowTest("a scenario with more replicas than are read is refused", async () => {
   await expect(read(swarm(100), "f")).resolves.toBeDefined();
   expect(await problemsOf(swarm(101), "f")).toEqual([expect.stringMatching(/replicas: .* to 100, found 101/)]);
 });
@@ -141,7 +142,7 @@ const dockerLoop = (count: number) =>
 const statusLoop = (count: number) =>
   `$ for h in zk{1..${count}}; do echo srvr | nc $h 2181 | grep Mode; done\nMode: leader\nMode: follower\n`;
 
-test.each([
+slowTest.each([
   ["only the first 100 were read", swarm],
   ["f.txt:1: note: only the first 100 items of this loop", dockerLoop],
   ["f.txt:1: note: only the first 100 items of this loop", statusLoop],

@@ -5,7 +5,8 @@ import type { StatusDocument } from "../../src/status/json-types.ts";
 import { QuorumVerifier } from "../../src/zookeeper/election/quorum.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { run } from "../cli/fake-io.ts";
-import { property, runs } from "../property-runs.ts";
+import { property } from "../property-runs.ts";
+import { isQuickTier, sampleRuns } from "../tiers.ts";
 import { fakeNetwork } from "./recorded-servers.ts";
 import { configOf, hostsOf, type TrueEnsemble, type TrueServer } from "./true-ensembles.ts";
 
@@ -126,7 +127,8 @@ test("every answer without a doubt agrees with a simulation of the true ensemble
       seen.add("all answer");
     }
   });
-  await fc.assert(agrees, runs(400));
+  await fc.assert(agrees, sampleRuns(400));
+  if (isQuickTier) return;
   expect([...seen].sort()).toEqual(
     ["all answer", "elected", "exit 0", "exit 0 with election", "exit 1", "exit 4", "no-quorum"].sort(),
   );

@@ -17,8 +17,9 @@ import type { Header, ResultEvent, TraceEvent } from "../../src/trace/format/eve
 import { TraceView } from "../../src/trace/trace-view.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { runIn } from "../cli/fake-io.ts";
-import { property, runs } from "../property-runs.ts";
+import { property } from "../property-runs.ts";
 import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
+import { sampleRuns, slowTest } from "../tiers.ts";
 import { compareReceivedVote, participants } from "../zookeeper/explain/checker/quorums.ts";
 import { ReferenceModel } from "../zookeeper/explain/checker/reference-model.ts";
 import { runOf } from "../zookeeper/simulation/arbitrary.ts";
@@ -86,7 +87,7 @@ function findLeaderQuestionErrors(
 
 const text = (value: unknown) => JSON.stringify(value, (_, part) => (typeof part === "bigint" ? String(part) : part));
 
-test("the quiz answers for 1,000 random elections match independently derived answers", () => {
+slowTest("the quiz answers for 1,000 random elections match independently derived answers", () => {
   const kinds = new Set<string>();
   fc.assert(
     fc.property(fc.nat(2 ** 32 - 1), (seed) => {
@@ -105,7 +106,7 @@ test("the quiz answers are right for any run, including server and network fault
     fc.property(runOf(), ({ cluster }) => {
       expect(findQuestionErrors(run(cluster))).toEqual([]);
     }),
-    runs(400),
+    sampleRuns(400),
   );
 });
 

@@ -9,7 +9,8 @@ import { type LineSchema, lineSchemas } from "../../src/trace/format/schema.ts";
 import { zookeeperSchemas } from "../../src/trace/format/zookeeper-schemas.ts";
 import { createFastValidator } from "../../src/trace/read/fast-validator.ts";
 import { run } from "../cli/fake-io.ts";
-import { property, runs } from "../property-runs.ts";
+import { property } from "../property-runs.ts";
+import { sampleRuns } from "../tiers.ts";
 import { linesOf, read, readTraceError, sampleScenario } from "./helpers.ts";
 
 const vote = '{"leader":2,"zxid":"0x8","peerEpoch":1}';
@@ -140,9 +141,9 @@ test("the fast validator agrees with valibot on arbitrarily changed lines", prop
   const changes = fc.array(change, { minLength: 1, maxLength: 3 });
   fc.assert(
     fc.property(fc.constantFrom(...samples), changes, (line, made) => compare(typeOf(line), mutateLine(line, made))),
-    runs(6000),
+    sampleRuns(6000),
   );
-  expect(Math.min(accepted, refused)).toBeGreaterThan(runs(600).numRuns);
+  expect(Math.min(accepted, refused)).toBeGreaterThan(sampleRuns(600).numRuns);
 });
 
 test("the fast validator agrees with valibot for each missing or odd field value", () => {

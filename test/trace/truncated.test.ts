@@ -5,7 +5,8 @@ import { TraceError } from "../../src/errors/input-error.ts";
 import { toJson } from "../../src/trace/format/encode-as-ndjson.ts";
 import type { TraceEvent } from "../../src/trace/format/events.ts";
 import { type NumberedTraceLine, readTraceInBatches } from "../../src/trace/read/read-trace.ts";
-import { property, runs } from "../property-runs.ts";
+import { property } from "../property-runs.ts";
+import { sampleRuns } from "../tiers.ts";
 import { linesOf, ndjson, sampleScenario } from "./helpers.ts";
 
 const lines = await linesOf(sampleScenario);
@@ -194,7 +195,7 @@ test("damaged or truncated input gives the same result in chunks of any size", p
       // Compare the errors' fields separately, because `toEqual` treats errors with the same message as equal.
       expect({ ...inMany.error }).toEqual({ ...inOne.error });
     }),
-    runs(150),
+    sampleRuns(150),
   );
 });
 

@@ -8,6 +8,7 @@ import { MemoryBudget } from "../../../src/formats/archives/archive.ts";
 import { openArchive } from "../../../src/formats/archives/open-archive.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { tarOf, zipOf } from "../../formats/archives/build-archive.ts";
+import { sample } from "../../tiers.ts";
 
 const recording = join(import.meta.dirname, "../../../fixtures/logs/leader-crash");
 const readRecordedFile = (file: string) => readFileSync(join(recording, file));
@@ -45,12 +46,17 @@ java.net.UnknownHostException: zk3
 `;
 
 describe("an archive is read like a directory", () => {
-  test.each([
-    ["zk-logs.tar.gz", gzipSync(tarOf(fiveServerFiles))],
-    ["logs.tar", tarOf(fiveServerFiles)],
-    ["logs.zip", zipOf(fiveServerFiles)],
-    ["long.zip", zipOf(fiveServerFiles, true)],
-  ])("%s gives the same output as its unpacked files", async (name, bytes) => {
+  test.each(
+    sample(
+      [
+        ["zk-logs.tar.gz", gzipSync(tarOf(fiveServerFiles))],
+        ["logs.tar", tarOf(fiveServerFiles)],
+        ["logs.zip", zipOf(fiveServerFiles)],
+        ["long.zip", zipOf(fiveServerFiles, true)],
+      ],
+      1,
+    ),
+  )("%s gives the same output as its unpacked files", async (name, bytes) => {
     const cwd = writeTestFolder({
       [name]: bytes,
       ...Object.fromEntries(Object.entries(fiveServerFiles).map(([at, text]) => [`b/${at}`, text])),

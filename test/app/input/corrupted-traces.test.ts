@@ -5,7 +5,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
+import { sample, sampleRuns } from "../../tiers.ts";
 import { mutate } from "./mutate-trace.ts";
 
 const scenarios = {
@@ -56,17 +57,21 @@ async function runAndCheckOutput(command: readonly string[], lines: readonly str
 }
 
 describe("a truncated trace", () => {
-  test.each(traces)("of $name is explained up to any cut, but table rejects it", property, async ({ lines }) => {
-    const stride = Math.ceil(lines.length / 30);
-    for (let end = 1; end < lines.length; end += stride) {
-      const cut = lines.slice(0, end);
-      expect(await runAndCheckOutput(["explain"], cut)).toBe(0);
-      const { err } = await run(["table", "-"], { stdin: `${cut.join("\n")}\n` });
-      expect(err).toBe(
-        `zk-elect: -:${end}: the trace is cut short after this line; a complete trace ends with a line of type "result"\n`,
-      );
-    }
-  });
+  test.each(sample(traces))(
+    "of $name is explained up to any cut, but table rejects it",
+    property,
+    async ({ lines }) => {
+      const stride = Math.ceil(lines.length / 30);
+      for (let end = 1; end < lines.length; end += stride) {
+        const cut = lines.slice(0, end);
+        expect(await runAndCheckOutput(["explain"], cut)).toBe(0);
+        const { err } = await run(["table", "-"], { stdin: `${cut.join("\n")}\n` });
+        expect(err).toBe(
+          `zk-elect: -:${end}: the trace is cut short after this line; a complete trace ends with a line of type "result"\n`,
+        );
+      }
+    },
+  );
 });
 
 test("a corrupted trace is either printed or rejected, in every format", property, async () => {
@@ -81,7 +86,7 @@ test("a corrupted trace is either printed or rejected, in every format", propert
       for (let times = draw(3); times >= 0; times--) lines = mutate(lines, other.lines, draw);
       codes.add(await runAndCheckOutput(command, lines));
     }),
-    runs(300),
+    sampleRuns(300),
   );
   // Some mutated traces must be accepted (exit code 0) and some rejected (exit code 2).
   expect([...codes].sort()).toEqual(expect.arrayContaining([0, 2]));

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { sample } from "../../tiers.ts";
 import { run, runAndGetErrors, runIn } from "../fake-io.ts";
 
 const names = zookeeperScenarios.map(({ name }) => name);
@@ -30,7 +31,12 @@ const views = [
   ["--server", "1", "--lang", "zh-CN"],
 ];
 
-describe.each(names.map((name, turn) => [name, turn] as const))("the scenario %s", async (name, turn) => {
+describe.each(
+  sample(
+    names.map((name, turn) => [name, turn] as const),
+    5,
+  ),
+)("the scenario %s", async (name, turn) => {
   const { out: ndjson } = await run(["simulate", name, "--json"]);
   const { out: array } = await run(["simulate", name, "--format", "json"]);
   const lines = ndjson.trimEnd().split("\n");

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { languages } from "../../../src/messages/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
+import { sample } from "../../tiers.ts";
 import { argumentsOf, run, runAndGetErrors, stateFile } from "../fake-io.ts";
 import { expectToFit, screensOf } from "../terminal/screens.ts";
 
@@ -37,7 +38,7 @@ async function runWithTypedInput(
   });
 }
 
-describe.each(languages)("lessons in %s", (lang) => {
+describe.each(sample(languages, 1))("lessons in %s", (lang) => {
   test.each(numbers)("lesson %i has five short lines, an election table and questions", async (number) => {
     const { lines, questions, more } = await readLesson(number, lang);
     expect(lines).toHaveLength(5);
@@ -53,7 +54,9 @@ describe.each(languages)("lessons in %s", (lang) => {
   });
 });
 
-test.each(languages)("in %s, every screen of every lesson fits 80x24, also after wrong answers", async (lang) => {
+test.each(
+  sample(languages, 1),
+)("in %s, every screen of every lesson fits 80x24, also after wrong answers", async (lang) => {
   for (const reply of ["", "a", "b"]) {
     // Enter opens the next lesson, and the program ends after the last one.
     const screens = await screensOf(["learn", "--lang", lang], (screen) =>

@@ -3,6 +3,7 @@ import { languages } from "../../../src/messages/languages.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { terms } from "../../../src/teaching/rules/glossary.ts";
 import { allMyths } from "../../../src/teaching/rules/myths.ts";
+import { sample, slowTest } from "../../tiers.ts";
 import { argumentsOf, run, runAndGetErrors } from "../fake-io.ts";
 
 interface LookupResult {
@@ -287,7 +288,7 @@ test("the answer to a question starts with the heading of its entry, and ends wi
   expect(out).toMatch(/\nOther matches\n(?: {2}.+\n {2}zk-elect rules \S+\n){2}$/);
 });
 
-test.each(languages)("in %s, each other match names a command that shows its heading", async (lang) => {
+test.each(sample(languages, 1))("in %s, each other match names a command that shows its heading", async (lang) => {
   const matches = new Map<string, string>();
   for (const phrase of [questionsByEntry, questionsByMisunderstanding].flatMap((table) =>
     Object.values(table).flat(),
@@ -437,7 +438,7 @@ describe.each(languages)("in %s", (lang) => {
   });
 });
 
-test("every suggested command runs", async () => {
+slowTest("every suggested command runs", async () => {
   const runs = [...Object.values(terms), ...allMyths].map((one) => one.run);
   for (const command of new Set(runs)) {
     expect(await run(argumentsOf(`zk-elect ${command}`)), command).toMatchObject({ code: 0 });

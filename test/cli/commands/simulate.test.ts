@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { sample } from "../../tiers.ts";
 import { run, runAndGetErrors } from "../fake-io.ts";
 
 const names = zookeeperScenarios.map(({ name }) => name);
@@ -24,7 +25,12 @@ const views = [
   ["--format", "csv", "--rounds", "1", "--server", "1"],
 ];
 
-describe.each(names.map((name, turn) => [name, turn] as const))("the scenario %s", async (name, turn) => {
+describe.each(
+  sample(
+    names.map((name, turn) => [name, turn] as const),
+    5,
+  ),
+)("the scenario %s", async (name, turn) => {
   const { out: ndjson } = await run(["simulate", name, "--json"]);
   const { out: json } = await run(["simulate", name, "--format", "json"]);
 

@@ -8,6 +8,7 @@ import { addScenarioOptions } from "../../../src/cli/options/scenario-options.ts
 import type { Plan } from "../../../src/lab/plan.ts";
 import type { Network } from "../../../src/status/network.ts";
 import { fakeNetwork, healthy } from "../../status/recorded-servers.ts";
+import { sample } from "../../tiers.ts";
 import { run } from "../fake-io.ts";
 
 /** What the running command has asked of the servers. A change in it counts as an effect. */
@@ -227,7 +228,7 @@ test.each(
   const ownChoices = choices.filter((one) => ![...inputFlags, ...generalFlags].includes(flagOf(one)));
   const modes = ["", ...ownChoices, ...(modeArguments[name] ? [modeArguments[name]] : [])];
   const problems: string[] = [];
-  for (const choice of choices) {
+  for (const choice of sample(choices, 1)) {
     const flag = flagOf(choice);
     for (const mode of inputFlags.includes(flag) ? ["--format json"] : modes) {
       const pair = `${name} ${choice} with ${mode || "nothing"}`;

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../src/app/diagnose.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import { InputError } from "../../../src/errors/input-error.ts";
+import { sample } from "../../tiers.ts";
 import { findBadFixes } from "../support/check-fixes.ts";
 import { cutLogs, type Recording, readRecording, recordingNames, timesOf } from "./recording.ts";
 import { findFalseClaims, isHealthy } from "./referee.ts";
@@ -106,7 +107,7 @@ async function falseClaimsOf(recording: Recording, { from, to, hasConfigs }: Cut
   return claims.map((claim) => `${recording.name} ${from} ${to} ${hasConfigs}: ${claim}`);
 }
 
-test.each(recordingNames)("no cut of %s gives a claim that the whole logs disprove", async (name) => {
+test.each(sample(recordingNames))("no cut of %s gives a claim that the whole logs disprove", async (name) => {
   const recording = readRecording(name);
   const whole = { from: 0, to: timesOf(recording).length - 1, hasConfigs: true };
   const known = (knownCuts[name] ?? []).map(([from, to, hasConfigs]) => ({ from, to, hasConfigs }));

@@ -6,6 +6,7 @@ import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { run } from "../../cli/fake-io.ts";
 import { coarseLayouts, exactLayouts, type Layout, timelessLayouts } from "../../logs/support/collectors.ts";
 import { parseRecordedLog, pickCyclically } from "../../logs/support/layouts.ts";
+import { sample } from "../../tiers.ts";
 import { logOf } from "../support/log-builder.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
@@ -38,7 +39,7 @@ const recordings = ["debug-staggered", "leader-port-blocked", "deposed-leader", 
 const originalFindings = new Map<string, string[]>();
 
 test.each(
-  Object.entries(exactLayouts).map(([name, layout], turn) => ({ name, layout, turn })),
+  sample(Object.entries(exactLayouts).map(([name, layout], turn) => ({ name, layout, turn }))),
 )("the findings are the same in another layout: $name", async ({ layout, turn }) => {
   const recording = pickCyclically(recordings, turn);
   const files = filesOf(recording);
@@ -48,7 +49,7 @@ test.each(
 });
 
 test.each(
-  Object.entries({ ...coarseLayouts, ...timelessLayouts }),
+  sample(Object.entries({ ...coarseLayouts, ...timelessLayouts }), 1),
 )("a later leader is not reported as a second leader if the timestamps are ambiguous: %s", async (_, layout) => {
   for (const name of ["leader-crash", "3.8.0-reconfig-add-server"]) {
     expect(await summariseFindings(rewriteInLayout(filesOf(name), layout))).toEqual([]);

@@ -1,6 +1,7 @@
 /** Tests that the diagnosis does not depend on when the logs were rolled. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sample } from "../../tiers.ts";
 import { type Logs, logsOf, recorded } from "../../zookeeper/replay/support/trace-logs.ts";
 
 const time = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}/g;
@@ -47,7 +48,7 @@ const rollCases = [
 
 // duplicate-myid is skipped: if two servers share an id, it is unknown which of them a rolled file continues.
 test.each(
-  recorded.filter((name) => name !== "duplicate-myid"),
+  sample(recorded.filter((name) => name !== "duplicate-myid")),
 )("rolling the logs does not change the diagnosis: %s", async (name) => {
   const logs = logsOf(name);
   const times = [...new Set(Object.values(logs).flatMap((text) => text.match(time) ?? []))].sort();

@@ -4,8 +4,9 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
 import "../../seed.ts";
+import { sampleRuns } from "../../tiers.ts";
 import { type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
@@ -81,7 +82,7 @@ test("no excerpt from a healthy ensemble causes a false alarm", property, async 
       expect([0, 4]).toContain(await exitCodeOf(name, change, only));
     },
   );
-  await fc.assert(cuts, runs(40));
+  await fc.assert(cuts, sampleRuns(40));
 });
 
 test("no excerpt from an ensemble without a leader is called healthy", property, async () => {
@@ -94,7 +95,7 @@ test("no excerpt from an ensemble without a leader is called healthy", property,
       expect(await exitCodeOf(name, change, only)).not.toBe(0);
     },
   );
-  await fc.assert(cuts, runs(40));
+  await fc.assert(cuts, sampleRuns(40));
 });
 
 test("lines that were selected by one word are inconclusive", async () => {

@@ -5,13 +5,14 @@ import { findingKinds } from "../../../src/diagnose/model/finding-kinds.ts";
 import { buildDiagnosisBlocks } from "../../../src/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 import { languages } from "../../../src/messages/languages.ts";
+import { sample } from "../../tiers.ts";
 import { checkMessages } from "../support/check-finding.ts";
 import { diagnoseFolder } from "../support/rule-tester.ts";
 import { samples } from "../support/samples.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
 const diagnosed = await Promise.all(
-  readdirSync(folder).map(async (name) => ({ name, diagnosis: await diagnoseFolder(join(folder, name)) })),
+  sample(readdirSync(folder), 5).map(async (name) => ({ name, diagnosis: await diagnoseFolder(join(folder, name)) })),
 );
 
 test("the list of kinds names every finding that has messages, once", () => {

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { runIn } from "../../cli/fake-io.ts";
+import { sample } from "../../tiers.ts";
 import { diagnoseFolder, diagnoseTexts } from "../support/rule-tester.ts";
 
 // Logs recorded from real servers. The fault in each recording is known, and many have none.
@@ -121,7 +122,7 @@ const expectedFindings: Record<string, readonly Expected[]> = {
   ],
 };
 
-describe.each(readdirSync(folder))("%s", (name) => {
+describe.each(sample(readdirSync(folder), 10))("%s", (name) => {
   const expected = expectedFindings[name] ?? [];
 
   test(expected.length === 0 ? "has no findings" : "has the expected findings and evidence", async () => {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
 import { run } from "../../cli/fake-io.ts";
+import { sample } from "../../tiers.ts";
 
 interface Row {
   readonly sid: number;
@@ -92,7 +93,7 @@ const documents: Readonly<Record<string, (rows: readonly Row[]) => unknown>> = {
 };
 
 test.each(
-  Object.entries(documents),
+  sample(Object.entries(documents), 1),
 )("a JSON export from %s gets the same diagnosis as the original logs", async (_, write) => {
   for (const files of recordings) {
     const expected = await summarizeDiagnosis(files);
@@ -125,7 +126,7 @@ const yaml: Readonly<Record<string, (rows: readonly Row[]) => string>> = {
 };
 
 test.each(
-  Object.entries(yaml),
+  sample(Object.entries(yaml), 1),
 )("a YAML export from %s gets the same diagnosis as the original logs", async (_, write) => {
   for (const files of recordings)
     expect(await summarizeDiagnosis({ "export.yaml": write(rowsOf(files)) })).toEqual(await summarizeDiagnosis(files));

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { failurePatterns } from "../../../src/logs/patterns/failures.ts";
 import { dateOf, daysFromCivil } from "../../../src/logs/time/time-zone.ts";
 import { run } from "../../cli/fake-io.ts";
+import { sample } from "../../tiers.ts";
 import {
   coarseLayouts,
   exactLayouts,
@@ -52,7 +53,7 @@ async function traceLayout(layout: Layout): Promise<Event[]> {
 }
 
 test.each(
-  Object.entries({ ...coarseLayouts, ...timelessLayouts }),
+  sample(Object.entries({ ...coarseLayouts, ...timelessLayouts })),
 )("the same lines are read without milliseconds or without timestamps: %s", async (_, layout) => {
   for (const { file, text } of logs) {
     const sid = /\d+/.exec(file)?.[0] as string;
@@ -77,11 +78,15 @@ async function listElections(layout: Layout): Promise<Event[]> {
   });
 }
 
-test.each(Object.entries(coarseLayouts))("the elections are the same without milliseconds: %s", async (_, layout) => {
+test.each(
+  sample(Object.entries(coarseLayouts), 2),
+)("the elections are the same without milliseconds: %s", async (_, layout) => {
   expect(await listElections(layout)).toEqual(await listElections(apacheLayout));
 });
 
-test.each(Object.entries(timelessLayouts))("the leaders are the same without timestamps: %s", async (_, layout) => {
+test.each(
+  sample(Object.entries(timelessLayouts), 2),
+)("the leaders are the same without timestamps: %s", async (_, layout) => {
   const leaders = async (layout: Layout) =>
     (await listElections(layout)).map(({ outcome }) => outcome as Event).filter(({ kind }) => kind === "elected");
   expect(await leaders(layout)).toEqual(await leaders(apacheLayout));
@@ -99,7 +104,7 @@ test("a numeric timestamp is shown like the others", async () => {
 describe("a recording gives the same trace in unknown layouts", async () => {
   const expected = await traceLayout(apacheLayout);
 
-  test.each(Object.entries(exactLayouts))("%s", async (_, layout) => {
+  test.each(sample(Object.entries(exactLayouts), 5))("%s", async (_, layout) => {
     expect(await traceLayout(layout)).toEqual(expected);
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { LogRecord } from "../../../src/logs/records.ts";
+import { sample } from "../../tiers.ts";
 import {
   formatLog,
   interleaveLogs,
@@ -25,7 +26,12 @@ const indexedKeys = (all: object) => Object.keys(all).map((name, at) => [name, a
 
 // Testing every combination is unnecessary. Each recording is tested once with every layout and every prefix. Across
 // all recordings, every layout is combined with every version, and every prefix with the four layouts in `prefixed`.
-describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$name", ({ logs, turn }) => {
+describe.each(
+  sample(
+    recordings.map((recording, turn) => ({ ...recording, turn })),
+    1,
+  ),
+)("$name", ({ logs, turn }) => {
   test("every line that grep counts is read and attributed to the file's server", async () => {
     for (const { file, text } of logs) {
       const { records, warnings } = await read(text);

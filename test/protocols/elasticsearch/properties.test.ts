@@ -3,7 +3,8 @@ import { describe, expect, test } from "vitest";
 import { resolveProtocolOptions } from "../../../src/app/protocols/parse-scenario.ts";
 import type { ZenOptions } from "../../../src/protocols/elasticsearch/options.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
+import { sampleRuns } from "../../tiers.ts";
 import { clusters } from "./arbitrary.ts";
 import { findViolations, longestOverlap } from "./invariants.ts";
 import { run, simulateScenario } from "./run.ts";
@@ -19,7 +20,7 @@ describe("under crashes, pauses and partitions", () => {
       fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
         expect(findViolations(run(cluster), rulesOf(cluster))).toEqual([]);
       }),
-      runs(250),
+      sampleRuns(250),
     );
   });
 
@@ -30,7 +31,7 @@ describe("under crashes, pauses and partitions", () => {
       fc.property(clusters({ minimum: "majority", pauses: false }), (cluster) => {
         expect(longestOverlap(run(cluster))).toBeLessThanOrEqual(maxDetectionMs);
       }),
-      runs(250),
+      sampleRuns(250),
     );
   });
 
@@ -42,7 +43,7 @@ describe("under crashes, pauses and partitions", () => {
         expect(masters).toEqual([leader]);
         expect(servers.map((server) => server.leader)).toEqual(servers.map(() => leader));
       }),
-      runs(250),
+      sampleRuns(250),
     );
   });
 
@@ -56,7 +57,7 @@ describe("under crashes, pauses and partitions", () => {
           others.map((server) => ({ sid: server.leader, state: "LEADING" })),
         );
       }),
-      runs(250),
+      sampleRuns(250),
     );
   });
 
@@ -65,7 +66,7 @@ describe("under crashes, pauses and partitions", () => {
       fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
         expect(run(cluster)).toEqual(run(cluster));
       }),
-      runs(30),
+      sampleRuns(30),
     );
   });
 });

@@ -3,6 +3,7 @@ import type { Node } from "../../../src/protocols/elasticsearch/model.ts";
 import { onPingResponse } from "../../../src/protocols/elasticsearch/pings.ts";
 import { zen } from "../../../src/protocols/elasticsearch/protocol.ts";
 import { run, runAndGetErrors } from "../../cli/fake-io.ts";
+import { slowTest } from "../../tiers.ts";
 import { simulateScenario } from "./run.ts";
 
 test("a node records an answer to its ping without reading the earlier answers", () => {
@@ -23,7 +24,7 @@ test("a node records an answer to its ping without reading the earlier answers",
   expect(reads).toBeLessThanOrEqual(300);
 });
 
-test("301 nodes elect the lowest id after their master fails", { timeout: 60_000 }, async () => {
+slowTest("301 nodes elect the lowest id after their master fails", { timeout: 60_000 }, async () => {
   const argv = "explain --brief --servers 301 --leader 301 --fail 301 --protocol elasticsearch".split(" ");
   const { code, out } = await run(argv);
   expect(code).toBe(0);

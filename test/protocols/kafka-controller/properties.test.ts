@@ -3,7 +3,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { KafkaTrace } from "../../../src/protocols/kafka-controller/facts.ts";
 import type { Action, Step } from "../../../src/scenario/model/cluster.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
+import { sampleRuns } from "../../tiers.ts";
 import { findViolations } from "./invariants.ts";
 import { clusterOf, presenter, scenarioStep, traceOf } from "./run.ts";
 
@@ -93,7 +94,7 @@ test("epochs increase, fenced controllers change nothing, leaders are in sync, a
         for (const fact of facts) expect(words[fact.kind]?.(fact)).not.toMatch(/undefined|NaN|\[object|Infinity/);
       }
     }),
-    runs(200),
+    sampleRuns(200),
   );
 });
 

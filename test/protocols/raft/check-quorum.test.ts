@@ -8,7 +8,8 @@ import type { RaftTrace } from "../../../src/protocols/raft/run.ts";
 import { defaultNetwork } from "../../../src/scenario/model/defaults.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
+import { isQuickTier, sampleRuns } from "../../tiers.ts";
 import { type Run, randomRun } from "./arbitrary.ts";
 
 function traceOf({ cluster, options }: Run): RaftTrace {
@@ -29,8 +30,9 @@ test("once a run has settled, no server leads without a majority", property, () 
       for (const { sid } of leading ?? []) expect(sid).toBe(result?.leader);
       stepDowns += events.filter((event) => event.type === "state" && event.reason === "no-quorum").length;
     }),
-    runs(200),
+    sampleRuns(200),
   );
+  if (isQuickTier) return;
   expect(stepDowns).toBeGreaterThan(20);
 });
 
@@ -77,8 +79,9 @@ test("the explanation agrees with the events on who stepped down, was ignored or
         }
       }
     }),
-    runs(600),
+    sampleRuns(600),
   );
+  if (isQuickTier) return;
   expect([...seen]).toEqual(expect.arrayContaining(["lost-quorum", "steps-down", "deposed", "ignored"]));
 });
 

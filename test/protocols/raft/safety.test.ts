@@ -7,7 +7,8 @@ import { describe, expect, test } from "vitest";
 import { protocol } from "../../../src/protocols/raft/protocol.ts";
 import { defaultNetwork, defaultTiming } from "../../../src/scenario/model/defaults.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
+import { sampleRuns } from "../../tiers.ts";
 import { type Run, randomRun } from "./arbitrary.ts";
 import { NaiveRaft, type TraceLine } from "./reference-model.ts";
 
@@ -27,7 +28,7 @@ test("each term has at most one leader, logs match, and no committed entry is lo
       naive.finish(result);
       for (const what of ["leaders", "ballots", "commits", "discards"] as const) seen[what] += naive.seen[what];
     }),
-    runs(400),
+    sampleRuns(400),
   );
   // Make sure that the random runs included enough elections and discarded entries for the check to mean something.
   expect(seen.leaders).toBeGreaterThan(150);
@@ -44,7 +45,7 @@ test("after all failures end, a leader is elected and commits new writes", prope
       const ends = new Set(result.servers.map((one) => `${one["lastTerm"]} ${one["lastIndex"]} ${one["committed"]}`));
       expect([...ends]).toHaveLength(1);
     }),
-    runs(150),
+    sampleRuns(150),
   );
 });
 
@@ -53,7 +54,7 @@ test("the same cluster gives the same trace", () => {
     fc.property(randomRun(), (run) => {
       expect(simulateRun(run)).toEqual(simulateRun(run));
     }),
-    runs(30),
+    sampleRuns(30),
   );
 });
 

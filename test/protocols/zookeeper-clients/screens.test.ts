@@ -5,13 +5,14 @@ import { expect, test } from "vitest";
 import { widthOf } from "../../../src/render/text-width.ts";
 import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../../cli/fake-io.ts";
+import { sample } from "../../tiers.ts";
 
 const names = builtinScenarios()
   .filter(({ protocol }) => ["kafka-controller", "curator", "znode-race"].includes(protocol))
   .map(({ name }) => name);
 const languages = ["en", "zh-CN", "zh-TW"];
 
-test.each(names)("%s has an election table that fits one screen", async (name) => {
+test.each(sample(names))("%s has an election table that fits one screen", async (name) => {
   for (const lang of languages) {
     const lines = (await run(["simulate", name, "--lang", lang])).out.trimEnd().split("\n");
     expect(lines.length).toBeLessThanOrEqual(40);
@@ -19,7 +20,9 @@ test.each(names)("%s has an election table that fits one screen", async (name) =
   }
 });
 
-test.each(names)("%s is explained on one screen, and its first lines are the brief explanation", async (name) => {
+test.each(
+  sample(names),
+)("%s is explained on one screen, and its first lines are the brief explanation", async (name) => {
   for (const lang of languages) {
     const { out } = await run(["explain", name, "--lang", lang]);
     const brief = await run(["explain", name, "--lang", lang, "--brief"]);
@@ -31,7 +34,7 @@ test.each(names)("%s is explained on one screen, and its first lines are the bri
   }
 });
 
-test.each(names)("%s: all output names servers in the form S3", async (name) => {
+test.each(sample(names))("%s: all output names servers in the form S3", async (name) => {
   const texts = await Promise.all(
     [["explain"], ["explain", "--full"], ["simulate"], ["simulate", "--messages"]].map(
       async ([command = "", ...more]) => (await run([command, name, ...more])).out,

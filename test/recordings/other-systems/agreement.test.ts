@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/index.ts";
 import { pingIntervalMs } from "../../../src/protocols/zookeeper-clients/client.ts";
+import { sample } from "../../tiers.ts";
 import { type Measured, measure, median, readRecordedRuns, simulateRuns } from "./measure.ts";
 import { type Situation, sessionMsOf, situations } from "./situations.ts";
 
@@ -38,7 +39,9 @@ function findDisagreements(real: readonly Measured[], simulated: readonly Measur
   return [...outcomes, ...medians, ...new Set(strangers.map((one) => `never a real leader: ${one}`))];
 }
 
-test.each(Object.entries(situations))("%s agrees with the real runs, as the docs say", async (name, situation) => {
+test.each(
+  sample(Object.entries(situations)),
+)("%s agrees with the real runs, as the docs say", async (name, situation) => {
   const { real, simulated } = await measureBoth(name, situation);
   expect(real).toHaveLength(situation.runs);
   expect(findDisagreements(real, simulated, situation.knownGapMs)).toEqual([]);
@@ -47,7 +50,10 @@ test.each(Object.entries(situations))("%s agrees with the real runs, as the docs
 });
 
 test.each(
-  Object.entries(situations).filter(([, { scenario }]) => scenario.protocol !== "etcd"),
+  sample(
+    Object.entries(situations).filter(([, { scenario }]) => scenario.protocol !== "etcd"),
+    1,
+  ),
 )("the real clients of %s ping as often as simulated ones", (name, { scenario }) => {
   const realMs = median(readRecordedRuns(name).map(({ pingMs = 0 }) => pingMs));
   expect(Math.abs(realMs - pingIntervalMs(sessionMsOf(scenario)))).toBeLessThan(100);

@@ -10,8 +10,9 @@ import { readTrace, traceText } from "../../../src/library/traces.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { GapFinder } from "../../../src/trace/read/detect-missing-lines.ts";
 import type { Counterexample } from "../../../src/zookeeper/check/check-election.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { sampleRuns, slowTest } from "../../tiers.ts";
 import { explain, findFalseClaims } from "../explain/checker/check-explanation.ts";
 import { checkCaptions } from "../referee/check-captions.ts";
 import { findElectionTableFaults } from "../referee/election-table.ts";
@@ -86,7 +87,7 @@ test.each<[Scenario, CheckOptions]>([
   for (const violation of violations) expect(findTimingFaults(await expectValidCounterexample(violation))).toEqual([]);
 });
 
-test("the counterexamples that random walks find in the built-in scenarios are true", property, async () => {
+slowTest("the counterexamples that random walks find in the built-in scenarios are true", property, async () => {
   const found = zookeeperScenarios.flatMap(({ name }) => check(name, { walks: 100, faults }).violations);
   expect(found.length).toBeGreaterThan(10);
   for (const violation of found) await expectValidCounterexample(violation);
@@ -105,7 +106,7 @@ test("the counterexamples of random scenarios are true", property, async () => {
       found += violations.length;
       for (const violation of violations) await expectValidCounterexample(violation);
     }),
-    { ...runs(100), seed: 1, endOnFailure: true },
+    { ...sampleRuns(100), seed: 1, endOnFailure: true },
   );
   expect(found).toBeGreaterThan(5);
 });

@@ -4,13 +4,14 @@ import { type CheckOptions, check } from "../../../src/library/check.ts";
 import type { Scenario } from "../../../src/library/scenario.ts";
 import { simulate } from "../../../src/library/simulate.ts";
 import { property } from "../../property-runs.ts";
+import { slowTest } from "../../tiers.ts";
 import { exploreNaively, type NaiveBounds } from "./naive-explorer.ts";
 
 function summarize({ violations, ...counts }: ReturnType<typeof check>) {
   return { ...counts, violations: violations.map(({ property, actions }) => ({ property, actions })) };
 }
 
-test.each<[NaiveBounds, number]>([
+slowTest.each<[NaiveBounds, number]>([
   [{ wait: "any" }, 11_448],
   [{ wait: "own" }, 3683],
   [{ wait: "all" }, 1325],
@@ -86,7 +87,7 @@ test("an old leader behind a partition is neither a winner nor a second leader",
   expect(check({ servers: 3, leader: 3, steps })).toMatchObject({ winners: [2], violations: [], complete: true });
 });
 
-test.each<Scenario>([
+slowTest.each<Scenario>([
   { servers: 3, network: { latency: [1, 400], seed: 2 } },
   { servers: 3, network: { loss: 0.9, seed: 5 } },
   { servers: 3, network: { slow: [{ from: 3, latency: 30_000 }] } },
@@ -122,7 +123,7 @@ test("a server repeats a vote that arrived while its receiver still had a leader
   expect(check({ servers: 3, leader: 3, steps })).toMatchObject({ step: 2, winners: [2], complete: true });
 });
 
-test.each([4, 5])("by default, random walks find both violations among %i voters", (servers) => {
+slowTest.each([4, 5])("by default, random walks find both violations among %i voters", (servers) => {
   const { bounds, complete, walks, violations } = check({ servers });
   expect({ slow: bounds.slow, complete, walks }).toEqual({ slow: undefined, complete: false, walks: 2000 });
   expect(violations.map(({ property }) => property)).toEqual(["agreement", "one-leader"]);
@@ -142,6 +143,6 @@ test.each<CheckOptions>([
   expect(check({ servers: 5 }, options).walks).toBeUndefined();
 });
 
-test("the runs of random walks are shortened, for three servers to the shortest", () => {
+slowTest("the runs of random walks are shortened, for three servers to the shortest", () => {
   expect(check({ servers: 3 }, { walks: 100 }).violations.map(({ steps }) => steps)).toEqual([4, 9]);
 });

@@ -6,7 +6,8 @@ import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceEvent } from "../../../src/trace/format/events.ts";
 import { type CheckResult, checkElection } from "../../../src/zookeeper/check/check-election.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
+import { sampleRuns } from "../../tiers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 
 /** The limit only saves time: a search that ends below it is the same as the default search. */
@@ -51,7 +52,7 @@ test("the winners of a complete search include the leader of every simulated run
         expect(result.winners).toContain(winner);
       }
     }),
-    { ...runs(200), seed: 1, examples: [[withJitter(2)]], endOnFailure: true },
+    { ...sampleRuns(200), seed: 1, examples: [[withJitter(2)]], endOnFailure: true },
   );
   expect(compared).toBeGreaterThan(100);
 });

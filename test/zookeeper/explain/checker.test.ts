@@ -5,6 +5,7 @@ import { builtin, readScenario } from "../../../src/app/protocols/parse-scenario
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Explanation, Part } from "../../../src/zookeeper/explain/explanation.ts";
 import { property } from "../../property-runs.ts";
+import { slowTest } from "../../tiers.ts";
 import { linesOf } from "./build-trace.ts";
 import { explain, findFalseClaims } from "./checker/check-explanation.ts";
 
@@ -83,7 +84,7 @@ describe("the checker rejects an explanation with an altered claim", () => {
     expect(findUndetectedMutations(explanation, lines)).toEqual([]);
   });
 
-  test("in a run with an interrupted election and a returning leader", property, async () => {
+  slowTest("in a run with an interrupted election and a returning leader", property, async () => {
     const description = {
       servers: [{ sid: 1 }, { sid: 2, zxid: 5, electionEpoch: 4 }, { sid: 3, zxid: 3 }, { sid: 4, role: "observer" }],
       steps: [{ start: [1, 3] }, { start: [2], for: 30 }, { fail: [3] }, { start: [4] }, { write: 2 }, { fail: [1] }],

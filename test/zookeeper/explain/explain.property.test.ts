@@ -8,8 +8,9 @@ import { readTrace } from "../../../src/library/traces.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { encodeLine } from "../../../src/trace/format/encode-as-ndjson.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { sampleRuns, slowTest } from "../../tiers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { linesOf } from "./build-trace.ts";
 import { explain, findFalseClaims } from "./checker/check-explanation.ts";
@@ -30,7 +31,7 @@ describe("every claim of an explanation is true", () => {
         const lines = linesOf(cluster);
         expect(findFalseClaims(explain(lines), lines)).toEqual([]);
       }),
-      runs(150),
+      sampleRuns(150),
     );
   });
 
@@ -38,7 +39,7 @@ describe("every claim of an explanation is true", () => {
     expect(findFalseClaims(explain(lines), lines)).toEqual([]);
   });
 
-  test("for the cases recorded from ZooKeeper's own FastLeaderElection", property, async () => {
+  slowTest("for the cases recorded from ZooKeeper's own FastLeaderElection", property, async () => {
     const file = new URL("../../../fixtures/oracle/cases.ndjson", import.meta.url);
     const cases = (await readFile(file, "utf8")).split("\n").filter((line) => line !== "");
     for (const one of cases) {
@@ -56,7 +57,7 @@ describe("a trace that is written and read back", () => {
         const lines = linesOf(cluster);
         expect(explain(await readBack(lines))).toEqual(explain(lines));
       }),
-      runs(50),
+      sampleRuns(50),
     );
   });
 

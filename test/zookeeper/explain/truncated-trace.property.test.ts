@@ -6,8 +6,9 @@ import { builtin } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Header, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import type { Explanation, Fact } from "../../../src/zookeeper/explain/explanation.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { sample, sampleRuns } from "../../tiers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { linesOf } from "./build-trace.ts";
 import { explain, findFalseClaims } from "./checker/check-explanation.ts";
@@ -40,7 +41,7 @@ function findTruncationPoints(lines: readonly TraceLine[], time: "first" | "last
 
 describe("the explanation of a truncated trace is true", () => {
   // Alternate between truncating at the first and at the last occurrence, from one scenario to the next.
-  test.each(builtins)("if $name is cut between any two kinds of event", ({ name, lines }) => {
+  test.each(sample(builtins))("if $name is cut between any two kinds of event", ({ name, lines }) => {
     const time = builtins.findIndex((one) => one.name === name) % 2 === 0 ? "first" : "last";
     for (const end of findTruncationPoints(lines, time)) checkTruncated(lines.slice(0, end));
   });
@@ -51,7 +52,7 @@ describe("the explanation of a truncated trace is true", () => {
         const lines = linesOf(cluster);
         checkTruncated(lines.slice(0, 1 + (cut % (lines.length - 1))));
       }),
-      runs(150),
+      sampleRuns(150),
     );
   });
 });
@@ -170,7 +171,7 @@ describe("the explanation of a trace with missing events", () => {
             checkIncomplete(filterEvents(linesOf(cluster), source, (event) => keeps(event, sid)));
           },
         ),
-        runs(20),
+        sampleRuns(20),
       );
     });
   }
@@ -180,7 +181,7 @@ describe("the explanation of a trace with missing events", () => {
       fc.property(runOf(), fc.infiniteStream(fc.nat(9)), ({ cluster }, chance) => {
         checkIncomplete(filterEvents(linesOf(cluster), "log", () => (chance.next().value ?? 0) > 0));
       }),
-      runs(50),
+      sampleRuns(50),
     );
   });
 
@@ -194,7 +195,7 @@ describe("the explanation of a trace with missing events", () => {
         );
         expect(findUncitedVotes(lines)).toEqual([]);
       }),
-      runs(50),
+      sampleRuns(50),
     );
   });
 

@@ -4,7 +4,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ElectionTableCell } from "../../../src/render/election-table/table.ts";
 import { run } from "../../cli/fake-io.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
+import { sample, sampleRuns } from "../../tiers.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { recorded, traceLogs } from "../replay/support/trace-logs.ts";
 import { runOf } from "../simulation/arbitrary.ts";
@@ -15,7 +16,7 @@ import { randomScenario } from "./scenarios.ts";
 
 test("the election table of a random run matches its trace", async () => {
   const faults: string[] = [];
-  for (const seed of seeds) {
+  for (const seed of sample(seeds, 10)) {
     faults.push(
       ...findElectionTableFaults(await simulateScenario(randomScenario(seed))).map((fault) => `seed ${seed}: ${fault}`),
     );
@@ -37,12 +38,12 @@ test("the election table matches the trace with weights, groups, wiped disks and
     fc.property(runOf(), ({ cluster }) => {
       expect(findElectionTableFaults(linesOf(cluster))).toEqual([]);
     }),
-    { ...runs(100), seed: 1, endOnFailure: true },
+    { ...sampleRuns(100), seed: 1, endOnFailure: true },
   );
 });
 
 test.each(
-  recorded,
+  sample(recorded),
 )("the election table matches the trace of the recording %s and of its shortened versions", async (recording) => {
   const faults: string[] = [];
   for (const { name, logs, config } of listShortenedVersions(recording)) {

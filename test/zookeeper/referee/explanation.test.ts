@@ -7,6 +7,7 @@ import { builtin } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { sample } from "../../tiers.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { recorded, traceLogs } from "../replay/support/trace-logs.ts";
 import { checkCaptions } from "./check-captions.ts";
@@ -21,7 +22,8 @@ function findFaults(name: string, lines: readonly TraceLine[]): string[] {
 
 test("the explanations and captions of random runs are true", async () => {
   const faults: string[] = [];
-  for (const seed of seeds) faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomScenario(seed))));
+  for (const seed of sample(seeds, 10))
+    faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomScenario(seed))));
   expect(faults).toEqual([]);
 }, 0);
 
@@ -30,7 +32,7 @@ test("the explanations and captions of the built-in scenarios are true", () => {
 });
 
 test.each(
-  recorded,
+  sample(recorded),
 )("the explanations and captions of the recording %s and its shortened versions are true", async (recording) => {
   const faults: string[] = [];
   for (const { name, logs, config } of listShortenedVersions(recording))

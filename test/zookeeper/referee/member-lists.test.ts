@@ -13,8 +13,9 @@ import { Simulation } from "../../../src/zookeeper/simulation/simulate.ts";
 import type { Node } from "../../../src/zookeeper/simulation/simulated-server.ts";
 import { containsZxid } from "../../../src/zookeeper/zab/transaction-log.ts";
 import { pairZxid } from "../../../src/zxid.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
 import { resizeScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { isQuickTier, sampleRuns } from "../../tiers.ts";
 
 const all = [1, 2, 3, 4, 5];
 const sid = fc.constantFrom(...all);
@@ -193,11 +194,12 @@ test("each quorum is one of the server's own list, and every lost write is repor
       for (const kind of await judge(cluster)) seen.add(kind);
     }),
     {
-      ...runs(40),
+      ...sampleRuns(40),
       examples: resizeScenarios.map(({ name }): [Cluster] => [resolveCluster(name)]),
       seed: 52,
       endOnFailure: true,
     },
   );
+  if (isQuickTier) return;
   expect([...seen].sort()).toEqual(["both", "differs", "lost"]);
 });

@@ -4,6 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sample } from "../../tiers.ts";
 import { recorded } from "../replay/support/trace-logs.ts";
 import { type LogSet, listShortenedVersions } from "./runs.ts";
 
@@ -47,7 +48,7 @@ async function collectVerdicts({ logs, config }: LogSet): Promise<Record<string,
 }
 
 test.each(
-  recorded,
+  sample(recorded),
 )("all commands name the same leader in %s and its shortened versions, or say that it is unknown", async (recording) => {
   const disagreements: string[] = [];
   for (const cut of listShortenedVersions(recording)) {

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import { type ServerSituation, timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
+import { sample } from "../../tiers.ts";
 import { recorded, traceLogs } from "../replay/support/trace-logs.ts";
 import { isSameVote, RawTrace } from "./raw-trace.ts";
 import { listShortenedVersions, seeds, simulateScenario, viewOfLines } from "./runs.ts";
@@ -59,14 +60,14 @@ function findFaults(lines: readonly TraceLine[]): string[] {
 }
 
 test("the timeline agrees with the raw events of random runs", async () => {
-  for (const seed of seeds) {
+  for (const seed of sample(seeds, 10)) {
     const faults = findFaults(await simulateScenario(randomScenario(seed)));
     expect({ seed, faults }).toEqual({ seed, faults: [] });
   }
 });
 
 test.each(
-  recorded,
+  sample(recorded),
 )("the timeline agrees with the raw events of the recording %s and its shortened versions", async (recording) => {
   for (const { name, logs, config } of listShortenedVersions(recording)) {
     const { lines } = await traceLogs(logs, { config });

@@ -1,6 +1,7 @@
 /** Tests that wrong server clocks are detected and reported, and do not change the elections that are found. */
 import { describe, expect, test } from "vitest";
 import type { TraceEvent } from "../../../src/trace/format/events.ts";
+import { sample } from "../../tiers.ts";
 import { configOf, type Logs, logsOf, recorded, type TracedLogs, traceLogs } from "./support/trace-logs.ts";
 
 const second = 1000;
@@ -48,7 +49,7 @@ function findVotesReceivedBeforeCast({ events }: TracedLogs): TraceEvent[] {
   });
 }
 
-describe.each(["rejoin-established", "article-8-8-8-7-7", "leader-crash"])("%s", async (name) => {
+describe.each(sample(["rejoin-established", "article-8-8-8-7-7", "leader-crash"], 1))("%s", async (name) => {
   const [logs, config] = [logsOf(name), configOf(name)];
   const original = await traceLogs(logs, { config });
   test("no vote is received before it is cast", () => expect(findVotesReceivedBeforeCast(original)).toEqual([]));
@@ -94,7 +95,7 @@ describe.each(["rejoin-established", "article-8-8-8-7-7", "leader-crash"])("%s",
   );
 });
 
-test.each(recorded)("%s: skew is reported only for clocks that are wrong", async (name) => {
+test.each(sample(recorded))("%s: skew is reported only for clocks that are wrong", async (name) => {
   const { header } = await traceLogs(logsOf(name), { config: configOf(name) });
   const skewed: Record<string, number[]> = { "skewed-clocks": [2, 3], "time-zones": [2, 3] };
   expect(Object.keys(header.logs?.skew ?? {}).map(Number)).toEqual(skewed[name] ?? []);

@@ -1,5 +1,6 @@
 /** Tests that logs give a valid trace however they are damaged. */
 import { describe, expect, test } from "vitest";
+import { sample } from "../../tiers.ts";
 import { ndjson, read } from "../../trace/helpers.ts";
 import { configOf, type Logs, logsOf, traceLogs } from "./support/trace-logs.ts";
 
@@ -38,7 +39,7 @@ async function replayAndValidate(logs: Logs, config?: string) {
   return trace;
 }
 
-describe.each(names)("%s", (name) => {
+describe.each(sample(names, 1))("%s", (name) => {
   const [logs, config] = [logsOf(name), configOf(name)];
 
   test("junk between all lines changes nothing", async () => {

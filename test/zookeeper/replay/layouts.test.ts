@@ -21,6 +21,7 @@ import {
   versions,
 } from "../../logs/support/layouts.ts";
 import { recordings } from "../../logs/support/recordings.ts";
+import { sample } from "../../tiers.ts";
 import { type Logs, logsOf, type TracedLogs, traceLogs } from "./support/trace-logs.ts";
 
 type Layout = (line: RecordedEntry) => string;
@@ -61,7 +62,12 @@ const withIndexes = (names: readonly string[]) => names.map((name, at) => [name,
 
 // test/logs/layout/known-log-layouts.test.ts shows that every combination of layout, version and prefix gives the same records.
 // So here each recording is tested once per layout and once per prefix, with a different version or layout each time.
-describe.each(recordings.map((recording, turn) => ({ ...recording, turn })))("$name", async ({ name, turn }) => {
+describe.each(
+  sample(
+    recordings.map((recording, turn) => ({ ...recording, turn })),
+    1,
+  ),
+)("$name", async ({ name, turn }) => {
   const logs = logsOf(name);
   const original = await traceLogs(logs);
   const expected = stripLayoutFields(original);

@@ -1,5 +1,6 @@
 /** Tests traces made from only some servers' logs. Events of servers without a log must be marked as inferred. */
 import { describe, expect, test } from "vitest";
+import { sample } from "../../tiers.ts";
 import { ndjson, read } from "../../trace/helpers.ts";
 import { configOf, type Logs, logsOf, recorded, type TracedLogs, traceLogs } from "./support/trace-logs.ts";
 
@@ -25,7 +26,7 @@ function findMismarkedEvents({ events }: TracedLogs, logged: ReadonlySet<number>
   });
 }
 
-describe.each(recorded)("%s", async (name) => {
+describe.each(sample(recorded))("%s", async (name) => {
   const [logs, config] = [logsOf(name), configOf(name)];
 
   test.each(

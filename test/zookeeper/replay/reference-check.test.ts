@@ -1,12 +1,13 @@
 /** Checks traces made from logs against a second, independent log parser. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
+import { sample, sampleRuns } from "../../tiers.ts";
 import { findDiscrepancies } from "./support/check-against-logs.ts";
 import { consistentRecordings, variant } from "./support/log-variants.ts";
 import { logsOf, runTraceCommand } from "./support/recordings.ts";
 
-test.each(consistentRecordings)("the trace of recording %s passes the reference check", async (name) => {
+test.each(sample(consistentRecordings))("the trace of recording %s passes the reference check", async (name) => {
   const files = logsOf(name);
   expect(findDiscrepancies({ files, lines: await runTraceCommand(files) }, true)).toEqual([]);
 });
@@ -35,6 +36,6 @@ test("the basic checks hold for damaged and combined recordings, and for wrong c
       const wrong = findDiscrepancies({ files: logs, lines: await runTraceCommand(logs) }, whole);
       expect(wrong.filter((what) => whole || basicErrorPattern.test(what))).toEqual([]);
     }),
-    runs(20),
+    sampleRuns(20),
   );
 });

@@ -4,6 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import type { ElectionSummary } from "../../../src/logs/election-summary.ts";
+import { sample } from "../../tiers.ts";
 import { configOf, type Logs, logsOf, recorded, traceLogs } from "./support/trace-logs.ts";
 
 const inSeconds = (logs: Logs): Logs =>
@@ -22,7 +23,7 @@ function describeElection({ outcome, looking }: ElectionSummary): string {
   return `${kind} ${"leader" in outcome ? outcome.leader : ""}, LOOKING: ${looking.map(({ sid }) => sid).sort()}`;
 }
 
-describe.each(recorded)("%s", (name) => {
+describe.each(sample(recorded))("%s", (name) => {
   test("whole-second timestamps give the same elections", async () => {
     const elections = async (logs: Logs) => (await traceLogs(logs, { config: configOf(name) })).elections;
     const [exact, coarse] = [await elections(logsOf(name)), await elections(inSeconds(logsOf(name)))];

@@ -4,8 +4,9 @@ import { expect, test } from "vitest";
 import type { Cluster, Server, Step } from "../../../src/scenario/model/cluster.ts";
 import type { DecideEvent } from "../../../src/trace/format/events.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
 import type { Condition } from "../../scenario/arbitrary.ts";
+import { sampleRuns } from "../../tiers.ts";
 import { makeStartable, type Run, raiseEpochsToLeader, runOf, verifierOf } from "./arbitrary.ts";
 
 /** Generates a random run together with a random order of its servers. */
@@ -83,7 +84,7 @@ test("too few participants for a quorum never decide on a leader", property, () 
       expect(result.leader).toBeNull();
       for (const { state } of result.servers) expect(["LOOKING", "DOWN"]).toContain(state);
     }),
-    runs(200),
+    sampleRuns(200),
   );
   expect(most).toBeGreaterThan(3);
 });
@@ -106,7 +107,7 @@ test("servers that are cut off from every quorum never decide on a leader", prop
       const result = simulate({ ...cluster, leader: null, steps }, (event) => expect(event.type).not.toBe("decide"));
       expect(result.servers.map(({ state }) => state)).toEqual(order.map(() => "LOOKING"));
     }),
-    runs(100),
+    sampleRuns(100),
   );
 });
 
@@ -134,7 +135,7 @@ test("after the last fault, the running servers agree on one leader if they form
         expect({ sid, state, leader }).toEqual({ sid, state: expected, leader: result.leader });
       }
     }),
-    runs(300),
+    sampleRuns(300),
   );
   expect(elected).toBeGreaterThan(0);
 });

@@ -3,7 +3,8 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { TraceEvent } from "../../../src/trace/format/events.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
+import { sampleRuns } from "../../tiers.ts";
 import { stringifySorted } from "../election/step-results.ts";
 import { runOf } from "./arbitrary.ts";
 import { DeliveryCheck } from "./checks/delivery.ts";
@@ -22,7 +23,7 @@ test("notifications arrive unchanged, in order and on time", property, () => {
       });
       if (last?.type === "settled") check.finish();
     }),
-    runs(150),
+    sampleRuns(150),
   );
 });
 
@@ -33,7 +34,7 @@ test("every server votes, waits, counts, decides and replies like the Java code"
       simulate(cluster, (event) => check.add(event));
       check.finish();
     }),
-    runs(150),
+    sampleRuns(150),
   );
 });
 
@@ -43,7 +44,7 @@ test("no election violates the safety properties", property, () => {
       const check = new SafetyCheck(cluster);
       simulate(cluster, (event) => check.add(event));
     }),
-    runs(300),
+    sampleRuns(300),
   );
 });
 
@@ -55,6 +56,6 @@ test("the result matches the events, and is the same without an event listener",
       check.finish(result);
       expect(stringifySorted(simulate(cluster))).toBe(stringifySorted(result));
     }),
-    runs(100),
+    sampleRuns(100),
   );
 });

@@ -11,8 +11,9 @@ import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/tr
 import { TraceView } from "../../../src/trace/trace-view.ts";
 import { renderElectionTable } from "../../../src/zookeeper/views/election-table/render.ts";
 import { run } from "../../cli/fake-io.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { sampleRuns } from "../../tiers.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 
@@ -46,7 +47,7 @@ test("a single step is described as if the scenario ended with it", property, ()
         expect(toldOf({ ...others, steps }, step)).toEqual(toldOf({ ...others, steps: steps.slice(0, step) }, step));
       }
     }),
-    runs(60),
+    sampleRuns(60),
   );
 });
 

@@ -5,8 +5,9 @@ import { readScenario } from "../../../src/app/protocols/parse-scenario.ts";
 import { encodeLine } from "../../../src/trace/format/encode-as-ndjson.ts";
 import type { ResultEvent, TraceLine, VoteEvent } from "../../../src/trace/format/events.ts";
 import { run } from "../../cli/fake-io.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { sampleRuns } from "../../tiers.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 
@@ -36,7 +37,7 @@ describe("the short explanation of any simulation", () => {
           expect(votes.some(({ vote }) => vote.leader === leader)).toBe(true);
         }
       }),
-      runs(80),
+      sampleRuns(80),
     );
   });
 });

@@ -8,9 +8,10 @@ import { parseChanges } from "../../../src/scenario/what-if.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import type { ChangeFact } from "../../../src/zookeeper/what-if/results.ts";
 import { findSmallestChange } from "../../../src/zookeeper/what-if/why-not.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
 import { read } from "../../scenario/helpers.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { sample, sampleRuns } from "../../tiers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { makeRerunnable, scenario } from "./run.ts";
 
@@ -58,7 +59,7 @@ test.each(cutOffScenarios)("in %s, some server has no winning change", (name) =>
   expect(apart.map(({ sid }) => sid)).not.toContain(leader);
 });
 
-describe.each(names.filter((name) => !cutOffScenarios.includes(name)))("in %s", (name) => {
+describe.each(sample(names.filter((name) => !cutOffScenarios.includes(name))))("in %s", (name) => {
   const cluster = scenario(name);
   const { leader } = simulate(cluster);
   test.each(
@@ -154,6 +155,6 @@ test("in any cluster, every reported change is confirmed by simulation", propert
       const { leader } = simulate(cluster);
       for (const { sid } of cluster.servers) if (sid !== leader) check(cluster, sid);
     }),
-    runs(20),
+    sampleRuns(20),
   );
 });

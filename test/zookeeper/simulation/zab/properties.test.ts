@@ -5,7 +5,8 @@ import type { Cluster, Step } from "../../../../src/scenario/model/cluster.ts";
 import { traceHeader } from "../../../../src/simulation/trace-header.ts";
 import type { CommitEvent } from "../../../../src/trace/format/events.ts";
 import { simulate } from "../../../../src/zookeeper/simulation/simulate.ts";
-import { property, runs } from "../../../property-runs.ts";
+import { property } from "../../../property-runs.ts";
+import { sampleRuns } from "../../../tiers.ts";
 import { verifierOf } from "../arbitrary.ts";
 import { type ZabRun, zabRun } from "./arbitrary.ts";
 import { ZabCheck } from "./check.ts";
@@ -19,7 +20,7 @@ test(
         const check = new ZabCheck(traceHeader(cluster), { committed });
         check.finish(simulate(cluster, (event) => check.add(event)));
       }),
-      runs(200),
+      sampleRuns(200),
     );
   },
 );
@@ -43,7 +44,7 @@ test("after the last fault, a write is committed and reaches every server", prop
         });
       }
     }),
-    runs(80),
+    sampleRuns(80),
   );
 });
 
