@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { TestProject } from "vitest/node";
 import { isUpToDate, setUp } from "../src/build/checkout.mjs";
@@ -17,7 +17,7 @@ function readWithHelpers(testFiles: readonly string[]): string {
     sources += source;
     for (const [path] of source.matchAll(/(?<= from ")\.[^"]+\.ts(?=";$)/gm)) {
       const imported = join(dirname(file), path);
-      if (imported.startsWith(testFolder)) files.add(imported);
+      if (imported.startsWith(testFolder) && existsSync(imported)) files.add(imported);
     }
   }
   return sources;
