@@ -32,13 +32,17 @@ export function Header({ data, language, messages, title, show, steps, scene, ..
             value={show}
             onChange={({ currentTarget }) => on.onShow(currentTarget.value)}
           >
-            <optgroup label={messages.examples}>
-              {data.scenarios.map(({ name, title }) => (
-                <option key={name} value={name}>
-                  {titleIn(title, language) ?? name}
-                </option>
-              ))}
-            </optgroup>
+            {Object.entries(data.topics?.[language] ?? {}).map(([topic, heading]) => (
+              <optgroup key={topic} label={heading}>
+                {data.scenarios
+                  ?.filter((scenario) => scenario.topic === topic)
+                  .map(({ name, title }) => (
+                    <option key={name} value={name}>
+                      {titleIn(title, language) ?? name}
+                    </option>
+                  ))}
+              </optgroup>
+            ))}
             {lessons.length > 0 && (
               <optgroup label={messages.lessons}>
                 {lessons.map(({ heading }, at) => (

@@ -20,7 +20,7 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   const messages = data.messages[language];
   const lessons = data.lessons?.[language] ?? [];
   const isListed = data.scenarios?.some(({ name }) => name === address.show) || lessons[Number(address.show) - 1];
-  const show = isListed ? address.show : (data.lesson?.toString() ?? data.scenarios?.[0]?.name);
+  const show = isListed ? address.show : (data.first ?? data.scenarios?.[0]?.name);
   const lesson = lessons[Number(show) - 1];
   const scenario = data.scenarios?.find(({ name }) => name === (lesson?.shows ?? show));
   const runWith = useRunner(engine, scenario?.description ?? data.description);

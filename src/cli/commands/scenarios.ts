@@ -5,16 +5,16 @@ import { findClosestWord } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
+import { scenarioGroupMessagesOf } from "../../messages/translations.ts";
 import { localizeText } from "../../render/headings.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { serializeCluster } from "../../scenario/normalize/to-json.ts";
+import { scenarioGroups } from "../../scenario/scenario-groups.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { langOption } from "../options/language-option.ts";
 import { formatParser, outputOption } from "../options/output-options.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
-import { noticeMessagesOf } from "../translations.ts";
-import { scenarioGroups } from "../usage/scenario-groups.ts";
 
 const formats = ["text", "json", "document", "html"] as const;
 
@@ -70,8 +70,9 @@ function list(options: Options, language: Language): string {
   const scenarios = entriesIn(language);
   if (options.format !== "text") return listJson(scenarios, options, language);
   const line = lineFor(scenarios);
+  const messages = scenarioGroupMessagesOf(language);
   const topics = scenarioGroups.map(({ topic, names }) => ({
-    heading: noticeMessagesOf(language).scenarioGroups[topic],
+    heading: messages.heading(messages.topics[topic]),
     some: names.flatMap((name) => scenarios.filter((one) => one.name === name)),
   }));
   const others = scenarios.filter(({ protocol }) => protocol !== "zookeeper");

@@ -42,14 +42,6 @@ export const texts = {
     `note: the vote ${vote} is read as ${order}. If that is wrong, copy ${order} to a new line above the votes, and correct the order`,
   lettered: (names: readonly string[], sids: readonly string[]) =>
     `note: your ${pluralForm(names, "server", "servers")} ${list(names)} ${pluralForm(names, "is", "are")} called ${list(sids.map((sid) => `S${sid}`))} here; if votes tie, the server with the highest number (sid) wins`,
-  scenarioGroups: {
-    start: "Start here:",
-    winner: "Who wins, and how many votes it takes:",
-    failures: "The leader fails or is cut off:",
-    timing: "Timing changes the result:",
-    writes: "Writes and synchronization:",
-    resize: "Adding servers, while the member lists differ:",
-  },
   assumedZxid: (sids: readonly number[], zxid: string) => {
     const names = list(sids.map((sid) => `S${sid}`));
     return `note: the last write (zxid) of ${names} is not given; assuming ${zxid}, the highest zxid among the other servers`;

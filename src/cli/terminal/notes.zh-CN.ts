@@ -32,14 +32,6 @@ export const texts: NoticeMessages = {
   unsimulated: (settings) =>
     `注意：忽略 ${list(settings)}：它${settings.length > 1 ? "们" : ""}开启的功能不在模拟范围内`,
   ignored: (protocols, what) => `注意：${list(protocols)} 会忽略 ${list(what)}`,
-  scenarioGroups: {
-    start: "从这里开始：",
-    winner: "谁当选，需要几票：",
-    failures: "Leader 宕机或失联：",
-    timing: "时机改变结果：",
-    writes: "写入与同步：",
-    resize: "扩容期间，各服务器的成员列表不同：",
-  },
   observersAlone: (sid) =>
     `注意：真实的 S${sid} 按此配置无法启动：只有一个参与者时不能配置观察者，除非 standaloneEnabled=false`,
   assumedZxid: (sids, zxid) => `注意：没有给出 ${serversInOrder(sids)} 最后的 zxid；按其他服务器中最大的 ${zxid} 处理`,

@@ -79,7 +79,6 @@ export const texts = {
 
   // Choosing an example or a lesson.
   scenario: "Example or lesson",
-  examples: "Examples",
   lessons: "Lessons",
   see: "Watch",
   questions: "Questions",

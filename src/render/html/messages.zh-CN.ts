@@ -73,7 +73,6 @@ export const texts: PageMessages = {
   close: "关闭",
 
   scenario: "示例或课程",
-  examples: "示例",
   lessons: "课程",
   see: "看经过",
   questions: "答题",

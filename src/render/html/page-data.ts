@@ -12,10 +12,19 @@ export interface PageData {
   /** The explanation, with lines that are not wrapped. */
   readonly why?: Readonly<Record<string, string>>;
   /** The scenarios to choose from. */
-  readonly scenarios?: readonly { readonly name: string; readonly title: unknown; readonly description: unknown }[];
+  readonly scenarios?: readonly PageScenario[];
+  /** The headings of the menu, by topic. */
+  readonly topics?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   readonly lessons?: Readonly<Record<string, readonly PageLesson[]>>;
-  /** The lesson that the page opens with, from 1. */
-  readonly lesson?: number;
+  /** What the page opens with: the name of a scenario, or the number of a lesson, from 1. */
+  readonly first?: string;
+}
+
+interface PageScenario {
+  readonly name: string;
+  readonly topic: string;
+  readonly title: unknown;
+  readonly description: unknown;
 }
 
 export interface PageLesson {

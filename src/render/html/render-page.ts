@@ -12,7 +12,7 @@ import { pageMessagesOf } from "./translations.ts";
 export type PageRenderer = (
   animations: Readonly<Record<string, Animation>>,
   language: Language,
-  more?: Pick<PageData, "description" | "scenarios" | "why" | "lessons" | "lesson">,
+  more?: Pick<PageData, "description" | "scenarios" | "topics" | "why" | "lessons" | "first">,
 ) => string;
 
 export async function loadPageRenderer(): Promise<PageRenderer> {

@@ -18,12 +18,3 @@ export function builtinDescription(name: string): Description | undefined {
   if (!found) return undefined;
   return { data: found.description, faults: [], place: (path) => ({ file: name, ...pathToLocation(path) }) };
 }
-
-/** The built-in scenarios that are recommended to new users. */
-export const starterScenarios: readonly string[] = [
-  "five-server-restart",
-  "five-server-cold-start",
-  "five-server-zxid-wins",
-  "split-in-half",
-  "deposed-leader",
-];

@@ -1,29 +1,30 @@
 import { type Language, languages } from "../../messages/languages.ts";
+import { scenarioGroupMessagesOf } from "../../messages/translations.ts";
 import { dropShortOnlyRows } from "../../render/election-table/columns.ts";
 import type { PageLesson, PageQuestion } from "../../render/html/page-data.ts";
 import { loadPageRenderer } from "../../render/html/render-page.ts";
 import { plainStyle } from "../../render/style.ts";
-import { builtinDescription, builtinScenarios, starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
+import { builtinDescription, builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
+import { scenarioGroups } from "../../scenario/scenario-groups.ts";
 import { QuizFormatter } from "../quiz/format.ts";
 import type { QuizQuestion } from "../quiz/generate.ts";
 import { buildLesson, loadLessonMessages } from "./build-lesson.ts";
 
 /**
- * The playground is a page with the lessons and all ZooKeeper scenarios, simulated in the browser. It opens at lesson
- * number `first`, or else at the first scenario.
+ * The playground is a page with the lessons and all ZooKeeper scenarios, simulated in the browser. It opens at
+ * `first`, which is the number of a lesson or the name of a scenario.
  */
-export async function renderPlayground(language: Language, first?: number): Promise<string> {
+export async function renderPlayground(language: Language, first?: number | string): Promise<string> {
   const page = await loadPageRenderer();
-  const scenarios = builtinScenarios().flatMap(({ name, title, protocol }) =>
-    protocol === "zookeeper" ? [{ name, title, description: builtinDescription(name)?.data }] : [],
+  const titles = new Map(builtinScenarios().map(({ name, title }) => [name, title]));
+  const scenarios = scenarioGroups.flatMap(({ topic, names }) =>
+    names.map((name) => ({ name, topic, title: titles.get(name), description: builtinDescription(name)?.data })),
   );
-  const sortIndexOf = ({ name }: { readonly name: string }) =>
-    starterScenarios.includes(name) ? starterScenarios.indexOf(name) : starterScenarios.length;
-  const lessons = Object.fromEntries(languages.map((code) => [code, lessonsIn(code)]));
   return page({}, language, {
-    scenarios: scenarios.sort((a, b) => sortIndexOf(a) - sortIndexOf(b)),
-    lessons,
-    ...(first !== undefined && { lesson: first }),
+    scenarios,
+    topics: Object.fromEntries(languages.map((code) => [code, scenarioGroupMessagesOf(code).topics])),
+    lessons: Object.fromEntries(languages.map((code) => [code, lessonsIn(code)])),
+    ...(first !== undefined && { first: String(first) }),
   });
 }
 

@@ -1,7 +1,15 @@
-import { starterScenarios } from "../../scenario/importers/builtin-scenarios.ts";
-
+/** The built-in ZooKeeper scenarios, as `zk-elect scenarios` and the menu of the playground list them. */
 export const scenarioGroups = [
-  { topic: "start", names: starterScenarios },
+  {
+    topic: "start",
+    names: [
+      "five-server-restart",
+      "five-server-cold-start",
+      "five-server-zxid-wins",
+      "split-in-half",
+      "deposed-leader",
+    ],
+  },
   {
     topic: "winner",
     names: [
