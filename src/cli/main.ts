@@ -21,6 +21,7 @@ type AnyCommand = CommandDefinition<unknown, object>;
 export const commands: Record<string, () => Promise<AnyCommand>> = {
   simulate: async () => (await import("./commands/simulate.ts")).simulateCommand,
   explain: async () => (await import("./commands/explain.ts")).explainCommand,
+  playground: async () => (await import("./commands/playground.ts")).playgroundCommand,
   learn: async () => (await import("./commands/learn.ts")).learnCommand,
   quiz: async () => (await import("./commands/quiz.ts")).quizCommand,
   rules: async () => (await import("./commands/rules.ts")).rulesCommand,

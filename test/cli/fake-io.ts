@@ -124,6 +124,8 @@ export function fakeIo(
     realPath: (file) => file,
     find: (file) => (directories.includes(file) ? "directory" : Object.hasOwn(ran.files, file) ? "file" : undefined),
     create: (file) => fakeFile(file, world, ran),
+    temporaryPath: async (name) => `temporary/${name}`,
+    openInBrowser: async () => false,
     openNetwork: async () => world.network ?? Promise.reject(new Error("this test has no network")),
   };
 }

@@ -46,6 +46,15 @@ try {
   assert.match(JSON.parse(run("npx", ["--no", "zk-elect", "schema", "lesson"])).$schema, /json-schema\.org/);
 
   const installed = join(project, "node_modules/zk-elect");
+  // `script` provides the terminal, and a stand-in for xdg-open records what it is asked to open.
+  if (process.platform === "linux") {
+    writeFileSync(join(project, "xdg-open"), '#!/bin/sh\nprintf %s "$1" > opened\n', { mode: 0o755 });
+    const command = `TMPDIR="${project}" PATH="${project}:$PATH" node_modules/.bin/zk-elect playground`;
+    run("script", ["-qefc", command, "/dev/null"]);
+    assert.match(readFileSync(readFileSync(join(project, "opened"), "utf8"), "utf8"), /^<!doctype html>/);
+  }
+  assert.match(readFileSync(join(installed, "dist/THIRD_PARTY_LICENSES.txt"), "utf8"), /^open \d/m);
+
   for (const page of readdirSync(installed, { recursive: true }).filter((file) => file.endsWith(".md"))) {
     for (const [, target] of readFileSync(join(installed, page), "utf8").matchAll(/\]\((?!https?:)([^)#]+)/g)) {
       assert.ok(existsSync(join(installed, dirname(page), target)), `${page} links to ${target}, which is not shipped`);

@@ -80,6 +80,10 @@ export interface Platform {
   /** Undefined for a missing path. Throws any other node:fs error. */
   find(file: string): "file" | "directory" | undefined;
   create(file: string): OutputFile;
+  /** A path in a new temporary folder. The folder stays, because a browser reads it after the program has ended. */
+  temporaryPath(name: string): Promise<string>;
+  /** Returns false if no browser could be started. */
+  openInBrowser(path: string): Promise<boolean>;
   /** Loads the network client and the wall clock, for `status`. */
   openNetwork(): Promise<Network>;
   /** Tunes the garbage collector before a simulation. */

@@ -39,6 +39,8 @@ export function createNodeIo(): Platform {
     realPath,
     find,
     create: createOutputFile,
+    temporaryPath: async (name) => (await import("./browser.ts")).temporaryPath(name),
+    openInBrowser: async (file) => (await import("./browser.ts")).openInBrowser(file),
     openNetwork: async () => (await import("./network.ts")).nodeNetwork,
   };
 }

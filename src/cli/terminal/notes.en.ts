@@ -57,6 +57,8 @@ export const texts = {
     `note: ${list(sids.map((sid) => `S${sid}`))} ${pluralForm(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}. This cannot happen in a real ensemble, because followers get all their data from the leader`,
   leftOut: (sids: readonly number[], total: number) =>
     `note: the ${sids.length} servers in the table are assumed to be the whole ensemble. If the ensemble has ${total} servers and the others are down, add --servers ${total} --start ${sids.join("+")}`,
+  browserOpens: "opening this file in your browser",
+  noBrowser: "no browser could be started; open this file in a browser yourself",
   serverOfExample: (sids: readonly number[]) =>
     `note: --server ${sids.join(",")} does not define an ensemble: it selects ${list(sids.map((sid) => `S${sid}`))} in the default example. To define your own ensemble, use --servers`,
   noEffect: (option: string, mode: string) => `note: ${option} has no effect with ${mode}`,

@@ -44,6 +44,8 @@ export const texts: NoticeMessages = {
     `注意：表中有 ${sids.length} 台服务器，按整个集群处理；如果集群共有 ${of} 台，其余已宕机，请加上 --servers ${of} --start ${sids.join("+")}`,
   noEffect: (option, mode) => `注意：与 ${mode} 同时使用时，${option} 不起作用`,
   needsTerminal: (option) => `注意：只有输入和输出都是终端时，${option} 才起作用`,
+  browserOpens: "正在用浏览器打开这个文件",
+  noBrowser: "无法启动浏览器，请自行用浏览器打开这个文件",
   serverOfExample: (sids) =>
     `注意：--server ${sids.join(",")} 不是定义集群，而是选择默认示例中的 ${serversInOrder(sids)}；要定义自己的集群，请用 --servers`,
   silentPipe: (seconds) => `注意：标准输入 ${seconds} 秒内没有数据，已忽略；要一直等待，请把文件名写成 -`,

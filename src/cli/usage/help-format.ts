@@ -6,7 +6,7 @@ import type { CommandHelp, Example, HelpMessages } from "./help.en.ts";
 
 /** The groups of commands in the help, by their key in `titles`. The other commands come last. */
 const commandGroups = {
-  learn: ["simulate", "explain", "learn", "quiz", "rules", "scenarios"],
+  learn: ["simulate", "explain", "playground", "learn", "quiz", "rules", "scenarios"],
   experiment: ["compare", "check", "lab"],
   operate: ["diagnose", "status", "trace"],
 };

@@ -52,6 +52,7 @@ export const texts = {
     examples: [
       ["zk-elect simulate", "the classic example: five servers, two fail"],
       ["zk-elect explain", "why that server won"],
+      ["zk-elect playground", "watch and change elections in your browser"],
       ["zk-elect learn", "learn the election in sixteen short lessons"],
       ["zk-elect scenarios", "list the built-in examples"],
       ["zk-elect diagnose logs/", "find problems in your own ensemble"],
@@ -142,6 +143,17 @@ export const texts = {
         ['zk-elect explain five-server-restart --what-if "4.zxid=9"', ""],
         ["zk-elect simulate late-joiner --json | zk-elect explain --server 5", ""],
         ["zk-elect explain logs/", ""],
+      ],
+    },
+    playground: {
+      description: "watch an election in your browser, and change what happens",
+      arguments: { scenario },
+      options: { output: "write the page to this file instead of a temporary one" },
+      examples: [
+        ["zk-elect playground", "all examples and lessons"],
+        ["zk-elect playground deposed-leader", "start with this example"],
+        ["zk-elect playground --servers 3 --leader 3 --fail 3", "your own scenario"],
+        ["zk-elect playground -o playground.html", "keep the page"],
       ],
     },
     table: {

@@ -43,6 +43,7 @@ export const texts: HelpMessages = {
     examples: [
       ["zk-elect simulate", "经典例子：五台服务器，两台宕机"],
       ["zk-elect explain", "用文字说明为什么是这个结果"],
+      ["zk-elect playground", "在浏览器里看选举，动手改一改"],
       ["zk-elect learn", "十六节短课，从头学起"],
       ["zk-elect scenarios", "列出全部例子"],
       ["zk-elect diagnose logs/", "诊断自己的集群：哪里出了问题"],
@@ -126,6 +127,17 @@ export const texts: HelpMessages = {
         ['zk-elect explain five-server-restart --what-if "4.zxid=9"', ""],
         ["zk-elect simulate late-joiner --json | zk-elect explain --server 5", ""],
         ["zk-elect explain logs/", ""],
+      ],
+    },
+    playground: {
+      description: "在浏览器里打开可操作的网页：观看选举，并改变它的经过",
+      arguments: { scenario },
+      options: { output: "把网页写入这个文件，而不是临时文件" },
+      examples: [
+        ["zk-elect playground", "全部示例和课程"],
+        ["zk-elect playground deposed-leader", "从这个示例开始"],
+        ["zk-elect playground --servers 3 --leader 3 --fail 3", "自己的场景"],
+        ["zk-elect playground -o playground.html", "保存网页"],
       ],
     },
     table: {

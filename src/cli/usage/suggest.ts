@@ -56,6 +56,7 @@ export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> =
   Object.entries({
     simulate: `${scenarioOptions} ${outputOptions} set protocol messages step full rounds server phases play`,
     explain: `${scenarioOptions} ${outputOptions} set protocol why-not what-if server round full step brief source`,
+    playground: `${scenarioOptions} set protocol output lang`,
     table: `${outputOptions} messages step full rounds server phases`,
     trace: `${outputOptions} messages step full rounds server phases all config election list replay since until tz`,
     diagnose: `${outputOptions} ignore since until tz`,

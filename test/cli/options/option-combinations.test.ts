@@ -50,6 +50,7 @@ const files: Record<string, string> = {
 const inputs: Record<string, string> = {
   simulate: "failures.yaml",
   explain: "failures.yaml",
+  playground: "failures.yaml --output -",
   table: "run.ndjson",
   trace: "crash.log",
   "trace --since": "crash.log joiner.log",

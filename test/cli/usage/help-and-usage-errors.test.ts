@@ -21,7 +21,7 @@ describe("help", () => {
     const { learn, experiment, operate, other } = helpMessagesOf(language).titles;
     const groups = out.split("\n\n").slice(3, 7);
     expect(groups.map((group) => group.match(/^\S.*|(?<=^ {2})\w+/gm))).toEqual([
-      [learn, "simulate", "explain", "learn", "quiz", "rules", "scenarios"],
+      [learn, "simulate", "explain", "playground", "learn", "quiz", "rules", "scenarios"],
       [experiment, "compare", "check", "lab"],
       [operate, "diagnose", "status", "trace"],
       [other, "table", "schema", "help", "completion"],
@@ -124,12 +124,15 @@ describe("wrong usage", () => {
     ["help simulat", 'unknown command "simulat"; did you mean simulate?'],
     [
       "help frobnicate",
-      'unknown command "frobnicate"; known: simulate, explain, learn, quiz, rules, scenarios, compare, check, lab, diagnose, status, trace, table, schema, help, completion, scenario, json, exit-codes',
+      'unknown command "frobnicate"; known: simulate, explain, playground, learn, quiz, rules, scenarios, compare, check, lab, diagnose, status, trace, table, schema, help, completion, scenario, json, exit-codes',
     ],
     ["help simulate table", 'too many arguments for "help"; expected 1 argument but got 2'],
     ["--jsno", 'unknown option "--jsno"'],
     ["simulate --jsno", 'unknown option "--jsno"; did you mean --json?'],
-    ["table --zxid 8", 'unknown option "--zxid"; it works only with simulate, explain, lab, check, compare, quiz'],
+    [
+      "table --zxid 8",
+      'unknown option "--zxid"; it works only with simulate, explain, playground, lab, check, compare, quiz',
+    ],
     ["simulate --why-not 4", 'unknown option "--why-not"; it works only with explain'],
     ["--json simulate", "put options after the command: zk-elect simulate --json"],
     ["--servers 5", "put options after the command: zk-elect simulate --servers 5"],
