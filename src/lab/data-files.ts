@@ -1,5 +1,6 @@
 /** Generates the files in `dataDir/version-2`, so that a real server starts with a chosen zxid and epoch. */
-import { concat, int32, int64, setDataType, utf8, viewOf, withLength } from "./jute.ts";
+import { adler32 } from "../formats/data-files/adler32.ts";
+import { concat, int32, int64, setDataType, utf8, withLength } from "./jute.ts";
 
 export interface Disk {
   readonly currentEpoch: number;
@@ -49,30 +50,4 @@ function buildTransactionLog(zxids: readonly bigint[]): Uint8Array {
     return concat(int64(adler32(record)), withLength(record), endOfRecord);
   });
   return concat(logHeader, ...entries);
-}
-
-export function parseLastLoggedZxid(log: Uint8Array): bigint {
-  const view = viewOf(log);
-  // Each entry starts with a checksum (8 bytes), a length (4), a session id (8) and a request number (4). Then comes
-  // the zxid.
-  const [lengthOffset, recordOffset, zxidOffset] = [8, 12, 24];
-  let last = 0n;
-  for (let entry = logHeader.length; entry + recordOffset < log.length; ) {
-    const end = entry + recordOffset + view.getUint32(entry + lengthOffset);
-    // Stop at the first incomplete record. The server preallocates the file, so the rest is filled with zeros.
-    if (log[end] !== endOfRecord[0]) break;
-    last = view.getBigUint64(entry + zxidOffset);
-    entry = end + 1;
-  }
-  return last;
-}
-
-function adler32(bytes: Uint8Array): number {
-  const modulus = 65_521;
-  let [low, high] = [1, 0];
-  for (const byte of bytes) {
-    low = (low + byte) % modulus;
-    high = (high + low) % modulus;
-  }
-  return high * 0x10000 + low;
 }

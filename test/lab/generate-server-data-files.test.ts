@@ -1,6 +1,7 @@
 import { deflateSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { buildDataFiles, parseLastLoggedZxid } from "../../src/lab/data-files.ts";
+import { parseLastLoggedZxid } from "../../src/formats/data-files/log-scanner.ts";
+import { buildDataFiles } from "../../src/lab/data-files.ts";
 
 const files = buildDataFiles({
   ...{ currentEpoch: 12, acceptedEpoch: 13, snapshot: 0xa_0000_0000n },

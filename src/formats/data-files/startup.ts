@@ -1,0 +1,70 @@
+/** What ZooKeeper 3.8.0 would make of a server's data at its next start. */
+
+/** The zxids from `first` to `last`. */
+export interface ZxidSpan {
+  readonly first: bigint;
+  readonly last: bigint;
+}
+
+/** Writes that a server lacks without noticing: those after `after`, up to and including `upTo`. */
+export interface Hole {
+  readonly after: bigint;
+  /** If this is the start of an epoch, such as 4:0, the files do not show whether any write is missing. */
+  readonly upTo: bigint;
+  /** The snapshot that had the writes but cannot be loaded, or else the transaction log that continues after them. */
+  readonly file: string;
+}
+
+export type RefusalReason =
+  | ("mixed-up" | "snapshot" | "no-snapshot")
+  | ("log" | "empty-log" | "empty-last-log")
+  | ("epoch-file" | "current-epoch" | "accepted-epoch");
+
+/**
+ * - `skipped-snapshot`: an older one is loaded instead
+ * - `cut-log`: it ends in an incomplete record
+ * - `no-logs`: normal after a SNAP, but a forgotten dataLogDir looks the same
+ *
+ * With the others, another release or setting gives another result.
+ * - `suffix`: 3.4 ignores a file such as `log.1.bak`
+ * - `long-record`: the server needs a higher jute.maxbuffer
+ * - `gap`: 3.9.4 and later refuse to start
+ * - `temporary-epoch`: releases before 3.5.10, 3.6.3 and 3.7.1 refuse to start
+ * - `updating-epoch`: 3.4.6 to 3.4.14 start
+ */
+export type RemarkKind =
+  | ("skipped-snapshot" | "cut-log" | "no-logs")
+  | ("suffix" | "long-record" | "gap" | "temporary-epoch" | "updating-epoch");
+
+export interface Remark {
+  readonly kind: RemarkKind;
+  readonly file: string;
+}
+
+export interface Voting {
+  readonly kind: "votes";
+  readonly zxid: bigint;
+  readonly epoch: number;
+  readonly acceptedEpoch: number;
+  readonly snapshot: { readonly name: string; readonly zxid: bigint } | undefined;
+  /** The transactions after the snapshot, in ascending order. */
+  readonly logged: readonly ZxidSpan[];
+  readonly holes: readonly Hole[];
+  readonly remarks: readonly Remark[];
+}
+
+export interface Refusal {
+  readonly kind: "refuses";
+  readonly reason: RefusalReason;
+  readonly file: string;
+  /** The values that disagree, such as "currentEpoch 3 > acceptedEpoch 2". */
+  readonly values?: string;
+  readonly remarks: readonly Remark[];
+}
+
+/** With `db.autocreate=false`, an empty server has the zxid -1, and the others ignore its vote. */
+export interface Abstention {
+  readonly kind: "abstains";
+}
+
+export type Startup = Voting | Refusal | Abstention;
