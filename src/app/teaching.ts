@@ -6,7 +6,7 @@ import type { Style } from "../render/style.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { parseChanges } from "../scenario/what-if.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
-import type { Lesson } from "../teaching/learn/build-lesson.ts";
+import { type Lesson, loadLessonMessages } from "../teaching/learn/build-lesson.ts";
 import { getLesson } from "../teaching/learn/lessons.ts";
 import type { WhatIfQuestion } from "../teaching/quiz/format.ts";
 import { refuseOwnLists } from "../trace/cluster/member-lists.ts";
@@ -26,7 +26,7 @@ export async function loadQuizTrace(source: Source): Promise<WholeTrace<TraceEve
   return trace;
 }
 
-/** The election table of the scenario that a lesson shows, as `simulate` prints it. */
+/** The election table of the scenario that a lesson shows, as `simulate` prints it, or with the lesson's legend. */
 export async function renderLessonTable(
   { id, shows }: Lesson,
   format: "table" | "markdown",
@@ -35,7 +35,8 @@ export async function renderLessonTable(
   const cluster = builtin(shows);
   if (!cluster) throw new Error(`no scenario ${shows}`);
   const protocol = await loadProtocol(cluster.protocol);
-  const tables = await protocol.tables({ format, step: getLesson(id).step }, () => style);
+  const heading = loadLessonMessages(style.messages.language).lessons[id].legend;
+  const tables = await protocol.tables({ format, step: getLesson(id).step, heading }, () => style);
   tables.add(traceHeader(cluster));
   return tables.add(protocol.simulate(cluster, (event) => tables.add(event))) ?? "";
 }

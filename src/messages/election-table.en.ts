@@ -197,6 +197,9 @@ export const texts = {
   wins: (text: string, leader: number) => `${text}: S${leader} wins`,
   moreSteps: (from: number, to: number) =>
     from === to ? `step ${from} is hidden; use --full` : `steps ${from} to ${to} are hidden; use --full`,
+  /** For a slide, whose audience cannot run a command. */
+  omittedSteps: (from: number, to: number) =>
+    from === to ? `step ${from} is not shown` : `steps ${from} to ${to} are not shown`,
   someMessages: (drawn: number, total: number) => `${drawn} of ${total} messages are drawn (use --full to draw all)`,
   /** `newElectionEpoch` is set if a new election starts in this round. */
   round: (round: number, newElectionEpoch?: number) =>

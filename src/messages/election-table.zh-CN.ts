@@ -124,6 +124,7 @@ export const texts: ElectionTableMessages = {
   ahead: (sids) => `${servers(sids)} 比 Leader 还新`,
   wins: (text, leader) => `${text}：S${leader} 当选`,
   moreSteps: (from, to) => `第 ${from === to ? from : `${from} 到 ${to}`} 步从略（--full 可全部显示）`,
+  omittedSteps: (from, to) => `第 ${from === to ? from : `${from} 到 ${to}`} 步从略`,
   someMessages: (drawn, of) => `共 ${of} 条消息，只画出 ${drawn} 条（--full 可全部显示）`,
   round: (round, newElectionEpoch) =>
     `第 ${round} 轮交换${newElectionEpoch === undefined ? "" : `，选举 ${newElectionEpoch}`}`,

@@ -38,7 +38,8 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
   const allSteps = view.segments.map((segment) => buildStepRows(segment, context));
   const requestedSteps = step === undefined ? allSteps : allSteps.filter(({ segment }) => segment.number === step);
   const maxRows = isSlide ? maxSlideRows : maxScreenRows(trace.header.cluster.servers.length);
-  const shown = full || step !== undefined ? requestedSteps : collapseStepRows(requestedSteps, words, maxRows);
+  const isWhole = full || step !== undefined;
+  const shown = isWhole ? requestedSteps : collapseStepRows(requestedSteps, words, maxRows, isSlide);
   const outcome = describeOutcome(requestedSteps, context);
   // The title describes the whole run, so omit it when only one of several steps is shown.
   const title = step === undefined || view.steps.length === 1 ? titleOf(trace.header, language) : undefined;
@@ -116,14 +117,16 @@ function collapseStepRows<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
   words: ElectionTableMessages,
   maxRows: number,
+  isSlide: boolean,
 ): readonly StepRows<E>[] {
+  const describeGap = isSlide ? words.omittedSteps : words.moreSteps;
   return collapseSteps(chapters, maxRows, {
     countRows: ({ rows }) => rows.length,
     electsLeader: ({ elected }) => elected.length > 0,
     toOneRow: (chapter) => collapseToOneRow(chapter, words),
     toPlaceholder: (from, { segment }) => ({
       ...from,
-      rows: [{ label: words.moreSteps(from.segment.number, segment.number), cells: [], line: lineOf(segment.to - 1) }],
+      rows: [{ label: describeGap(from.segment.number, segment.number), cells: [], line: lineOf(segment.to - 1) }],
     }),
   });
 }

@@ -38,6 +38,8 @@ export interface TableOptions {
   readonly step?: number | undefined;
   /** The command line, which the SVG format shows at the bottom if it fits. */
   readonly command?: string | undefined;
+  /** A lesson's own lines above ZooKeeper's election table, in place of the headline and the legend. */
+  readonly heading?: readonly string[] | undefined;
 }
 
 export interface ExplainOptions {

@@ -24,3 +24,18 @@ test("the cold start of 21 servers fits two screens, and shows the election", as
   expect(out.split("\n").length).toBeLessThanOrEqual(48);
   expect(out).toContain("S11: 11 ");
 });
+
+test.each(protocols)("a %s slide names the steps that it leaves out, and no option", async (protocol) => {
+  const files = { "long.json": JSON.stringify({ protocol, servers: 3, leader: 3, steps: waits(30) }) };
+  for (const lang of ["en", "zh-CN"]) {
+    const { out } = await run(["simulate", "long.json", "--format", "svg", "--lang", lang], { files });
+    expect(out).toMatch(/steps \d+ to \d+ are not shown|步从略/);
+    expect(out).not.toContain("--full");
+  }
+});
+
+test("the slide of the articles' cold start gives the reason for each changed vote", async () => {
+  const { out } = await run(["simulate", "five-server-cold-start", "--format", "svg"]);
+  expect(out.match(/sid \d &#62; \d/g)).toEqual(["sid 2 &#62; 1", "sid 3 &#62; 2", "sid 3 &#62; 2"]);
+  expect(out).toContain('width="1280" height="720"');
+});

@@ -169,7 +169,9 @@ async function askForLesson(next: number, { screen, texts }: PromptSession): Pro
 async function printLesson(text: string, electionTable: string, screen: Screen): Promise<void> {
   const [legend = "", table = "", ...footer] = electionTable.trimEnd().split("\n\n");
   const toText = (paragraphs: readonly string[]) => paragraphs.map((paragraph) => `\n${paragraph}\n`).join("");
-  const hasRoom = screen.heightOf(text + toText([legend, table])) <= screen.capacity;
-  await screen.print(text + toText(hasRoom ? [legend, table] : [table]));
-  await screen.printParagraphs(toText(hasRoom ? footer : [legend, ...footer]));
+  const withLegend = [text + toText([legend, table]), `${text}${legend}\n${toText([table])}`].find(
+    (layout) => screen.heightOf(layout) <= screen.capacity,
+  );
+  await screen.print(withLegend ?? text + toText([table]));
+  await screen.printParagraphs(toText(withLegend ? footer : [legend, ...footer]));
 }

@@ -66,6 +66,6 @@ export function computeLayout({ columns, counts, rows }: ElectionTable, top: num
     lane: (column) => margin + labelWidth + columnWidth * (column + 0.5),
     cellWidth: Math.min(136, columnWidth - 14),
     rows: places,
-    height: Math.max(minHeight, y + bottom),
+    height: Math.max(minHeight, Math.round(y + bottom)),
   };
 }

@@ -4,6 +4,8 @@ interface LessonText {
   readonly title: string;
   /** Exactly five lines, each at most 80 columns wide. */
   readonly lines: readonly string[];
+  /** Replaces the usual legend of the election table, if that is too long or uses terms of later lessons. */
+  readonly legend?: readonly string[];
 }
 
 export interface LessonMessages {
@@ -39,10 +41,15 @@ export const texts: LessonMessages = {
       title: "why a leader, and why more than half",
       lines: [
         "Several servers keep the same data, so nothing is lost if one of them fails.",
-        "One server, the leader, decides the order of writes. The others follow it.",
-        "If the leader fails, the others elect a new one. Each server has one vote.",
+        "One server, the leader, orders all writes (changes) and commits (confirms) them.",
+        "The others follow it. If it fails, they elect a new one. Each has one vote.",
         "A leader needs more than half of all servers, so only one can commit writes.",
-        "Here two of five servers are up. That is not a majority, so there is no leader:",
+        "More than half is a majority, or quorum. Here only two of five servers are up:",
+      ],
+      legend: [
+        "The servers are S1 to S5. LOOKING means looking for a leader; off, not started.",
+        "(2, 0) is a vote for S2. 0 is the zxid of S2: the number of its last write.",
+        "In each round, the voters exchange votes. A voter may then change its vote (*).",
       ],
     },
     vote: {
@@ -74,6 +81,7 @@ export const texts: LessonMessages = {
         "S4 and S5 have even higher ids, but they start too late: S3 stays the leader.",
         "S4 and S5 learn that S3 leads, and follow it. Their own votes change nothing:",
       ],
+      legend: ["(3, 0) is a vote for S3, whose zxid is 0. A server may change its vote (*)."],
     },
     epoch: {
       title: "epoch versus election epoch",
@@ -171,8 +179,8 @@ export const texts: LessonMessages = {
         "zk-elect status zk1,zk2,zk3 asks each running server for its state and zxid.",
         "The command changes nothing. It predicts who would win if the leader failed now.",
         "If something is wrong, zk-elect diagnose logs/ looks for the cause and a fix.",
-        "To experiment safely, zk-elect lab runs a scenario on real, temporary servers.",
-        "The lab needs Java and ZooKeeper. It compares the real run with a simulation:",
+        "zk-elect lab runs a scenario on real, temporary servers, and simulates it too.",
+        "lab needs Java and ZooKeeper. The run below is a simulation, not real servers:",
       ],
     },
     guarantee: {

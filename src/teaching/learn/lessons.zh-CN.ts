@@ -18,10 +18,15 @@ export const texts: LessonMessages = {
       title: "为什么要有 Leader，为什么要过半",
       lines: [
         "几台服务器保存同样的数据，一台宕机，数据也不会丢失。",
-        "其中一台是 Leader，由它决定写入的顺序，其他的跟随它。",
-        "Leader 宕机时，其他服务器选出新的 Leader。每台有一票。",
+        "其中一台是 Leader，由它决定写入（修改数据）的顺序，并提交（确认）写入。",
+        "其他服务器跟随它。Leader 宕机时，它们选出新的 Leader。每台有一票。",
         "Leader 需要过半服务器的支持，所以同一时刻只有一个 Leader 能提交写入。",
         "这里五台中只有两台在运行，没有过半，所以没有 Leader：",
+      ],
+      legend: [
+        "S1 到 S5 是五台服务器。LOOKING 表示正在寻找 Leader。",
+        "(2, 0) 是投给 S2 的选票。0 是 S2 的 zxid，即它最后一次写入的编号。",
+        "服务器每一轮交换一次选票，之后可能改投（*）。",
       ],
     },
     vote: {
@@ -53,6 +58,7 @@ export const texts: LessonMessages = {
         "S4 和 S5 的 ID 更大，但来晚了：Leader 不变。",
         "它们得知谁是 Leader，就跟随它，自己的选票不起作用：",
       ],
+      legend: ["(3, 0) 是投给 S3 的选票，它的 zxid 是 0。服务器可能改投（*）。"],
     },
     epoch: {
       title: "epoch 与选举轮次的区别",
@@ -151,7 +157,7 @@ export const texts: LessonMessages = {
         "它不做任何修改，还会预测：如果 Leader 现在宕机，谁会当选。",
         "如果有问题，zk-elect diagnose logs/ 会查找原因和解决办法。",
         "想放心地做实验，可以用 zk-elect lab 在临时启动的真实服务器上运行场景。",
-        "lab 需要 Java 和 ZooKeeper。它把真实的结果与下面这样的模拟对比：",
+        "lab 需要 Java 和 ZooKeeper，并会与模拟对比。下面是模拟，不是真实的服务器：",
       ],
     },
     guarantee: {

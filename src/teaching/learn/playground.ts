@@ -29,12 +29,13 @@ export async function renderPlayground(language: Language, first?: number | stri
 }
 
 function lessonsIn(language: Language): PageLesson[] {
-  return loadLessonMessages(language).headings.map((heading, at) => {
-    const { lines, shows, questions } = buildLesson(at + 1, plainStyle(language));
+  const { headings, lessons } = loadLessonMessages(language);
+  return headings.map((heading, at) => {
+    const { id, lines, shows, questions } = buildLesson(at + 1, plainStyle(language));
     return {
       heading,
       // The terminal marks a changed vote with `*`, but the page uses colour.
-      lines: lines.map((line) => line.replace(/ ?[(（]\*[)）]/, "")),
+      lines: [...lines, ...(lessons[id].legend ?? [])].map((line) => line.replace(/ ?[(（]\*[)）]/, "")),
       shows,
       questions: questions.map((question) => pageQuestion(question, language)),
     };

@@ -73,6 +73,22 @@ test.each(numbers)("the text of lesson %i is on one screen with its election tab
   expect(first).toMatch(/^ +S1 /m);
 });
 
+test.each(languages)("in %s, lesson 4 shows its legend above the whole table at 80x24", async (lang) => {
+  const [first = ""] = await screensOf(["learn", "4", "--lang", lang], () => "q");
+  expect(first).toMatch(/^\(3, 0\) .*zxid.*\*.*\n\n +S1 /m);
+  expect(first).toMatch(/LEADING +FOLLOWING +FOLLOWING$/m);
+  expectToFit(first);
+});
+
+test("lesson 1 explains the terms of its table above it, and uses none of later lessons", async () => {
+  const { out } = await run(["learn", "1"]);
+  const [aboveTable = ""] = out.split(/^ +S1 /m);
+  for (const term of ["LOOKING means", "off, not started", "(2, 0) is", "is the zxid", "In each round", "(*)"]) {
+    expect(aboveTable).toContain(term);
+  }
+  expect(out).not.toMatch(/\b(epoch|sid)\b/);
+});
+
 test("the right answers are spread over the choices, and are the same in every language", async () => {
   const answersIn = async (lang: string) => {
     const lessons = await Promise.all(numbers.map((number) => readLesson(number, lang)));

@@ -33,7 +33,7 @@ export async function createDiagramPrinter(options: TableOptions, style: () => S
 
 function toElectionTableOptions(
   view: ZooKeeperView,
-  { format, full, step }: TableOptions,
+  { format, full, step, heading }: TableOptions,
   style: Style,
 ): ElectionTableOptions {
   checkStep(step, view);
@@ -44,6 +44,7 @@ function toElectionTableOptions(
     title: titleOf(view.trace.header, language),
     full: full === true,
     step,
+    heading,
     isSlide: isPicture(format),
   };
 }

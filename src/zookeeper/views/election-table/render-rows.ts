@@ -20,6 +20,7 @@ export interface RowContext extends Wording {
   readonly signs: Symbols;
   /** True if the logs span several days, so that row labels must include the date. */
   readonly days?: boolean;
+  readonly isSlide?: boolean;
 }
 
 export function buildElectionTable(frames: readonly Frame[], baseContext: RowContext): ElectionTable {
@@ -232,7 +233,8 @@ export function countLeaders(cellStates: ReadonlyMap<number, CellState>): number
   return leaders.size;
 }
 
-function buildLabelOnlyRow({ cause, counts }: Frame, { words }: RowContext): ElectionTableRow | undefined {
+function buildLabelOnlyRow({ cause, counts }: Frame, { words, isSlide }: RowContext): ElectionTableRow | undefined {
+  if (cause.kind === "left-out" && isSlide) return { label: words.omittedSteps(cause.from, cause.to), cells: [] };
   if (cause.kind === "left-out") return { label: formatRowLabel(cause, words), cells: [] };
   if (cause.kind !== "step" || !Array.isArray(cause.action["partition"]) || counts.length > 0) return undefined;
   const sides = cause.action["partition"].map((side) => (Array.isArray(side) ? side.map(Number) : []));

@@ -24,6 +24,8 @@ export interface ElectionTableOptions {
   readonly isSlide?: boolean;
   /** Lets several tables share one key. */
   readonly notation?: ElectionTableNotation;
+  /** Replaces the headline and the legend. */
+  readonly heading?: readonly string[] | undefined;
 }
 
 export function renderElectionTable(whole: ZooKeeperView, options: ElectionTableOptions): Block[] {
@@ -33,14 +35,14 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
   const adjustedChapters =
     isSlide && step === undefined ? withoutWrites(builtChapters) : withLastWrites(builtChapters, view);
   const all = step === undefined ? adjustedChapters : selectStep(step, adjustedChapters);
-  const limit = isSlide ? maxSlideRows : maxScreenRows(view.trace.header.cluster.servers.length);
+  const limit = isSlide ? countSlideRows(all) : maxScreenRows(view.trace.header.cluster.servers.length);
   const maxRows = full || step !== undefined ? Number.POSITIVE_INFINITY : limit;
   const chapters = collapseChapters(all, maxRows);
   const frames = splitFirstRounds(chapters, maxRows);
   const notation =
     options.notation ??
     (isSlide ? chooseSlideNotation(whole, view) : chooseElectionTableNotation(view, frames.map(votesIn)));
-  const context = { words, signs, notation };
+  const context = { words, signs, notation, isSlide };
   // The title describes all steps, so one of several steps gets its own headline.
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
@@ -52,8 +54,11 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
     : [needed, words.rule, special];
   const electionTable = buildElectionTable(frames, context);
   const legend = paragraphs.filter((text) => text !== "");
+  const heading =
+    options.heading?.map((text): Block => ({ kind: "line", text })) ??
+    buildElectionTableHeading({ subject, outcome, legend }, view.trace.header, words);
   return [
-    ...buildElectionTableHeading({ subject, outcome, legend }, view.trace.header, words),
+    ...heading,
     {
       kind: "election-table",
       electionTable: isSlide ? addNetwork(electionTable, trackNetwork(whole)) : electionTable,
@@ -63,6 +68,13 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
     ...renderFooter(view, chapters, context, before),
     ...buildFailedExpectationBlocks(whole.trace, words.expected),
   ];
+}
+
+/** The arrows of an election take the height of a row. With only one, a table that is one row too long stays whole. */
+function countSlideRows(chapters: readonly Chapter[]): number {
+  const frames = chapters.flatMap((chapter) => chapter.frames);
+  const elected = frames.filter(({ cause }) => cause.kind === "elected");
+  return elected.length <= 1 && frames.length === maxSlideRows + 1 ? frames.length : maxSlideRows;
 }
 
 /** Considers the votes of all steps. `shown` is the trace up to the last step that is shown. */
