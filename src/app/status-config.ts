@@ -5,7 +5,7 @@ import { quote } from "../errors/quote-value.ts";
 import { parseServerAddress } from "../formats/containers/server-line.ts";
 import { type Property, readProperties } from "../formats/java-properties.ts";
 import { propertiesToDescription } from "../scenario/importers/config/zoo-cfg.ts";
-import { defaultClientPort, parseHostPort, type Target } from "../status/addresses.ts";
+import { defaultClientPort, mergeTargets, parseHostPort, type Target } from "../status/addresses.ts";
 import { type Membership, splitSecurePort, wildcardHost } from "../status/members.ts";
 import type { Io } from "./files/io.ts";
 import { readInputText } from "./input/load-scenario.ts";
@@ -60,13 +60,7 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
       { file, line, path: key, fault: ["expected", ["serverAddress"], ["written", quote(address)]] },
     ]);
   };
-  const targets = properties.flatMap(toTarget);
-  // If several `server.N` lines have the same client address, it is unknown which server answers there.
-  return targets.map(({ sid, ...target }) =>
-    sid === undefined || targets.filter(({ address }) => address === target.address).length > 1
-      ? target
-      : { ...target, sid },
-  );
+  return mergeTargets(properties.flatMap(toTarget));
 }
 
 function hasTiming(text: string): boolean {

@@ -1,13 +1,13 @@
 import { InputError, type LocatedError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote-value.ts";
 import type { Language } from "../messages/languages.ts";
-import { parseTargets, type Target } from "../status/addresses.ts";
+import { mergeTargets, parseTargets, type Target } from "../status/addresses.ts";
 import { expandTarget } from "../status/aliases.ts";
 import { ChangeTracker } from "../status/changes.ts";
 import { buildEnsembleView, type EnsembleView } from "../status/ensemble.ts";
 import { assessEnsemble } from "../status/health.ts";
 import type { StatusDocument } from "../status/json-types.ts";
-import type { Membership } from "../status/members.ts";
+import type { ConfigFile } from "../status/members.ts";
 import type { ClientOptions, Network, Send } from "../status/network.ts";
 import { queryDetails, queryStates } from "../status/query-servers.ts";
 import { renderScenario, takeSnapshot } from "../status/snapshot.ts";
@@ -27,8 +27,7 @@ export interface ConnectionOptions {
 
 export interface StatusInput {
   readonly targets: readonly Target[];
-  /** The members in the first zoo.cfg that the user passed, if any. */
-  readonly configured: Membership | undefined;
+  readonly files: readonly ConfigFile[];
   readonly send: Send;
   readonly network: Network;
   readonly timeoutMs: number;
@@ -44,23 +43,24 @@ export async function openStatusInput(
   io: Io,
 ): Promise<StatusInput> {
   const tls = [options.tls, options.ca, options.cert, options.key].some((option) => option !== undefined);
-  const byAddress = new Map<string, Target>();
+  const given: Target[] = [];
   const faults: LocatedError[] = [];
-  let configured: Membership | undefined;
+  const files: ConfigFile[] = [];
   for (const argument of args) {
     try {
-      const found = isConfigFile(argument, io)
-        ? await (await import("./status-config.ts")).readStatusConfig(argument, tls, io)
-        : { targets: parseTargets(argument, tls), membership: undefined };
-      configured ??= found.membership;
-      for (const target of found.targets)
-        byAddress.set(target.address, { ...byAddress.get(target.address), ...target });
+      if (isConfigFile(argument, io)) {
+        const { targets, membership } = await (await import("./status-config.ts")).readStatusConfig(argument, tls, io);
+        given.push(...targets);
+        files.push({ name: argument, membership });
+      } else {
+        given.push(...parseTargets(argument, tls));
+      }
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       faults.push(...error.faults);
     }
   }
-  const targets = [...byAddress.values()];
+  const targets = mergeTargets(given);
   for (const { address } of targets.filter((target) => tls && !target.tls)) {
     faults.push({ path: "--tls", fault: ["expected", ["written", "https://"], ["written", quote(address)]] });
   }
@@ -71,7 +71,7 @@ export async function openStatusInput(
   const network = await io.openNetwork();
   const send = await network.createClient({ timeoutMs: options.timeout, pem: await readPemFiles(options, io) });
   if (typeof send === "string") throw new InputError([{ fault: ["unusableKey", send] }]);
-  return { targets, configured, send, network, timeoutMs: options.timeout };
+  return { targets, files, send, network, timeoutMs: options.timeout };
 }
 
 function checkCount({ length }: readonly Target[]): void {
@@ -119,9 +119,9 @@ export interface StatusResult {
 
 /** @param without the servers that the user wants to stop */
 export async function queryStatus(input: StatusInput, without?: readonly ServerName[]): Promise<StatusResult> {
-  const { configured, send } = input;
+  const { files, send } = input;
   const states = await queryStates(await resolveTargets(input), send);
-  const view = buildEnsembleView(await queryDetails(states, send), configured);
+  const view = buildEnsembleView(await queryDetails(states, send), files);
   const status = assessEnsemble(view);
   return { status: without ? { ...status, without: assessStop(without, view, status) } : status, view };
 }
@@ -147,7 +147,7 @@ export function formatStatusScenario(
  * only `srvr`, and asks for details only after a change.
  */
 export async function* watchStatus(input: StatusInput, intervalMs: number, io: Io): AsyncGenerator<StatusDocument> {
-  const { configured, send, network } = input;
+  const { files, send, network } = input;
   const tracker = new ChangeTracker();
   let targets = await resolveTargets(input);
   for (let isFirst = true; ; isFirst = false) {
@@ -159,7 +159,7 @@ export async function* watchStatus(input: StatusInput, intervalMs: number, io: I
       const reports = await queryDetails(states, send);
       // Remember the sids, because a server does not report its sid once it stops serving clients.
       targets = reports.map(({ target, sid }) => ({ ...target, lastSid: sid }));
-      yield { ...assessEnsemble(buildEnsembleView(reports, configured)), at, changes };
+      yield { ...assessEnsemble(buildEnsembleView(reports, files)), at, changes };
     }
     await network.sleep(Math.max(0, startMs + intervalMs - io.elapsedMs()));
   }

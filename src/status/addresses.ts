@@ -1,5 +1,6 @@
 import { InputError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote-value.ts";
+import { groupBy } from "../trace/lists.ts";
 
 export interface Target {
   /** The address to print. It never contains credentials. */
@@ -35,6 +36,15 @@ export function parseTargets(argument: string, tls: boolean): Target[] {
   throw new InputError(
     malformed.map((part) => ({ fault: ["expected", ["serverAddress"], ["written", quote(maskCredentials(part))]] })),
   );
+}
+
+/** Returns one target per address. If `server.N` lines give it different sids, it is unknown which server answers there. */
+export function mergeTargets(targets: readonly Target[]): Target[] {
+  return groupBy(targets, ({ address }) => address).map((same) => {
+    const { sid: _, ...target } = same.at(-1) ?? same[0];
+    const [sid, ...otherSids] = new Set(same.flatMap((one) => one.sid ?? []));
+    return sid === undefined || otherSids.length > 0 ? target : { ...target, sid };
+  });
 }
 
 /** Parses `host`, `host:port` or `[IPv6]:port`. Returns undefined for anything else. */

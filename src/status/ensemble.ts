@@ -1,7 +1,7 @@
 import { mergeAliases } from "./aliases.ts";
 import type { Doubt } from "./json-types.ts";
 import { areSameLists, type OwnedList } from "./member-lists.ts";
-import { isVoter, type Member, type Membership } from "./members.ts";
+import { type ConfigFile, isVoter, type Member, type Membership } from "./members.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
 export interface EnsembleView {
@@ -9,7 +9,8 @@ export interface EnsembleView {
   readonly reports: readonly ServerReport[];
   /** Some server is a ClickHouse Keeper. */
   readonly isKeeper: boolean;
-  /** The user's zoo.cfg. If an answer contradicts it, it supplies only the addresses. */
+  readonly files: readonly ConfigFile[];
+  /** If the answers contradict every zoo.cfg, the files supply no sids and no members. */
   readonly file: "none" | "trusted" | "contradicted";
   /** Undefined unless exactly one server claims to be the leader. */
   readonly leader: ServerReport | undefined;
@@ -30,8 +31,9 @@ export interface EnsembleView {
   readonly votersNotAsked: number;
 }
 
-export function buildEnsembleView(answers: readonly ServerReport[], configured: Membership | undefined): EnsembleView {
-  const isFileTrusted = configured !== undefined && !contradictFile(answers, configured);
+export function buildEnsembleView(answers: readonly ServerReport[], files: readonly ConfigFile[]): EnsembleView {
+  const configured = chooseFile(answers, files)?.membership;
+  const isFileTrusted = configured !== undefined;
   const reports = mergeAliases(
     answers.map((report) => ({ ...report, sid: report.sid ?? (isFileTrusted ? report.target.sid : undefined) })),
   );
@@ -45,8 +47,9 @@ export function buildEnsembleView(answers: readonly ServerReport[], configured: 
   const knownVoters = membership?.members.filter(isVoter).length ?? leader?.voters;
   const voters = knownVoters ?? givenVoters;
   const areVotersAssumed = knownVoters === undefined;
-  const file: EnsembleView["file"] = isFileTrusted ? "trusted" : configured ? "contradicted" : "none";
-  const view = { reports, isKeeper, file, leader, followers, membership, voters, areVotersAssumed };
+  let file: EnsembleView["file"] = "none";
+  if (files.length > 0) file = isFileTrusted ? "trusted" : "contradicted";
+  const view = { reports, isKeeper, files, file, leader, followers, membership, voters, areVotersAssumed };
 
   const withoutSid = reports.filter(({ sid }) => sid === undefined);
   if (!membership || withoutSid.some(isServing)) {
@@ -56,6 +59,12 @@ export function buildEnsembleView(answers: readonly ServerReport[], configured: 
   const unmatched = membership.members.filter((member) => !reports.some(({ sid }) => sid === member.sid));
   const notAsked = Math.max(0, unmatched.length - withoutSid.length);
   return { ...view, unmatched, notAsked, votersNotAsked: Math.min(notAsked, unmatched.filter(isVoter).length) };
+}
+
+/** During a resize, the longest list has the most of the servers that answer. */
+function chooseFile(answers: readonly ServerReport[], files: readonly ConfigFile[]): ConfigFile | undefined {
+  const possible = files.filter(({ membership }) => !contradictFile(answers, membership));
+  return possible.sort((a, b) => b.membership.members.length - a.membership.members.length)[0];
 }
 
 function contradictFile(reports: readonly ServerReport[], membership: Membership): boolean {
@@ -72,6 +81,18 @@ export function listsOf(reports: readonly ServerReport[]): (ServerReport & Owned
 export function pairLists(reports: readonly ServerReport[]) {
   const lists = listsOf(reports);
   return lists.flatMap((one, index) => lists.slice(index + 1).map((other) => [one, other] as const));
+}
+
+/** Returns the files that differ from `view.membership`, unless all of these voters have reported their own lists. */
+export function findRivalFiles(view: EnsembleView, voters: "serving" | "all"): ConfigFile[] {
+  const { reports, leader, followers, membership, files } = view;
+  if (!membership) return [];
+  const listed = voters === "all" ? membership.members.filter(isVoter) : [];
+  const voting = [...(leader ? [leader] : []), ...followers];
+  const hasReported = (report: ServerReport | undefined) => report?.membership?.votersOnly === false;
+  const haveAllReported =
+    voting.every(hasReported) && listed.every(({ sid }) => hasReported(reports.find((one) => one.sid === sid)));
+  return haveAllReported ? [] : files.filter((file) => !areSameLists(file, { membership }));
 }
 
 /** Returns what is assumed about the member lists of these servers. */

@@ -1,9 +1,16 @@
 import { majorityOf } from "../trace/cluster/quorum.ts";
 import { epochOf, hexZxid, isEpochStart } from "../zxid.ts";
-import { type EnsembleView, hasUnsyncedFollowers, isHierarchical, isWeightKnown, pairLists } from "./ensemble.ts";
+import {
+  type EnsembleView,
+  findRivalFiles,
+  hasUnsyncedFollowers,
+  isHierarchical,
+  isWeightKnown,
+  pairLists,
+} from "./ensemble.ts";
 import type { QuorumStatus, StatusDocument, StatusNote } from "./json-types.ts";
 import { areDifferentEnsembles, findDifferingLines, formatLine, haveSameQuorums } from "./member-lists.ts";
-import { isVoter, type Member } from "./members.ts";
+import { hasWildcardHost, isVoter, type Member } from "./members.ts";
 import { allowTwoLeaders } from "./own-lists.ts";
 import { predictNextLeader, predictWithOwnLists } from "./predict.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
@@ -28,6 +35,7 @@ export function assessEnsemble(view: EnsembleView): StatusDocument {
     ...conflicts,
     ...(conflicts.length === 0 ? findLineDifference(reports) : []),
     ...findProblems(view, conflicts.length > 0),
+    ...findFileNotes(view),
     ...findHints(view),
   ];
   const isLoneAddress = view.areVotersAssumed && view.voters === 1;
@@ -140,6 +148,21 @@ function findProblems(view: EnsembleView, hasConflicts: boolean): StatusNote[] {
   return [{ kind: "leader-not-seen", sid: others.length === 0 ? sid : null }];
 }
 
+function findFileNotes(view: EnsembleView): StatusNote[] {
+  const notes: StatusNote[] = [];
+  const rivals = findRivalFiles(view, "serving");
+  if (rivals.length > 0) notes.push({ kind: "files-differ", files: rivals.map(({ name }) => name) });
+  if (view.notAsked === 0 && view.unmatched) return notes;
+  const known = new Set(view.reports.flatMap(({ sid, target }) => [sid, target.sid]));
+  for (const { name, membership } of view.files) {
+    for (const { sid } of membership.members.filter(hasWildcardHost)) {
+      if (!known.has(sid)) notes.push({ kind: "skipped", sid, file: name });
+      known.add(sid);
+    }
+  }
+  return notes;
+}
+
 function findHints({ reports, leader, followers, membership, notAsked, isKeeper }: EnsembleView): StatusNote[] {
   const notes: StatusNote[] = [];
   const withoutSid = reports.filter((report) => isServing(report) && report.sid === undefined);
@@ -162,23 +185,35 @@ function findHints({ reports, leader, followers, membership, notAsked, isKeeper 
 
 /** The ensemble must have a leader. */
 function assessQuorum(view: EnsembleView): QuorumStatus {
-  const { leader, followers, membership, voters, votersNotAsked } = view;
+  const { leader, followers, voters, votersNotAsked } = view;
   // An upper limit on the serving followers: those that answered, plus the voters that were not queried. The leader's
   // own count can be too high, because a frozen follower stays in it for syncLimit ticks.
   const maxFollowers = followers.length + votersNotAsked;
   const isKnown = votersNotAsked === 0 || leader?.synced !== undefined;
   const serving = isKnown ? 1 + Math.min(maxFollowers, leader?.synced ?? maxFollowers) : null;
   const spare = isHierarchical(view) ? countSpareInGroups(view) : (serving ?? 0) - majorityOf(voters);
-  const assumes = view.areVotersAssumed ? "members" : (membership?.votersOnly ?? true) ? "majority" : null;
-  return { voters, serving, mayFail: spare >= 0 ? spare : null, assumes };
+  const mayFail = spare === undefined ? undefined : Math.min(spare, ...countSpareInRivalFiles(view));
+  let assumes: QuorumStatus["assumes"] = null;
+  if (view.areVotersAssumed) assumes = "members";
+  else if (!isWeightKnown(view)) assumes = "majority";
+  return { voters, serving, mayFail: mayFail !== undefined && mayFail >= 0 ? mayFail : null, assumes };
 }
 
-/** Returns -1 if it is not known exactly which servers are working. */
-function countSpareInGroups(view: EnsembleView): number {
-  const { leader, followers, membership, unmatched, votersNotAsked } = view;
-  if (!membership || !unmatched || votersNotAsked > 0 || hasUnsyncedFollowers(view)) return -1;
+/** Returns undefined if it is not known exactly which servers are working. */
+function countSpareInGroups(view: EnsembleView): number | undefined {
+  const { membership, unmatched, votersNotAsked } = view;
+  if (!membership || !unmatched || votersNotAsked > 0 || hasUnsyncedFollowers(view)) return undefined;
+  return countSpare(membership.members, view);
+}
+
+function countSpareInRivalFiles(view: EnsembleView): number[] {
+  return findRivalFiles(view, "serving").map(({ membership }) => countSpare(membership.members, view));
+}
+
+/** The result is negative if the servers that answered as serving are no quorum. */
+function countSpare(members: readonly Member[], { leader, followers }: EnsembleView): number {
   const serving = new Set([leader, ...followers].map((report) => report?.sid));
-  return countFailuresToLoseQuorum(membership.members.filter(isVoter), (sid) => serving.has(sid)) - 1;
+  return countFailuresToLoseQuorum(members.filter(isVoter), (sid) => serving.has(sid)) - 1;
 }
 
 /** The fewest failures that break a quorum with groups and weights (QuorumHierarchical.containsQuorum). */

@@ -36,7 +36,10 @@ export interface ServerStatus {
 export interface QuorumStatus {
   /** The number of voting members. */
   readonly voters: number;
-  /** The number of voters that serve clients, including the leader. Null if that is not known. */
+  /**
+   * The number of voters that serve clients, including the leader. Null if that is not known. For voters that were not
+   * queried, it relies on the leader's count, which includes a follower that is paused or still synchronizing.
+   */
   readonly serving: number | null;
   /**
    * How many more voters may fail without losing the quorum, in the worst case. Null if that is not known, or if no
@@ -65,10 +68,11 @@ export interface QuorumStatus {
  * - "lines-differ": the servers have different `server.N` lines, so they may not reach a new leader.
  * - "lists": some voters did not show their member list, which is taken to be that of the others.
  * - "zoo-cfg": the given zoo.cfg is taken to be that of every server that did not answer `conf`.
+ * - "files-differ": a voter did not show its member list, and may use a given zoo.cfg that has another list.
  */
 export type Doubt =
   | ("writes" | "sids" | "members" | "not-asked" | "not-serving" | "unsynced")
-  | ("majority" | "silent-voter" | "aliases" | "lines-differ" | "lists" | "zoo-cfg");
+  | ("majority" | "silent-voter" | "aliases" | "lines-differ" | "lists" | "zoo-cfg" | "files-differ");
 
 /**
  * A reason why the answer to `--without` is unknown or may be wrong. It is a doubt of the prediction, or one of these:
@@ -90,6 +94,13 @@ export interface StopAnswer {
   readonly election: boolean | null;
   /** The doubts that could change the answer. Each of them, except "zoo-cfg", makes `keepsServing` null. */
   readonly doubts: readonly StopDoubt[];
+  /**
+   * The other voters that did not answer as serving, each with the host of its `server.N` line. Absent if there are
+   * none, or if the ensemble keeps serving without them.
+   */
+  readonly missing?: readonly { readonly sid: number; readonly host: string | null }[];
+  /** With the doubt "files-differ": the given files under which the answer may be different. */
+  readonly files?: readonly string[];
 }
 
 /** The simulated result of a crash of the leader. Timing can change the result of a real election. */
@@ -140,6 +151,10 @@ export type StatusNote =
       readonly addresses: readonly string[];
       readonly lines: readonly (string | null)[];
     }
+  /** These given files have another member list than the one that was counted, and a voter did not show its list. */
+  | { readonly kind: "files-differ"; readonly files: readonly string[] }
+  /** Server `sid` was not queried, because its line in the given `file` has a host such as 0.0.0.0. */
+  | { readonly kind: "skipped"; readonly sid: number; readonly file: string }
   /** These addresses reach the same server. It is listed and counted once, under the first address. */
   | { readonly kind: "same-server"; readonly addresses: readonly string[] }
   /** The servers are ClickHouse Keeper, which uses Raft. Nothing is predicted. */

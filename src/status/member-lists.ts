@@ -1,6 +1,6 @@
 /** Compares the member lists of servers. Client addresses are left out, because the election does not use them. */
 import type { Endpoint } from "../formats/containers/server-line.ts";
-import { isVoter, type Member, type Membership, wildcardHost } from "./members.ts";
+import { hasWildcardHost, isVoter, type Member, type Membership, wildcardHost } from "./members.ts";
 
 export interface OwnedList {
   /** The server that uses the list. Undefined if any line could be its own. */
@@ -27,8 +27,8 @@ function isSameLine(sid: number, a: OwnedList, b: OwnedList): boolean {
   return format(one.endpoints) === format(other.endpoints);
 }
 
-function isOwnWildcard({ sid, endpoints = [] }: Member, owner: OwnedList): boolean {
-  return (owner.sid ?? sid) === sid && endpoints.some(({ host }) => wildcardHost.test(host));
+function isOwnWildcard(member: Member, owner: OwnedList): boolean {
+  return (owner.sid ?? member.sid) === member.sid && hasWildcardHost(member);
 }
 
 function findMember({ membership }: OwnedList, sid: number): Member | undefined {
@@ -45,7 +45,17 @@ export function formatLine(list: OwnedList, sid: number): string | null {
   const member = findMember(list, sid);
   if (!member) return null;
   const line = `${formatEndpoints(member.endpoints ?? [])}${isVoter(member) ? "" : ":observer"}`;
-  return line.replace(/[^ -~]/g, "?").slice(0, 300);
+  return toPrintable(line);
+}
+
+/** Returns null if the member's line shows no host that others can use. */
+export function formatHost(member: Member): string | null {
+  const host = member.endpoints?.[0]?.host;
+  return host === undefined || hasWildcardHost(member) ? null : toPrintable(host);
+}
+
+function toPrintable(untrusted: string): string {
+  return untrusted.replace(/[^ -~]/g, "?").slice(0, 300);
 }
 
 /** Compares the voters, and their groups and weights if both lists show them. */

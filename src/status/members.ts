@@ -15,6 +15,12 @@ export interface Membership {
   readonly timing?: Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
 }
 
+/** A zoo.cfg that the user passed. */
+export interface ConfigFile {
+  readonly name: string;
+  readonly membership: Membership;
+}
+
 /** A longer list is ignored, so that a faulty response cannot start a very long simulation. */
 const maxMembers = 255;
 
@@ -95,6 +101,10 @@ function toMembership(members: Member[], votersOnly: boolean): Membership | unde
   const isValid =
     members.some(isVoter) && members.every(({ weight = 1 }) => Number.isSafeInteger(weight) && weight >= 0);
   return isValid ? { members: members.sort((a, b) => a.sid - b.sid), votersOnly } : undefined;
+}
+
+export function hasWildcardHost({ endpoints = [] }: Member): boolean {
+  return endpoints.some(({ host }) => wildcardHost.test(host));
 }
 
 export function isVoter({ role }: Member): boolean {

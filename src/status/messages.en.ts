@@ -1,6 +1,6 @@
 /** A `name` is a server name such as "S3", or an address if the sid is unknown. */
 import { duration, list, plural, pluralForm } from "../messages/grammar.en.ts";
-import type { Doubt, QuorumStatus, ResponseError, StopDoubt } from "./json-types.ts";
+import type { Doubt, QuorumStatus, ResponseError, StopAnswer, StopDoubt } from "./json-types.ts";
 
 type Names = readonly string[];
 
@@ -39,7 +39,8 @@ const doubts: Record<Doubt, string> = {
   aliases: "Two addresses may be the same server.",
   "lines-differ": "The servers' server.N lines differ, so some servers may not reach a new leader.",
   lists: "Some voters did not show their member list, which may differ from the others.",
-  "zoo-cfg": "This assumes that every server uses the zoo.cfg that you passed.",
+  "zoo-cfg": "This assumes that every server uses a zoo.cfg that you passed.",
+  "files-differ": "Some voters may use another member list from the files that you passed.",
 };
 
 const showMembers = "Pass the servers' zoo.cfg, or allow conf in 4lw.commands.whitelist and pass the client ports.";
@@ -107,6 +108,7 @@ export const texts = {
       ? `${count} serving. ${ensemble} cannot tolerate the failure of a voter now.`
       : `${count} serving. ${ensemble} can now tolerate the failure of ${plural(mayFail, "voter")}.`;
   },
+  countedByLeader: "That is the leader's count, which may include a follower that is paused or still synchronizing.",
   elected: (leader: string, next: string, by: keyof typeof reasons, isDoubtful: boolean) =>
     `If ${leader} crashes now, ${next} ${isDoubtful ? "may" : "should"} be elected: ${reasons[by]}.`,
   tie: (leader: string, names: Names) =>
@@ -125,7 +127,12 @@ export const texts = {
     outage: (names: Names) => `If ${ifStopped(names)}, the ensemble stops serving: no quorum is left.`,
     notServing: "The ensemble is not serving now, so do not stop a server.",
     unknown: (names: Names) => `zk-elect cannot tell whether the ensemble keeps serving if ${ifStopped(names)}.`,
+    missing: (voters: NonNullable<StopAnswer["missing"]>) =>
+      `Not seen serving: ${list(voters.map(({ sid, host }) => (host === null ? `S${sid}` : `S${sid} (${host})`)))}.`,
+    filesDiffer: (files: Names) =>
+      `The answer may be different for servers that use ${list(files)}. Allow conf in 4lw.commands.whitelist on every voter, or leave out a file that no running server uses.`,
     doubts: {
+      "not-asked": "Some voters were not asked, and only those that answer count.",
       "not-serving": "Some voters were not seen serving clients, but they may still vote.",
       "no-leader": "No leader was found.",
       conflict: "The servers' answers contradict each other.",
@@ -134,6 +141,7 @@ export const texts = {
     remedies,
   },
   waiting: (seconds: number, obstacle: string) => `Waiting for up to ${seconds} s. ${obstacle}`,
+  notWaiting: "Not waiting, because the answer depends on the arguments or on the servers' configuration.",
 
   severalLeadersHint:
     "An old leader steps down within the syncLimit timeout. If there are still several leaders after that, their member lists differ, or you listed servers of different ensembles, or one server twice.",
@@ -163,6 +171,10 @@ export const texts = {
     `The leader counts only ${synced} of its ${plural(followers, "follower")} as synchronized.`,
   leaderNotSeen: (sid: number | null) =>
     `zk-elect found no leader, although some servers still follow ${sid === null ? "one" : `S${sid}`}. You may not have listed the leader's address. If you did, the leader did not answer or has just failed.`,
+  leaderServesNo: "Or the leader runs with leaderServes=no: its client port then always says that it is not serving.",
+  filesDiffer: (files: Names) => `Some voters may use the different member list in ${list(files)}.`,
+  skipped: (sid: number, file: string) =>
+    `S${sid} was skipped, because its line in ${file} has a wildcard host such as 0.0.0.0. Also pass the zoo.cfg of another server. If S${sid} allows conf, its host:port is enough.`,
   notAsked: (count: number) =>
     `${plural(count, "member was", "members were")} not asked. zk-elect contacts only the addresses that you pass.`,
   noSids: (refused: boolean): string =>

@@ -62,6 +62,7 @@ export const texts: StatusMessages = {
     const spare = mayFail === 0 ? "不能再有投票成员宕机" : `还能容忍 ${mayFail} 个投票成员宕机`;
     return `${assumes ? assumptions[assumes] : ""}${spare}（${voters} 个中有 ${serving} 个在提供服务）。`;
   },
+  countedByLeader: "这是 Leader 的统计，其中可能包括已暂停或仍在同步的 Follower。",
   elected: (leader, next, by, isDoubtful) =>
     `如果 ${leader} 现在宕机，${next} ${isDoubtful ? "可能" : "应该会"}当选：${reasons[by]}。`,
   tie: (leader, names) => `如果 ${leader} 现在宕机，${list(names)} 的 zxid 相同，其中 sid 最大的胜出。`,
@@ -82,6 +83,7 @@ export const texts: StatusMessages = {
     "lines-differ": "各台服务器的 server.N 不一致，有的服务器可能连不上新 Leader。",
     lists: "有的投票成员没有给出自己的成员列表，它可能与其他服务器的不同。",
     "zoo-cfg": "这里假定每台服务器都使用你给出的 zoo.cfg。",
+    "files-differ": "有的投票成员可能在使用你给出的另一份成员列表。",
   },
 
   stop: {
@@ -90,7 +92,12 @@ export const texts: StatusMessages = {
     outage: (names) => `如果现在停止 ${list(names)}，剩下的服务器无法过半，集群会停止服务。`,
     notServing: "集群现在没有提供服务，请不要停止任何服务器。",
     unknown: (names) => `无法判断现在停止 ${list(names)} 后集群能否继续提供服务。`,
+    missing: (voters) =>
+      `未见提供服务的投票成员：${voters.map(({ sid, host }) => (host === null ? `S${sid}` : `S${sid}（${host}）`)).join("、")}。`,
+    filesDiffer: (files) =>
+      `如果有服务器在使用 ${list(files)}，结论可能不同。请在每个投票成员上把 conf 加入 4lw.commands.whitelist，或去掉运行中的服务器都不使用的文件。`,
     doubts: {
+      "not-asked": "有的投票成员没有查询，而只有应答的成员才计入。",
       "not-serving": "有的投票成员未见提供服务，但它们仍可能参与投票。",
       "no-leader": "没有找到 Leader。",
       conflict: "各台服务器的应答互相矛盾。",
@@ -110,6 +117,7 @@ export const texts: StatusMessages = {
     },
   },
   waiting: (seconds, obstacle) => `最多再等 ${seconds} 秒。${obstacle}`,
+  notWaiting: "不再等待：结论取决于参数或服务器的配置，等待不会改变它。",
 
   severalLeadersHint:
     "旧 Leader 会在 syncLimit 个 tick 内退位。如果之后仍有多个 Leader，说明它们的成员列表不一致，或给出的地址属于不同的集群，或其中几个指向同一台服务器。",
@@ -134,6 +142,10 @@ export const texts: StatusMessages = {
   followersMissing: (synced, followers) => `据 Leader 统计，${followers} 个 Follower 中只有 ${synced} 个已同步。`,
   leaderNotSeen: (sid) =>
     `提供服务的服务器仍在跟随 Leader${sid === null ? "" : `（S${sid}）`}，但没有查询到这个 Leader。可能是没有给出它的地址；如果已经给出，则是它没有应答或刚刚宕机。`,
+  leaderServesNo: "也可能是 Leader 设置了 leaderServes=no：这时它的客户端端口总是回答没有提供服务。",
+  filesDiffer: (files) => `${list(files)} 中的成员列表不同，有的投票成员可能在使用它。`,
+  skipped: (sid, file) =>
+    `已跳过 S${sid}，因为它在 ${file} 中的主机是 0.0.0.0 这样的通配地址。请再给出另一台服务器的 zoo.cfg。如果 S${sid} 允许 conf，给出它的 host:port 即可。`,
   notAsked: (count) => `有 ${count} 个成员没有查询：只会连接你给出的地址。`,
   noSids: (refused) =>
     refused

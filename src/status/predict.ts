@@ -9,6 +9,7 @@ import {
   areSidsKnown,
   type EnsembleView,
   findListDoubts,
+  findRivalFiles,
   hasUnsyncedFollowers,
   isWeightKnown,
   pairLists,
@@ -106,6 +107,7 @@ function findDoubts(view: EnsembleView): Doubt[] {
     "silent-voter": notServing > 0 && !isWeightKnown(view) && !reports.every(isServing),
     unsynced: hasUnsyncedFollowers(view),
     "lines-differ": pairLists(reports).some(([a, b]) => findDifferingLines(a, b).length > 0),
+    "files-differ": findRivalFiles(view, "serving").length > 0,
   };
   const voting = leader ? [leader, ...followers] : followers;
   return [...(Object.keys(doubts) as Doubt[]).filter((doubt) => doubts[doubt]), ...findListDoubts(voting, view)];

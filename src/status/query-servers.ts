@@ -92,10 +92,14 @@ async function queryState(target: Target, send: Send): Promise<ServerReport> {
   return failed("malformed", target.admin ? null : excerptOf(reply.text));
 }
 
-/** Rewrites ClickHouse Keeper's response in ZooKeeper's format. Older versions of Keeper print a decimal zxid. */
+/**
+ * Rewrites ClickHouse Keeper's response in ZooKeeper's format. Older versions of Keeper print a decimal zxid, and those
+ * before 26.2 print `0x` for zero.
+ */
 function translateKeeper(text: string): string {
   return text
     .replace("This instance", "This ZooKeeper instance")
+    .replace(/^Zxid: 0x$/m, "Zxid: 0x0")
     .replace(/(?<=^Zxid: )\d{1,20}$/m, (digits) => hexZxid(BigInt(digits)));
 }
 

@@ -1,5 +1,6 @@
 import { type Style, symbolsFor } from "../render/style.ts";
 import { widthOf, wrap } from "../render/text-width.ts";
+import { sanitize } from "../text/strip-control-characters.ts";
 import type { ServerStatus, StatusChange, StatusDocument, StatusNote, StopAnswer } from "./json-types.ts";
 import type { StatusMessages } from "./messages.en.ts";
 import { isServing } from "./query-servers.ts";
@@ -34,6 +35,10 @@ export function describeObstacle(status: StatusDocument, messages: StatusMessage
     ...problems.map((note) => describeNote(note, status, messages)),
     ...(status.without ? describeStop(status.without, status, messages) : []),
   ].join(messages.space);
+}
+
+export function describeSkippedServers({ notes }: StatusDocument, messages: StatusMessages): string[] {
+  return notes.flatMap((note) => (note.kind === "skipped" ? messages.skipped(note.sid, sanitize(note.file)) : []));
 }
 
 /** Each change of `status --watch` is one line that starts with the time. */
@@ -132,6 +137,8 @@ function describeOutlook(status: StatusDocument, messages: StatusMessages): stri
   const { quorum, next } = status;
   if (!next || status.leader === null) return [];
   const count = quorum ? [messages.quorum(quorum)] : [];
+  const seenVoters = status.servers.filter(({ state }) => state === "LEADING" || state === "FOLLOWING").length;
+  if ((quorum?.serving ?? 0) > seenVoters) count.push(messages.countedByLeader);
   if (status.without) return count;
   const leader = nameOf(status.leader, status);
   const doubts = next.doubts.map((doubt) => messages.doubts[doubt]);
@@ -151,12 +158,20 @@ function describeStop(answer: StopAnswer, status: StatusDocument, messages: Stat
   const { stop } = messages;
   const names = [...sids.map((sid) => `S${sid}`), ...addresses];
   const reasons = doubts.map((doubt) => {
+    if (doubt === "files-differ") return stop.filesDiffer((answer.files ?? []).map(sanitize));
     const reason = { ...messages.doubts, ...stop.doubts }[doubt];
     return [reason, stop.remedies[doubt] ?? ""].join(messages.space).trim();
   });
+  if (answer.missing) reasons.unshift(stop.missing(answer.missing));
   if (keepsServing === null) return [stop.unknown(names), ...reasons];
   if (keepsServing) return [election ? stop.election(names) : stop.noElection(names), ...reasons];
   return [status.leader === null && election ? stop.notServing : stop.outage(names), ...reasons];
+}
+
+function describeUnseenLeader(sid: number | null, { servers }: StatusDocument, messages: StatusMessages): string {
+  const sentences = [messages.leaderNotSeen(sid)];
+  if (servers.some(({ state }) => state === "NOT_SERVING")) sentences.push(messages.leaderServesNo);
+  return sentences.join(messages.space);
 }
 
 function describeNote(note: StatusNote, status: StatusDocument, messages: StatusMessages): string {
@@ -189,7 +204,11 @@ function describeNote(note: StatusNote, status: StatusDocument, messages: Status
     case "followers-missing":
       return messages.followersMissing(note.synced, note.followers);
     case "leader-not-seen":
-      return messages.leaderNotSeen(note.sid);
+      return describeUnseenLeader(note.sid, status, messages);
+    case "files-differ":
+      return messages.filesDiffer(note.files.map(sanitize));
+    case "skipped":
+      return messages.skipped(note.sid, sanitize(note.file));
     case "not-asked":
       return messages.notAsked(note.count);
     case "no-sids":

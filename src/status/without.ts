@@ -2,11 +2,19 @@
 import { InputError } from "../errors/input-error.ts";
 import { quote, summarizeSids } from "../errors/quote-value.ts";
 import { parseTargets } from "./addresses.ts";
-import { areAbsentVotersDown, type EnsembleView, findListDoubts, isWeightKnown, pairLists } from "./ensemble.ts";
+import {
+  areAbsentVotersDown,
+  areSidsKnown,
+  type EnsembleView,
+  findListDoubts,
+  findRivalFiles,
+  isWeightKnown,
+  pairLists,
+} from "./ensemble.ts";
 import { countFailuresToLoseQuorum } from "./health.ts";
 import type { StatusDocument, StopAnswer, StopDoubt } from "./json-types.ts";
-import { findDifferingLines } from "./member-lists.ts";
-import { isVoter, type Member } from "./members.ts";
+import { findDifferingLines, formatHost, haveSameQuorums } from "./member-lists.ts";
+import { isVoter, type Membership } from "./members.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
 /** A sid or an address. */
@@ -32,7 +40,17 @@ export function assessStop(names: readonly ServerName[], view: EnsembleView, sta
   const given = names.filter((name) => typeof name === "number");
   const sids = [...new Set([...given, ...stopped.flatMap(({ sid }) => sid ?? [])])].sort((a, b) => a - b);
   const addresses = [...new Set(stopped.flatMap(({ sid, target }) => (sid === undefined ? target.address : [])))];
-  return { sids, addresses, ...decide({ sids, stopped }, view, status) };
+  const decision = decide({ sids, stopped }, view, status);
+  const missing = decision.keepsServing ? [] : findMissingVoters(sids, view);
+  return { sids, addresses, ...decision, ...(missing.length > 0 && { missing }) };
+}
+
+function findMissingVoters(stopping: readonly number[], view: EnsembleView) {
+  if (!areSidsKnown(view)) return [];
+  const isMissing = (sid: number) =>
+    !stopping.includes(sid) && !view.reports.some((report) => report.sid === sid && isServing(report));
+  const voters = view.membership?.members.filter(isVoter) ?? [];
+  return voters.filter(({ sid }) => isMissing(sid)).map((voter) => ({ sid: voter.sid, host: formatHost(voter) }));
 }
 
 function findReports(name: ServerName, view: EnsembleView, { quorum }: StatusDocument): ServerReport[] {
@@ -47,7 +65,8 @@ function findReports(name: ServerName, view: EnsembleView, { quorum }: StatusDoc
     throw new InputError([{ path: "--without", fault: ["expected", ["queriedServer"], ["written", quote(name)]] }]);
   }
   const sids = membership?.members.map(({ sid }) => sid) ?? [];
-  if (!quorum || !isWeightKnown(view) || sids.includes(name)) return [];
+  const isInFile = findRivalFiles(view, "all").some((file) => file.membership.members.some(({ sid }) => sid === name));
+  if (!quorum || !isWeightKnown(view) || sids.includes(name) || isInFile) return [];
   throw new InputError([{ path: "--without", fault: ["noServer", name, summarizeSids(sids)] }]);
 }
 
@@ -57,7 +76,7 @@ interface Stop {
   readonly stopped: readonly ServerReport[];
 }
 
-type Decision = Pick<StopAnswer, "keepsServing" | "election" | "doubts">;
+type Decision = Pick<StopAnswer, "keepsServing" | "election" | "doubts" | "files">;
 
 const undecided = (...doubts: StopDoubt[]): Decision => ({ keepsServing: null, election: null, doubts });
 
@@ -75,10 +94,13 @@ function decide(stop: Stop, view: EnsembleView, { quorum, verdict }: StatusDocum
   // With more such addresses than missing members, one of them is a second name of some server.
   const mayBeAlias = stop.stopped.some(({ sid }) => sid === undefined) && withoutSid.length > (unmatched?.length ?? 0);
   if (membership && isWeightKnown(view) && unmatched && !mayBeAlias) {
-    return countVotes(stop.sids, membership.members.filter(isVoter), leader, view);
+    return countVotes(stop.sids, membership, leader, view);
   }
-  if (verdict === "healthy" && areOnlyObservers(stop)) return { keepsServing: true, election: false, doubts: [] };
+  if (verdict === "healthy" && areOnlyObservers(stop) && areAllVotersServing(view)) {
+    return { keepsServing: true, election: false, doubts: [] };
+  }
   if (isWeightKnown(view)) return undecided("sids");
+  if (areOnlyObservers(stop) && view.votersNotAsked > 0) return undecided("not-asked");
   // Any voter could have enough weight to break the quorum, or to keep it.
   return undecided(view.areVotersAssumed ? "members" : "majority");
 }
@@ -95,40 +117,81 @@ function areOnlyObservers({ sids, stopped }: Stop): boolean {
   return areAllFound && stopped.every(({ state }) => state === "OBSERVING");
 }
 
+/** They are then a quorum with any weights. */
+function areAllVotersServing(view: EnsembleView): boolean {
+  return !view.areVotersAssumed && areSidsKnown(view) && view.followers.length + 1 === view.voters;
+}
+
+/**
+ * Only voters that answered as serving count towards a quorum. The leader's count can lower their number, but never
+ * raises it, because it includes a follower that is paused or still synchronizing (LearnerHandler.synced).
+ */
 function countVotes(
   sids: readonly number[],
-  voters: readonly Member[],
+  membership: Membership,
   leader: ServerReport,
   view: EnsembleView,
 ): Decision {
   const { reports, followers, votersNotAsked } = view;
-  const { synced } = leader;
-  const remaining = voters.map(({ sid }) => sid).filter((sid) => !sids.includes(sid));
+  const remaining = membership.members
+    .filter(isVoter)
+    .map(({ sid }) => sid)
+    .filter((sid) => !sids.includes(sid));
   const seen = [leader, ...followers].filter(({ sid }) => sid !== undefined && remaining.includes(sid));
-  const marginOfSeen = countFailuresToLoseQuorum(voters, (sid) => seen.some((report) => report.sid === sid));
-  const marginOfAll = countFailuresToLoseQuorum(voters, (sid) => remaining.includes(sid));
-  const isFollowerCutOff = synced !== undefined && synced < followers.length;
-  // The leader's count does not say which followers it includes, and a frozen follower stays in it for a while.
-  const silent = reports.filter((report) => !isServing(report)).length;
-  const maxMissing = voters.length - 1 - Math.max(0, (synced ?? 0) - silent);
-  const holds = (marginOfSeen > 0 && !isFollowerCutOff) || marginOfAll > maxMissing;
-  const mayHold = (areAbsentVotersDown(view) ? marginOfSeen : marginOfAll) > 0;
-  const election = !holds || !seen.includes(leader);
+  const outcome = countUnderList(membership, sids, view);
+  const election = outcome !== "quorum" || !seen.includes(leader);
 
   // Without an election, only the leader's member list counts, and no server opens a new connection.
   const doubts: StopDoubt[] = findListDoubts(election ? seen : [leader], view);
   const mayOthersVote = remaining.length > seen.length && votersNotAsked > 0;
-  if (holds && election) {
+  const needsWinner = outcome === "quorum" && election;
+  if (needsWinner) {
     if (doLinesDiffer(seen, remaining)) doubts.push("lines-differ");
-    if (mayOthersVote && synced !== followers.length) doubts.push("not-asked");
-  } else if (!holds && mayHold) {
+    if (mayOthersVote && leader.synced !== followers.length) doubts.push("not-asked");
+  } else if (outcome === "unknown") {
     if (mayOthersVote) doubts.push("not-asked");
-    if (isFollowerCutOff) doubts.push("unsynced");
-    if (silent > 0) doubts.push("not-serving");
+    if (countCutOffFollowers(view) > 0) doubts.push("unsynced");
+    if (!reports.every(isServing)) doubts.push("not-serving");
   }
-  const isDecided = (holds || !mayHold) && doubts.every((doubt) => doubt === "zoo-cfg");
-  if (isDecided) return { keepsServing: holds, election, doubts };
-  return { ...undecided(...doubts), election: seen.includes(leader) ? null : true };
+
+  // Servers with different lists may elect nobody, even if they are a quorum under each list.
+  const mayBlockElection = (other: Membership) =>
+    !haveSameQuorums(other, membership) ||
+    findDifferingLines({ membership: other }, { membership }).some((sid) => remaining.includes(sid));
+  const files = findRivalFiles(view, "all")
+    .filter(
+      (file) =>
+        countUnderList(file.membership, sids, view) !== outcome || (needsWinner && mayBlockElection(file.membership)),
+    )
+    .map(({ name }) => name);
+  if (files.length > 0) doubts.push("files-differ");
+
+  if (outcome !== "unknown" && doubts.every((doubt) => doubt === "zoo-cfg")) {
+    return { keepsServing: outcome === "quorum", election, doubts };
+  }
+  return { ...undecided(...doubts), election: seen.includes(leader) ? null : true, ...(files.length > 0 && { files }) };
+}
+
+function countUnderList(
+  { members }: Membership,
+  stopping: readonly number[],
+  view: EnsembleView,
+): "quorum" | "no-quorum" | "unknown" {
+  const voters = members.filter(isVoter);
+  const isRemaining = (sid: number) => !stopping.includes(sid);
+  const serving = [view.leader, ...view.followers].map((report) => report?.sid);
+  const marginOfSeen = countFailuresToLoseQuorum(voters, (sid) => isRemaining(sid) && serving.includes(sid));
+  if (marginOfSeen > countCutOffFollowers(view)) return "quorum";
+  const bestMargin = areAbsentVotersDown(view) ? marginOfSeen : countFailuresToLoseQuorum(voters, isRemaining);
+  return bestMargin > 0 ? "unknown" : "no-quorum";
+}
+
+/** The most servers that may have lost the leader although they answered as followers. */
+function countCutOffFollowers({ leader, followers, voters }: EnsembleView): number {
+  if (leader?.synced === undefined || leader.synced >= followers.length) return 0;
+  // The leader's count does not say which followers it includes.
+  const unseen = voters - 1 - followers.length;
+  return followers.length - Math.max(0, leader.synced - unseen);
 }
 
 /** One wrong address can be enough: a winner that its followers cannot reach wins every following election too. */

@@ -145,6 +145,8 @@ test("ClickHouse Keeper gets its states shown, and no prediction", async () => {
     next: null,
     notes: [{ kind: "keeper" }],
   });
+  const empty = await status({ a: keeper("leader", "0x") });
+  expect(empty.servers).toMatchObject([{ state: "LEADING", zxid: "0x0" }]);
   expect(await status(hosts, ["a,b", "--without", "b"])).toMatchObject({ code: 4, without: { doubts: ["keeper"] } });
   expect((await status({ ...three, b: hosts.b })).text).toContain("only the first is a ClickHouse Keeper");
   const starting = () => ({ text: "This instance is not currently serving requests" });

@@ -16,7 +16,8 @@ const whitelist = fc.constantFrom<string[]>([], ["conf"], ["mntr"], ["conf", "mn
 const drawnServer = fc.record({
   isObserver: oneIn(6),
   isDown: oneIn(6),
-  isUnlisted: oneIn(8),
+  stall: fc.noBias(fc.constantFrom(...Array<undefined>(8), "paused" as const, "synchronizing" as const)),
+  isUnlisted: oneIn(5),
   hasAlias: oneIn(12),
   stops: oneIn(3),
   group: fc.integer({ min: 1, max: 3 }),
@@ -52,17 +53,26 @@ function buildEnsemble({ drawn, leaderIndex, groups, isNewEpoch, shared }: Case)
       zxid: isNewEpoch ? zxidInNewEpoch : "0x200000007",
       ...(groups > 0 && role === "participant" && { group: Math.min(one.group, groups), weight }),
       isDown: one.isDown && !isLeader,
+      ...(one.stall && !one.isDown && !isLeader && { stall: one.stall }),
       whitelist: shared ?? one.whitelist,
     };
   });
   return { servers, leader };
 }
 
-function hasQuorum({ servers }: TrueEnsemble): boolean {
+/** Whether the servers that `counts` accepts are a quorum of `members`, or else of all servers. */
+function hasQuorum({ servers }: TrueEnsemble, counts: (server: TrueServer) => boolean, members?: readonly number[]) {
   const voters = servers.flatMap(({ sid, role, group = 0, weight = 1 }) =>
-    role === "participant" ? { sid, group, weight } : [],
+    role === "participant" && (members?.includes(sid) ?? true) ? { sid, group, weight } : [],
   );
-  return new QuorumVerifier(voters).containsQuorum(servers.flatMap(({ sid, isDown }) => (isDown ? [] : sid)));
+  return new QuorumVerifier(voters).containsQuorum(servers.filter(counts).map(({ sid }) => sid));
+}
+
+const isServing = ({ isDown, stall }: TrueServer) => !isDown && !stall;
+
+/** The worst case: no stalled server recovers. */
+function withStalledDown(ensemble: TrueEnsemble): TrueEnsemble {
+  return { ...ensemble, servers: ensemble.servers.map((server) => ({ ...server, isDown: !isServing(server) })) };
 }
 
 function simulateStop({ servers, leader }: TrueEnsemble, sids: readonly number[]): number | null {
@@ -70,7 +80,7 @@ function simulateStop({ servers, leader }: TrueEnsemble, sids: readonly number[]
   const fail = sids.filter((sid) => !down.includes(sid));
   if (fail.length === 0) return leader;
   const data = {
-    servers: servers.map(({ isDown, whitelist, ...server }) => server),
+    servers: servers.map(({ isDown, stall, whitelist, ...server }) => server),
     epoch: 2,
     leader,
     ...(down.length > 0 && { down }),
@@ -104,7 +114,7 @@ test("every answer without a doubt agrees with a simulation of the true ensemble
   const agrees = fc.asyncProperty(drawnCase, async (given) => {
     const ensemble = buildEnsemble(given);
     const stopping = given.drawn.flatMap(({ stops }, index) => (stops ? index + 1 : []));
-    fc.pre(stopping.length > 0 && hasQuorum(ensemble));
+    fc.pre(stopping.length > 0 && hasQuorum(ensemble, isServing));
     const { code, next, without } = await askStatus(ensemble, given, stopping);
 
     // The zoo.cfg is the true one here, so that assumption must do no harm.
@@ -112,14 +122,18 @@ test("every answer without a doubt agrees with a simulation of the true ensemble
       expect(next.sid).toBe(simulateStop(ensemble, [ensemble.leader]));
       seen.add(next.outcome);
     }
-    const leader = simulateStop(ensemble, stopping);
+    const leader = simulateStop(code === 1 ? ensemble : withStalledDown(ensemble), stopping);
     if (code === 4) expect(without?.doubts.filter((doubt) => doubt !== "zoo-cfg")).not.toEqual([]);
     else expect(code).toBe(leader === null ? 1 : 0);
     if (without?.election !== null) expect(without?.election).toBe(leader !== ensemble.leader);
+    const isAsked = (sid: number) => given.source.includes("zoo.cfg") || !given.drawn[sid - 1]?.isUnlisted;
+    const counts = (server: TrueServer) => isServing(server) && isAsked(server.sid) && !stopping.includes(server.sid);
+    if (code === 0) expect(hasQuorum(ensemble, counts)).toBe(true);
+    if (leader === null && ensemble.servers.some(({ sid, stall }) => stall && !isAsked(sid))) seen.add("hidden stall");
     seen.add(`exit ${code}${code === 0 && without?.election ? " with election" : ""}`);
 
     const doAllAnswer =
-      ensemble.servers.every(({ isDown, whitelist }) => !isDown && whitelist.length === 2) &&
+      ensemble.servers.every((server) => isServing(server) && server.whitelist.length === 2) &&
       (given.source.includes("zoo.cfg") ||
         (given.source === "addresses" && !given.drawn.some((one) => one.isUnlisted)));
     if (doAllAnswer) {
@@ -130,6 +144,67 @@ test("every answer without a doubt agrees with a simulation of the true ensemble
   await fc.assert(agrees, sampleRuns(400));
   if (isQuickTier) return;
   expect([...seen].sort()).toEqual(
-    ["all answer", "elected", "exit 0", "exit 0 with election", "exit 1", "exit 4", "no-quorum"].sort(),
+    ["all answer", "elected", "exit 0", "exit 0 with election", "exit 1", "exit 4", "hidden stall", "no-quorum"].sort(),
   );
 });
+
+const drawnResize = fc.record({
+  drawn: fc.array(
+    fc.record({
+      isInOld: fc.noBias(fc.constantFrom(true, true, true, false)),
+      usesOld: fc.boolean(),
+      isDown: oneIn(8),
+      stall: fc.noBias(fc.constantFrom(...Array<undefined>(14), "paused" as const, "synchronizing" as const)),
+      stops: oneIn(4),
+    }),
+    { minLength: 3, maxLength: 7, size: "max" },
+  ),
+  leaderIndex: fc.nat(6),
+  /** The sids that allow `conf`. */
+  showing: fc.oneof(fc.constant<number[]>([]), fc.subarray([1, 2, 3, 4, 5, 6, 7])),
+  allowsMntr: fc.boolean(),
+});
+
+test(
+  "with an old and a new zoo.cfg in either order, exit code 0 is never followed by an outage",
+  property,
+  async () => {
+    const seen = new Set<number>();
+    const isSafe = fc.asyncProperty(drawnResize, async ({ drawn, leaderIndex, showing, allowsMntr }) => {
+      const all = drawn.map((_, index) => index + 1);
+      const old = all.filter((sid) => drawn[sid - 1]?.isInOld);
+      const stopping = all.filter((sid) => drawn[sid - 1]?.stops);
+      const leader = 1 + (leaderIndex % drawn.length);
+      const servers = drawn.map(({ isInOld, usesOld, isDown, stall }, index): TrueServer => {
+        const sid = index + 1;
+        return {
+          sid,
+          role: "participant",
+          zxid: "0x200000007",
+          members: isInOld && usesOld && old.includes(leader) ? old : all,
+          isDown: isDown && sid !== leader,
+          ...(stall && !isDown && sid !== leader && { stall }),
+          whitelist: [...(showing.includes(sid) ? ["conf"] : []), ...(allowsMntr ? ["mntr"] : [])],
+        };
+      });
+      const ensemble = { servers, leader };
+      const canServe = servers.filter(isServing).every(({ members }) => hasQuorum(ensemble, isServing, members));
+      fc.pre(old.length > 1 && stopping.length > 0 && canServe);
+
+      const files = { "old.cfg": configOf(ensemble, old), "new.cfg": configOf(ensemble) };
+      const ask = async (...names: string[]) => {
+        const world = { network: fakeNetwork(hostsOf(ensemble)), files };
+        return (await run(["status", ...names, "--without", stopping.join(), "--json"], world)).code;
+      };
+      const code = await ask("old.cfg", "new.cfg");
+      expect(await ask("new.cfg", "old.cfg")).toBe(code);
+      seen.add(code);
+      if (code !== 0) return;
+      expect(simulateStop(withStalledDown(ensemble), stopping)).not.toBeNull();
+      const remains = (server: TrueServer) => isServing(server) && !stopping.includes(server.sid);
+      for (const { members } of servers) expect(hasQuorum(ensemble, remains, members)).toBe(true);
+    });
+    await fc.assert(isSafe, sampleRuns(400));
+    expect([...seen]).toEqual(expect.arrayContaining([0, 1, 4]));
+  },
+);

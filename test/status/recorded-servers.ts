@@ -92,7 +92,7 @@ export async function status(
 ) {
   const network = fakeNetwork(hosts, dns);
   const json = await run(["status", ...args, "--json"], { network, files });
-  expect(json.err).toBe("");
+  expect(json.err.replace(/^zk-elect: S\d was skipped.*\n/gm, "")).toBe("");
   const inLanguage = async (lang: string) => {
     const { out, code } = await run(["status", ...args, "--lang", lang], { network: fakeNetwork(hosts, dns), files });
     const lines = out.trimEnd().split("\n");

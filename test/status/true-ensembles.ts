@@ -1,6 +1,6 @@
 /** An ensemble whose whole state is known, and the answers that its servers would give. */
 import type { FakeServer, Hosts } from "./recorded-servers.ts";
-import { stopped } from "./recorded-servers.ts";
+import { paused, stopped } from "./recorded-servers.ts";
 
 export interface TrueServer {
   readonly sid: number;
@@ -9,6 +9,10 @@ export interface TrueServer {
   readonly group?: number;
   readonly weight?: number;
   readonly isDown: boolean;
+  /** The server runs and serves nobody, but its leader counts it as synchronized (LearnerHandler.synced). */
+  readonly stall?: "paused" | "synchronizing";
+  /** The sids in its own zoo.cfg, if that lacks some servers. */
+  readonly members?: readonly number[];
   /** The commands that it allows besides `srvr`. */
   readonly whitelist: readonly string[];
 }
@@ -25,7 +29,8 @@ export function createEnsemble(count: number, change: (sid: number) => Partial<T
   return { servers, leader: count };
 }
 
-export function configOf({ servers }: TrueEnsemble): string {
+export function configOf(ensemble: TrueEnsemble, members?: readonly number[]): string {
+  const servers = ensemble.servers.filter(({ sid }) => members?.includes(sid) ?? true);
   const grouped = servers.filter(({ group }) => group !== undefined);
   const sidsIn = (id: number | undefined) => grouped.flatMap(({ sid, group }) => (group === id ? sid : []));
   return [
@@ -37,19 +42,25 @@ export function configOf({ servers }: TrueEnsemble): string {
 
 /** The server with sid N is the host zkN. `edit` changes the member list that it reports. */
 export function hostsOf(ensemble: TrueEnsemble, edit = (config: string, _sid: number) => config): Hosts {
-  const config = configOf(ensemble);
   return Object.fromEntries(
     ensemble.servers.map((one) => [
       `zk${one.sid}`,
-      one.isDown ? stopped : createServer(one, ensemble, edit(config, one.sid)),
+      one.isDown ? stopped : createServer(one, ensemble, edit(configOf(ensemble, one.members), one.sid)),
     ]),
   );
 }
 
+const notServing = "This ZooKeeper instance is not currently serving requests";
+
+const synchronizing: FakeServer = (request) =>
+  "path" in request ? { text: JSON.stringify({ error: notServing }), httpStatus: 200 } : { text: `${notServing}\n` };
+
 function createServer(server: TrueServer, { servers, leader }: TrueEnsemble, config: string): FakeServer {
-  const { sid, zxid, role, whitelist } = server;
+  const { sid, zxid, role, whitelist, stall, members } = server;
+  if (stall === "paused") return paused;
+  if (stall === "synchronizing") return synchronizing;
   const mode = sid === leader ? "leader" : role === "observer" ? "observer" : "follower";
-  const voters = servers.filter((one) => one.role === "participant");
+  const voters = servers.filter((one) => one.role === "participant" && (members?.includes(one.sid) ?? true));
   const synced = voters.filter(({ isDown }) => !isDown).length - 1;
   const words: Record<string, string> = {
     srvr: `Zookeeper version: 3.8.0\nOutstanding: 0\nZxid: ${zxid}\nMode: ${mode}\n`,

@@ -10,8 +10,9 @@ import {
 } from "../../app/status.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { StatusDocument } from "../../status/json-types.ts";
-import { describeObstacle, renderChanges, renderStatus } from "../../status/report.ts";
+import { describeObstacle, describeSkippedServers, renderChanges, renderStatus } from "../../status/report.ts";
 import { statusMessagesOf } from "../../status/translations.ts";
+import { canWaitingHelp } from "../../status/waiting.ts";
 import { parseServerNames, type ServerName } from "../../status/without.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import {
@@ -89,8 +90,13 @@ async function run(servers: readonly string[], options: Options, context: Comman
     return printChanges(input, watch.intervalMs, options, context);
   }
   const result = await queryUntilDone(await openStatusInput(servers, options, io), options, context);
-  if (options.format === "yaml") return printScenario(result, options, context);
   const { status } = result;
+  // The other formats go to a program, which would silently leave these servers out.
+  if (options.format !== "text") {
+    for (const note of describeSkippedServers(status, statusMessagesOf(context.language)))
+      io.notes.write(`zk-elect: ${note}\n`);
+  }
+  if (options.format === "yaml") return printScenario(result, options, context);
   const text =
     options.format === "json"
       ? `${JSON.stringify(status, undefined, 2)}\n`
@@ -105,7 +111,7 @@ function exitCodeOf({ verdict, without }: StatusDocument): number {
   return without.keepsServing ? exitCode.done : exitCode.negative;
 }
 
-/** Asks until the exit code would be 0 or the time of `--wait` is up, and returns the last result. */
+/** Asks until the exit code would be 0, waiting cannot help, or the time of `--wait` is up. Returns the last result. */
 async function queryUntilDone(
   input: StatusInput,
   { without, wait = 0 }: Options,
@@ -117,6 +123,10 @@ async function queryUntilDone(
     const result = await queryStatus(input, without);
     const leftMs = endMs - io.elapsedMs();
     if (leftMs <= 0 || exitCodeOf(result.status) === exitCode.done) return result;
+    if (!canWaitingHelp(result.status, result.view)) {
+      io.notes.write(`zk-elect: ${messages.notWaiting}\n`);
+      return result;
+    }
     const obstacle = describeObstacle(result.status, messages);
     if (obstacle !== shown) io.notes.write(`zk-elect: ${messages.waiting(Math.ceil(leftMs / 1000), obstacle)}\n`);
     shown = obstacle;
