@@ -46,7 +46,3 @@ function joinNames(all: readonly ServerName[]): string {
   const names = [...new Set(all.map(({ name }) => name))];
   return names.filter((name) => !names.some((other) => other !== name && other.includes(name))).join("/");
 }
-
-export function replaceIdsWithNames(text: string, names: readonly ServerName[]): string {
-  return names.reduce((result, { sid, name }) => result.replace(new RegExp(`\\bS${sid}\\b`, "g"), () => name), text);
-}

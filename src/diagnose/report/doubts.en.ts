@@ -1,6 +1,7 @@
 import type { Unevaluated } from "../../formats/containers/entrypoint.ts";
-import { list, pluralForm, servers } from "../../messages/grammar.en.ts";
+import { list, pluralForm } from "../../messages/grammar.en.ts";
 import { groupBy } from "../../trace/lists.ts";
+import type { Names } from "../messages/names.ts";
 import { serverLogLocations, verb } from "../messages/phrases.en.ts";
 import type { Doubt, Leadership } from "../model/diagnosis.ts";
 
@@ -10,11 +11,12 @@ const howToGetLogs =
 const checkStatusOrLogs = `Run zkServer.sh status on each server, or provide the server logs. ${howToGetLogs}`;
 
 export function doubtText(
+  names: Names,
   doubt: Doubt,
   { leader, elected, following, unlogged }: Leadership,
 ): { why: string; get: string } {
-  const others = unlogged.length === 0 ? "all servers" : servers(unlogged);
-  const hasLeader = leader === null ? "There is a leader" : `S${leader} leads`;
+  const others = unlogged.length === 0 ? "all servers" : names.of(unlogged);
+  const hasLeader = leader === null ? "There is a leader" : `${names.of(leader)} leads`;
   switch (doubt.why) {
     case "few-lines":
       return {
@@ -23,15 +25,15 @@ export function doubtText(
       };
     case "excerpt":
       return {
-        why: `${elected === null ? "" : `S${elected} was elected. `}These lines are an excerpt. The omitted lines may show a problem.`,
+        why: `${elected === null ? "" : `${names.of(elected)} was elected. `}These lines are an excerpt. The omitted lines may show a problem.`,
         get: `Provide the complete logs. ${howToGetLogs}`,
       };
     case "one-view":
       return {
         why:
           following.length === 0
-            ? `S${doubt.leader} is the leader, but the end of its log shows that it is losing its followers.`
-            : `${servers(following)} ${pluralForm(following, "follows", "follow")} ${doubt.leader === null ? "a leader" : `S${doubt.leader}`}, but the input does not show whether that leader has a quorum.`,
+            ? `${names.of(doubt.leader)} is the leader, but the end of its log shows that it is losing its followers.`
+            : `${names.of(following)} ${pluralForm(following, "follows", "follow")} ${doubt.leader === null ? "a leader" : names.of(doubt.leader)}, but the input does not show whether that leader has a quorum.`,
         get: `Also provide the logs of ${others}. ${howToGetLogs}`,
       };
     case "election":
@@ -39,7 +41,7 @@ export function doubtText(
         why:
           elected === null
             ? "The logs end during an election, or just after one."
-            : `S${elected} was elected. However, the logs end too early to show whether a quorum follows S${elected}.`,
+            : `${names.of(elected)} was elected. However, the logs end too early to show whether a quorum follows ${names.of(elected)}.`,
         get: `Provide up-to-date logs of ${others}. ${howToGetLogs}`,
       };
     case "no-log":
@@ -49,13 +51,13 @@ export function doubtText(
       };
     case "joining":
       return {
-        why: `${hasLeader}, but ${servers(doubt.sids)} ${verb(doubt.sids, "is", "are")} still LOOKING at the end of the logs.`,
-        get: `Run zkServer.sh status on ${servers(doubt.sids)} in a minute, or provide the rest of the logs. ${howToGetLogs}`,
+        why: `${hasLeader}, but ${names.of(doubt.sids)} ${verb(doubt.sids, "is", "are")} still LOOKING at the end of the logs.`,
+        get: `Run zkServer.sh status on ${names.of(doubt.sids)} in a minute, or provide the rest of the logs. ${howToGetLogs}`,
       };
     case "awaited":
       return {
-        why: `${hasLeader}, but the logs end soon after startup, while ${servers(doubt.sids)} still could not be reached.`,
-        get: `Run zkServer.sh status on ${servers(doubt.sids)}, or provide the rest of the logs. ${howToGetLogs}`,
+        why: `${hasLeader}, but the logs end soon after startup, while ${names.of(doubt.sids)} still could not be reached.`,
+        get: `Run zkServer.sh status on ${names.of(doubt.sids)}, or provide the rest of the logs. ${howToGetLogs}`,
       };
     case "served":
       return {

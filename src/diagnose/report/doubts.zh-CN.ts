@@ -1,6 +1,7 @@
 import type { Unevaluated } from "../../formats/containers/entrypoint.ts";
-import { list, servers } from "../../messages/grammar.zh-CN.ts";
+import { list } from "../../messages/grammar.zh-CN.ts";
 import { groupBy } from "../../trace/lists.ts";
+import type { Names } from "../messages/names.ts";
 import { serverLogLocations } from "../messages/phrases.zh-CN.ts";
 import type { Doubt, Leadership } from "../model/diagnosis.ts";
 
@@ -8,10 +9,11 @@ const howToGetLogs =
   "可以使用日志文件，也可以使用 docker compose logs --no-color 或 kubectl logs --tail=-1 POD 的输出。按标签（-l）选择 Pod 时，如果不加 --tail=-1，kubectl 只输出最后 10 行。";
 
 export function doubtText(
+  names: Names,
   doubt: Doubt,
   { leader, elected, following, unlogged }: Leadership,
 ): { why: string; get: string } {
-  const others = unlogged.length === 0 ? "所有服务器" : ` ${servers(unlogged)} `;
+  const others = unlogged.length === 0 ? "所有服务器" : ` ${names.of(unlogged)} `;
   switch (doubt.why) {
     case "few-lines":
       return {
@@ -20,18 +22,18 @@ export function doubtText(
       };
     case "excerpt":
       return {
-        why: `${elected === null ? "" : `S${elected} 已当选。`}这些行只是节选，省略的行中可能有问题。`,
+        why: `${elected === null ? "" : `${names.of(elected)} 已当选。`}这些行只是节选，省略的行中可能有问题。`,
         get: `请提供完整的日志。${howToGetLogs}`,
       };
     case "one-view":
       if (following.length === 0) {
         return {
-          why: `S${doubt.leader} 是 Leader，但日志结束时正在失去跟随者。`,
+          why: `${names.of(doubt.leader)} 是 Leader，但日志结束时正在失去跟随者。`,
           get: `请同时提供${others}的日志。${howToGetLogs}`,
         };
       }
       return {
-        why: `${servers(following)} ${doubt.leader === null ? "有 Leader" : `跟随 S${doubt.leader}`}；但跟随者是否过半，这里看不出来。`,
+        why: `${names.of(following)} ${doubt.leader === null ? "有 Leader" : `跟随 ${names.of(doubt.leader)}`}；但跟随者是否过半，这里看不出来。`,
         get: `请同时提供${others}的日志。${howToGetLogs}`,
       };
     case "election":
@@ -39,7 +41,7 @@ export function doubtText(
         why:
           elected === null
             ? "日志结束时，选举还在进行，或刚刚结束。"
-            : `S${elected} 已当选，但日志结束时，还看不出有过半的服务器跟随它。`,
+            : `${names.of(elected)} 已当选，但日志结束时，还看不出有过半的服务器跟随它。`,
         get: `请提供${others}的最新日志。${howToGetLogs}`,
       };
     case "no-log":
@@ -49,13 +51,13 @@ export function doubtText(
       };
     case "joining":
       return {
-        why: `${leader === null ? "已经有 Leader" : `S${leader} 是 Leader`}，但日志结束时，${servers(doubt.sids)} 仍处于 LOOKING 状态。`,
-        get: `请一分钟后在 ${servers(doubt.sids)} 上运行 zkServer.sh status，或提供日志的其余部分。${howToGetLogs}`,
+        why: `${leader === null ? "已经有 Leader" : `${names.of(leader)} 是 Leader`}，但日志结束时，${names.of(doubt.sids)} 仍处于 LOOKING 状态。`,
+        get: `请一分钟后在 ${names.of(doubt.sids)} 上运行 zkServer.sh status，或提供日志的其余部分。${howToGetLogs}`,
       };
     case "awaited":
       return {
-        why: `${leader === null ? "已经有 Leader" : `S${leader} 是 Leader`}，但日志在启动后不久就结束了，那时还连不上 ${servers(doubt.sids)}。`,
-        get: `请在 ${servers(doubt.sids)} 上运行 zkServer.sh status，或提供日志的其余部分。${howToGetLogs}`,
+        why: `${leader === null ? "已经有 Leader" : `${names.of(leader)} 是 Leader`}，但日志在启动后不久就结束了，那时还连不上 ${names.of(doubt.sids)}。`,
+        get: `请在 ${names.of(doubt.sids)} 上运行 zkServer.sh status，或提供日志的其余部分。${howToGetLogs}`,
       };
     case "served":
       return {

@@ -1,11 +1,11 @@
 import { escapeJsonForTerminal } from "../../errors/quote-value.ts";
 import { renderBlocks } from "../../render/print.ts";
 import type { Style } from "../../render/style.ts";
-import { replaceIdsWithNames } from "../facts/server-names.ts";
 import type { Diagnosis, EnsembleDiagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
+import { describeFinding } from "./describe-finding.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
-import { buildDiagnosisBlocks, describeFinding, sanitizeDeep } from "./render-report.ts";
+import { buildDiagnosisBlocks, sanitizeDeep } from "./render-report.ts";
 import { diagnoseMessagesOf } from "./translations.ts";
 
 type JsonForm<T> = Omit<T, "findings" | "explained"> & {
@@ -58,22 +58,18 @@ const levels: Record<Finding["severity"], string> = { error: "error", warning: "
 function renderGithubAnnotations(diagnosis: Diagnosis, words: DiagnoseMessages): string {
   const { findings, verdict, service, ensembles } = diagnosis;
   if (ensembles) return ensembles.map((one) => renderGithubAnnotations(one, words)).join("");
+  const names = sanitizeDeep(diagnosis.names);
   const lines = findings.map((raw) => {
     const finding = sanitizeDeep(raw);
-    const { what, effect, fix } = describeFinding(finding, words, diagnosis);
+    const { what, effect, fix } = describeFinding(finding, words, { ...diagnosis, names });
     const [shown] = finding.evidence;
     const place = shown ? [`file=${escapeProperty(shown.file)}`, `line=${shown.line}`] : [];
-    const message = replaceIdsWithNames(
-      [what, words.effect(effect), words.fix(fix)].join("\n"),
-      sanitizeDeep(diagnosis.names),
-    );
+    const message = [what, words.effect(effect), words.fix(fix)].join("\n");
     return `::${levels[finding.severity]} ${[...place, `title=${finding.kind}`].join(",")}::${escapeData(message)}`;
   });
   if (verdict.kind === "undecided") {
-    const { why, get } = words.doubt(sanitizeDeep(verdict.doubt), service);
-    lines.push(
-      `::warning title=undecided::${escapeData(replaceIdsWithNames(`${words.undecided(why)}\n${get}`, sanitizeDeep(diagnosis.names)))}`,
-    );
+    const { why, get } = words.doubt(words.createNames(names), sanitizeDeep(verdict.doubt), service);
+    lines.push(`::warning title=undecided::${escapeData(`${words.undecided(why)}\n${get}`)}`);
   }
   if (diagnosis.unchecked)
     lines.push(`::notice title=unchecked::${escapeData(words.unchecked(sanitizeDeep(diagnosis.unchecked)))}`);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
-import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
+import { describeFinding } from "../../../src/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 import { run } from "../../cli/fake-io.ts";
 import { logOf } from "../support/log-builder.ts";

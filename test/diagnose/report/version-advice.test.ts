@@ -1,6 +1,6 @@
 /** Advice that was checked against ZooKeeper's source. */
 import { describe, expect, test } from "vitest";
-import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
+import { describeFinding } from "../../../src/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 
 const common = { severity: "error", sids: [1], evidence: [], first: null, last: null, count: 1 } as const;

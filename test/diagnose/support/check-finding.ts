@@ -3,13 +3,15 @@ import fc from "fast-check";
 import { expect } from "vitest";
 import { separateCausesFromEffects } from "../../../src/diagnose/engine/causes.ts";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
-import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
+import { describeFinding } from "../../../src/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 import { rules } from "../../../src/diagnose/rules/index.ts";
 import { languages } from "../../../src/messages/languages.ts";
 import "../../seed.ts";
 
-/** Checks the messages of a finding in every language, also for a server whose id is unknown. */
+const names = Array.from({ length: 20 }, (_, sid) => ({ sid, name: `pod-${sid}` }));
+
+/** Checks the messages of a finding in every language, also for a server whose id is unknown or only guessed. */
 export function checkMessages(finding: Finding): void {
   const seen = { file: "a.log", line: 1, at: null, ms: null, text: "" };
   const unidentified = { ...finding, sids: [], first: seen, last: seen };
@@ -24,7 +26,12 @@ export function checkMessages(finding: Finding): void {
 
     const texts = describeFinding(unidentified, messages);
     expect(texts.what).toMatch(isChinese ? /。$/ : /^[\p{L}\p{N}(].*[.]$/u);
-    expect(Object.values(texts).join("")).not.toMatch(/undefined|S-\d|\.-\d| {2}|Server the|\p{Script=Han} 这台/u);
+    const nameless = [texts.what, texts.effect, texts.fix].join("\n");
+    expect(nameless).not.toMatch(/undefined|S-\d|\.-\d| {2}|Server the|[a-z,] (?:A|The) server|(?:^|\. )the server/m);
+    expect(nameless).not.toMatch(/\p{Script=Han} \p{Script=Han}/u);
+
+    const named = describeFinding(finding, messages, { names });
+    expect([named.what, named.effect, named.fix].join("\n")).not.toMatch(/\bS\d+\b|Pod-\d/);
   }
 }
 

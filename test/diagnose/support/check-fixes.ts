@@ -2,7 +2,7 @@
 import type { Diagnosis, Situation } from "../../../src/diagnose/model/diagnosis.ts";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { unknownSituation } from "../../../src/diagnose/report/check-fix.ts";
-import { describeFinding } from "../../../src/diagnose/report/render-report.ts";
+import { describeFinding } from "../../../src/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 
 /** What is true of the servers. It is taken from the findings, not from the `situation` that is under test. */

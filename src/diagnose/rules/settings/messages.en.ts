@@ -1,20 +1,26 @@
 import { expandExponent } from "../../../messages/format-numbers.ts";
-import { list, pluralForm, servers, spellOutCount } from "../../../messages/grammar.en.ts";
+import { list, pluralForm, spellOutCount } from "../../../messages/grammar.en.ts";
+import { type Advice, advice, joinAdvice, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
+import { usualSetting } from "../../messages/format.ts";
+import type { Names } from "../../messages/names.ts";
 import { duration } from "../../messages/phrases.en.ts";
 import { addStepsForExistingData } from "../../messages/procedures.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
 
-const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
+const usualSettings = (keys: readonly string[]) => joinAdvice(keys.map(usualSetting), " and ");
 
 /** In plain ASCII, the user can see the mistake. */
 const isMisspelled = (read: string) => /^[\x21-\x7e]+$/.test(read);
 
 /** Returns the problem, the fix and, optionally, the effect. */
-function describeRefusal({ problem, key, value, other }: FindingOf<"refused-setting">): [string, string, string?] {
+function describeRefusal(
+  names: Names,
+  { problem, key, value, other }: FindingOf<"refused-setting">,
+): [string, Advice, string?] {
   switch (problem) {
     case "zero":
-      return [`${key} is 0, which ZooKeeper treats as not set.`, `Set ${key}=${usualValues[key]} on all servers.`];
+      return [`${key} is 0, which ZooKeeper treats as not set.`, advice`Set ${usualSettings([key])} on all servers.`];
     case "port-range":
       return [`${key}=${value} is not a valid port.`, `Set ${key} to a port from 1 to 65535.`];
     case "peer-type":
@@ -57,8 +63,8 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
       ];
     case "group-twice":
       return [
-        `S${value} is listed more than once in the group.N lines.`,
-        `List S${value} in exactly one group.N line.`,
+        `${names.of(Number(value))} is listed more than once in the group.N lines.`,
+        `List ${names.of(Number(value))} in exactly one group.N line.`,
       ];
     case "group-member":
       return [`${key} contains ${value}, which is not the id of a voting server.`, `Remove ${value} from ${key}.`];
@@ -107,12 +113,12 @@ export const messages: Messages<
       alone
         ? "ZooKeeper uses only the last of the duplicate lines. The server list then has only one entry, so each server runs standalone and keeps its own data."
         : `ZooKeeper uses only the last of the duplicate lines, so the ${times === 2 ? "server in the earlier line is" : "servers in the earlier lines are"} not in the ensemble.`,
-    fix: ({ id, times, free, alone }) => {
+    fix: ({ id, times, free, alone }, names) => {
       const correction =
         free !== undefined
           ? `On all servers, change the ${free > id ? "second" : "first"} of the duplicate lines to server.${free}. On the host that the changed line names, write ${free} into the myid file.`
           : `Give each server its own id (server.1, server.2${times > 2 ? ", server.3" : ""}, …), and use the same lines on all servers. Write each server's id into its myid file.`;
-      return alone ? addStepsForExistingData(correction) : correction;
+      return alone ? addStepsForExistingData(names, correction) : correction;
     },
   },
   "line-ends": {
@@ -127,7 +133,7 @@ export const messages: Messages<
     effect: () =>
       "If a server hangs or stops responding, the other servers may not react until this very long timeout expires.",
     fix: ({ keys }) =>
-      `Set ${list(keys.map((key) => `${key}=${usualValues[key]}`))} on all servers. A large data set may need a higher initLimit.`,
+      advice`Set ${usualSettings(keys)} on all servers. A large data set may need a higher ${setting("initLimit")}.`,
   },
   "misplaced-line": {
     what: ({ keys }) =>
@@ -190,27 +196,28 @@ export const messages: Messages<
                 : "Write only the value, without a unit or quotes.",
   },
   "refused-setting": {
-    what: (finding) => describeRefusal(finding)[0],
-    effect: (finding) => describeRefusal(finding)[2] ?? "The server does not start.",
-    fix: (finding) => describeRefusal(finding)[1],
+    what: (finding, names) => describeRefusal(names, finding)[0],
+    effect: (finding, names) => describeRefusal(names, finding)[2] ?? "The server does not start.",
+    fix: (finding, names) => describeRefusal(names, finding)[1],
   },
   "ticks-differ": {
-    what: ({ sids, tickMs, otherTickMs }) =>
-      `tickTime is ${tickMs} ms on ${sids.length === 0 ? "one server" : servers(sids)}, but ${otherTickMs} ms on another server.`,
+    what: ({ sids, tickMs, otherTickMs }, names) =>
+      `tickTime is ${tickMs} ms on ${sids.length === 0 ? "one server" : names.of(sids)}, but ${otherTickMs} ms on another server.`,
     effect: ({ severity, timeoutMs, otherTickMs }) =>
       severity === "error"
         ? `A follower with the shorter tickTime waits only ${timeoutMs} ms for a ping from the leader. A leader with the longer tickTime sends a ping only every ${otherTickMs / 2} ms. The follower therefore keeps disconnecting.`
         : "Because tickTime differs, the servers use different timeouts. Their default limits for session timeouts differ too.",
-    fix: ({ otherTickMs }) => `Use the same tickTime on all servers, such as tickTime=${otherTickMs}.`,
+    fix: ({ otherTickMs }) =>
+      advice`Use the same tickTime on all servers, such as ${setting("tickTime", otherTickMs)}.`,
   },
   "setting-missing": {
     what: ({ keys }) => `${list(keys)} ${pluralForm(keys, "is", "are")} not set.`,
     effect: () => "The server does not start, because a member of an ensemble needs both initLimit and syncLimit.",
-    fix: ({ keys }) => `Set ${list(keys.map((key) => `${key}=${usualValues[key]}`))}.`,
+    fix: ({ keys }) => advice`Set ${usualSettings(keys)}.`,
   },
   "short-ticks": {
     what: ({ tickMs }) => `tickTime is only ${tickMs} ms. The unit is milliseconds, not seconds.`,
     effect: ({ ms }) => `The leader and a follower disconnect if no message arrives for just ${ms} ms.`,
-    fix: () => "Set tickTime=2000 on all servers.",
+    fix: () => advice`Set ${setting("tickTime", 2000)} on all servers.`,
   },
 };

@@ -1,20 +1,26 @@
 import { expandExponent } from "../../../messages/format-numbers.ts";
-import { list, servers } from "../../../messages/grammar.zh-CN.ts";
+import { list } from "../../../messages/grammar.zh-CN.ts";
+import { type Advice, advice, joinAdvice, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
+import { usualSetting } from "../../messages/format.ts";
+import type { Names } from "../../messages/names.ts";
 import { duration } from "../../messages/phrases.zh-CN.ts";
 import { addStepsForExistingData } from "../../messages/procedures.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
 
-const usualValues: Readonly<Record<string, number>> = { tickTime: 2000, initLimit: 10, syncLimit: 5 };
+const usualSettings = (keys: readonly string[]) => joinAdvice(keys.map(usualSetting), "、");
 
 /** In plain ASCII, the user can see the mistake. */
 const isMisspelled = (read: string) => /^[\x21-\x7e]+$/.test(read);
 
 /** Returns the problem, the fix and, optionally, the effect. */
-function describeRefusal({ problem, key, value, other }: FindingOf<"refused-setting">): [string, string, string?] {
+function describeRefusal(
+  names: Names,
+  { problem, key, value, other }: FindingOf<"refused-setting">,
+): [string, Advice, string?] {
   switch (problem) {
     case "zero":
-      return [`${key} 为 0，ZooKeeper 视为未设置。`, `在所有服务器上设置 ${key}=${usualValues[key]}。`];
+      return [`${key} 为 0，ZooKeeper 视为未设置。`, advice`在所有服务器上设置 ${usualSettings([key])}。`];
     case "port-range":
       return [`${key}=${value} 不是有效的端口。`, `把 ${key} 设为 1 到 65535 之间的端口。`];
     case "peer-type":
@@ -56,7 +62,10 @@ function describeRefusal({ problem, key, value, other }: FindingOf<"refused-sett
         "除非 JVM 带有 -Dzookeeper.multiAddress.enabled=true 选项，否则服务器无法启动。",
       ];
     case "group-twice":
-      return [`S${value} 在分组中出现了不止一次。`, `只在一个 group.N 行中列出 S${value}。`];
+      return [
+        `${names.of(Number(value))} 在分组中出现了不止一次。`,
+        `只在一个 group.N 行中列出 ${names.of(Number(value))}。`,
+      ];
     case "group-member":
       return [`${key} 中的 ${value} 不是参与投票的服务器的 ID。`, `从 ${key} 中删除 ${value}。`];
     case "no-data-dir":
@@ -104,12 +113,12 @@ export const messages: Messages<
       alone
         ? "只有最后一行生效。列表中只剩一台服务器，因此各服务器都以单机模式运行，数据互不同步。"
         : "只有最后一行生效，其余几行中的服务器不在集群中。",
-    fix: ({ id, free, alone }) => {
+    fix: ({ id, free, alone }, names) => {
       const correction =
         free !== undefined
           ? `把其中${free > id ? "第二" : "第一"}行改为 server.${free}，各台的配置保持一致，并在那台服务器的 myid 文件中写 ${free}。`
           : "每台服务器用自己的 ID（server.1、server.2……），各台的配置保持一致，并把这个数字写进该服务器的 myid 文件。";
-      return alone ? addStepsForExistingData(correction) : correction;
+      return alone ? addStepsForExistingData(names, correction) : correction;
     },
   },
   "line-ends": {
@@ -122,7 +131,7 @@ export const messages: Messages<
     what: ({ key, ticks, ms, keys }) => `${list(keys)} 的单位是 tick，不是毫秒：${key}=${ticks} 就是 ${duration(ms)}。`,
     effect: () => "如果某台服务器卡住或不再响应，其他服务器可能要等到这个很长的超时到期才会处理。",
     fix: ({ keys }) =>
-      `在所有服务器上设置 ${list(keys.map((key) => `${key}=${usualValues[key]}`))}；数据量很大时，可能需要更大的 initLimit。`,
+      advice`在所有服务器上设置 ${usualSettings(keys)}；数据量很大时，可能需要更大的 ${setting("initLimit")}。`,
   },
   "misplaced-line": {
     what: ({ keys }) => `${list(keys)} 不能与 dynamicConfigFile 写在同一个文件中。`,
@@ -182,27 +191,27 @@ export const messages: Messages<
                 : "只写值：不加单位，不加引号。",
   },
   "refused-setting": {
-    what: (finding) => describeRefusal(finding)[0],
-    effect: (finding) => describeRefusal(finding)[2] ?? "服务器无法启动。",
-    fix: (finding) => describeRefusal(finding)[1],
+    what: (finding, names) => describeRefusal(names, finding)[0],
+    effect: (finding, names) => describeRefusal(names, finding)[2] ?? "服务器无法启动。",
+    fix: (finding, names) => describeRefusal(names, finding)[1],
   },
   "ticks-differ": {
-    what: ({ sids, tickMs, otherTickMs }) =>
-      `${sids.length === 0 ? "有一台服务器" : `${servers(sids)} `}的 tickTime 是 ${tickMs} 毫秒，另一台服务器却是 ${otherTickMs} 毫秒。`,
+    what: ({ sids, tickMs, otherTickMs }, names) =>
+      `${sids.length === 0 ? "有一台服务器" : names.subject(sids)}的 tickTime 是 ${tickMs} 毫秒，另一台服务器却是 ${otherTickMs} 毫秒。`,
     effect: ({ severity, timeoutMs, otherTickMs }) =>
       severity === "error"
         ? `tick 较短的跟随者只等待 Leader ${timeoutMs} 毫秒，而 tick 较长的 Leader 每 ${otherTickMs / 2} 毫秒才发送一次心跳，因此该跟随者会反复断开连接。`
         : "由于 tickTime 不同，各服务器的超时时间不同，会话超时的默认上下限也不同。",
-    fix: ({ otherTickMs }) => `在所有服务器上使用相同的值，例如 tickTime=${otherTickMs}。`,
+    fix: ({ otherTickMs }) => advice`在所有服务器上使用相同的值，例如 ${setting("tickTime", otherTickMs)}。`,
   },
   "setting-missing": {
     what: ({ keys }) => `没有设置 ${list(keys)}。`,
     effect: () => "服务器无法启动：集群成员必须同时设置 initLimit 和 syncLimit。",
-    fix: ({ keys }) => `设置 ${list(keys.map((key) => `${key}=${usualValues[key]}`))}。`,
+    fix: ({ keys }) => advice`设置 ${usualSettings(keys)}。`,
   },
   "short-ticks": {
     what: ({ tickMs }) => `tickTime 只有 ${tickMs} 毫秒。该配置项的单位是毫秒，不是秒。`,
     effect: ({ ms }) => `Leader 和跟随者只要 ${ms} 毫秒收不到对方的消息，就会断开连接。`,
-    fix: () => "在所有服务器上设置 tickTime=2000。",
+    fix: () => advice`在所有服务器上设置 ${setting("tickTime", 2000)}。`,
   },
 };

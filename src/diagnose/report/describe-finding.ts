@@ -1,0 +1,65 @@
+import { type FixLine, joinLines, layOutAdvice, settingsOf, stepsOf } from "../messages/advice.ts";
+import type { FindingMessages } from "../messages/catalog.ts";
+import type { Names } from "../messages/names.ts";
+import type { Diagnosis } from "../model/diagnosis.ts";
+import type { Finding } from "../model/finding.ts";
+import { unknownSid } from "../model/member.ts";
+import { rules } from "../rules/index.ts";
+import { findWarnings, unknownSituation } from "./check-fix.ts";
+import type { DiagnoseMessages } from "./messages.en.ts";
+import { diagnoseMessagesOf } from "./translations.ts";
+
+type Context = Partial<Pick<Diagnosis, "situation" | "variables" | "names">>;
+
+interface Description {
+  readonly what: string;
+  readonly effect: string;
+  readonly fix: string;
+  /** The same text as `fix`. */
+  readonly fixLines: readonly FixLine[];
+}
+
+export function describeFinding(found: Finding, messages: DiagnoseMessages, context: Context = {}): Description {
+  const names = messages.createNames(context.names ?? []);
+  const finding = withPlaceholderSid(found);
+  const { what, effect } = messagesFor(finding, messages);
+  const heading = finding.past ? messages.resolved(what(finding, names)) : what(finding, names);
+  if (finding.past && (rules.recoversBy(found, "restarted") || rules.recoversBy(found, "later-status")))
+    return { what: heading, ...messages.past, fixLines: [{ text: messages.past.fix }] };
+
+  const fixLines = writeFix(finding, messages, names, context);
+  return {
+    what: heading,
+    effect: finding.past ? messages.over.effect(finding.sids, names) : effect(finding, names),
+    fix: joinLines(fixLines),
+    fixLines,
+  };
+}
+
+function writeFix(finding: Finding, messages: DiagnoseMessages, names: Names, context: Context): FixLine[] {
+  const { situation: now = unknownSituation, variables } = context;
+  // If a problem returns, the servers will be in another state than now.
+  const situation = finding.past ? unknownSituation : now;
+  const { running } = situation;
+  const fix = messagesFor(finding, messages).fix(finding, names, running);
+  const lines = layOutAdvice(finding.past ? messages.over.fix(fix) : fix, { running, variables });
+
+  // The English fix is the reference, so that all languages get the same warnings.
+  const steps = stepsOf(messagesFor(finding, diagnoseMessagesOf("en")).fix(finding, names, running));
+  const warnings = findWarnings(steps, situation, messages, names);
+  const lacking = now.unsettable.filter((key) => settingsOf(fix).includes(key)).map(messages.checks.unsettable);
+  if (warnings.length > 0 && lines[0]?.text === "") lines.shift();
+  return [...warnings.map((text) => ({ text })), ...lines, ...lacking.map((text) => ({ text }))];
+}
+
+function messagesFor({ kind }: Finding, { findings }: DiagnoseMessages) {
+  // TypeScript cannot tell that the messages for `kind` accept this finding.
+  return findings[kind] as FindingMessages<Finding>;
+}
+
+/** A log without an id is still the log of exactly one server, so the messages use the singular. */
+function withPlaceholderSid(finding: Finding): Finding {
+  if (finding.sids.length > 0 || finding.first === null) return finding;
+  const sids = [unknownSid];
+  return finding.kind === "no-quorum" ? { ...finding, sids, looking: sids } : { ...finding, sids };
+}
