@@ -77,4 +77,13 @@ export function isLoopbackHost(host: string): boolean {
 export const loopbackListener = /^(?:127\.|\[?::1\]?$|localhost$|\[?::ffff:127\.)/;
 
 /** A server that connects to such an address reaches its own host. */
-export const wildcardAddress = /(?:^|\/)(?:0\.0\.0\.0|\[::\]|\[0(?::0){7}\]):/;
+const wildcardAddress = /(?:^|\/)(?:0\.0\.0\.0|\[::\]|\[0(?::0){7}\]):/;
+
+export function isWildcardAddress(address: string): boolean {
+  return wildcardAddress.test(address);
+}
+
+/** A host name without a domain may be the name of a Docker container. */
+export function mayBeContainerName(host: string): boolean {
+  return /^[a-z][\w-]*$/i.test(host);
+}

@@ -15,7 +15,7 @@ import { type FindingOf, includesAll, sidsAndLeader } from "../../model/finding.
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
 import { isKnownSid } from "../../model/member.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
-import { portOf, resolvedIpv4Address, wildcardAddress } from "../../parse/addresses.ts";
+import { isWildcardAddress, portOf, resolvedIpv4Address } from "../../parse/addresses.ts";
 import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostOf } from "../../parse/java-errors.ts";
 
 export const cannotFollowRule: Rule<"cannot-follow"> = {
@@ -116,7 +116,7 @@ function explainRefusal(finding: FindingOf<"cannot-follow">, { logs, tallies }: 
   const attempts = tallies.of("leader-refused").filter(({ sid }) => sids.includes(sid));
   const errors = [reason, ...attempts.map((attempt) => attempt.cause)].join();
   const isDropped = /timed out|No ?route/i.test(errors) && !/refused/i.test(errors);
-  if (cause !== "unreachable" || isDropped || elsewhere || wildcardAddress.test(address)) return finding;
+  if (cause !== "unreachable" || isDropped || elsewhere || isWildcardAddress(address)) return finding;
   const [fromMs, toMs] = [first?.ms ?? Number.NaN, last?.ms ?? Number.NaN];
   const leaderLogs = logs.filter(({ sid }) => elected.includes(sid));
   const wasLeading = ({ state, leaderFoundMs, until, roles }: ServerLog) =>

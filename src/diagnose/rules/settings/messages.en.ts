@@ -7,11 +7,15 @@ import type { Names } from "../../messages/names.ts";
 import { duration } from "../../messages/phrases.en.ts";
 import { addStepsForExistingData } from "../../messages/procedures.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
+import {
+  classifyMisreadKey,
+  classifyServerLine,
+  isAddressKey,
+  isServerKey,
+  isStrictSwitch,
+} from "../../parse/setting-mistakes.ts";
 
 const usualSettings = (keys: readonly string[]) => joinAdvice(keys.map(usualSetting), " and ");
-
-/** In plain ASCII, the user can see the mistake. */
-const isMisspelled = (read: string) => /^[\x21-\x7e]+$/.test(read);
 
 /** Returns the problem, the fix and, optionally, the effect. */
 function describeRefusal(
@@ -32,7 +36,7 @@ function describeRefusal(
         "With this electionAlg, a server of version 3.6 or later does not start.",
       ];
     case "needs":
-      return key.endsWith("Address")
+      return isAddressKey(key)
         ? [`${key} is set, but ${other} is not.`, `Set ${other}, or remove ${key}.`]
         : [`${key}=true requires ${other}=true, which is not set.`, `Set ${other}=true, or set ${key}=false.`];
     case "session-timeouts":
@@ -96,16 +100,17 @@ export const messages: Messages<
         ? `ZooKeeper cannot parse the lines of ${list(keys)}. The first of these lines is ${key}=${value}.`
         : `ZooKeeper cannot parse the line ${key}=${value}.`,
     effect: () => "The server does not start.",
-    fix: ({ value, bare }) =>
-      bare
-        ? "Put each IPv6 address in brackets: server.1=[2001:db8::1]:2888:3888."
-        : /[,;\s]server\.\d+=/.test(value)
-          ? "In zoo.cfg, put each server on its own line. In ZOO_SERVERS, separate the servers with spaces, not with commas or semicolons."
-          : /^server\.\d+=|,[^,]+:\d+:\d+/.test(value)
-            ? "In zoo.cfg, put each server on its own line. In ZOOKEEPER_SERVERS, write only the addresses, separated by semicolons: zk1:2888:3888;zk2:2888:3888."
-            : /[^\x20-\x7e]/.test(value)
-              ? "Retype the line in ASCII. It contains characters that are invisible, or that only look like a colon or a digit."
-              : "Write the line as server.N=host:2888:3888. For an observer, append :observer.",
+    fix: (finding) =>
+      ({
+        "bare-ipv6": "Put each IPv6 address in brackets: server.1=[2001:db8::1]:2888:3888.",
+        "joined-lines":
+          "In zoo.cfg, put each server on its own line. In ZOO_SERVERS, separate the servers with spaces, not with commas or semicolons.",
+        "joined-addresses":
+          "In zoo.cfg, put each server on its own line. In ZOOKEEPER_SERVERS, write only the addresses, separated by semicolons: zk1:2888:3888;zk2:2888:3888.",
+        "not-ascii":
+          "Retype the line in ASCII. It contains characters that are invisible, or that only look like a colon or a digit.",
+        other: "Write the line as server.N=host:2888:3888. For an observer, append :observer.",
+      })[classifyServerLine(finding)],
   },
   "id-twice": {
     what: ({ id, times }) => `server.${id} is defined ${times === 2 ? "twice" : `${spellOutCount(times)} times`}.`,
@@ -143,7 +148,7 @@ export const messages: Messages<
   },
   "misread-key": {
     what: ({ key, keys, read }) => {
-      if (isMisspelled(read))
+      if (classifyMisreadKey(key, read) !== "invisible")
         return keys.length > 1
           ? `The keys ${list(keys)} are misspelled, so ZooKeeper does not recognize them. For example, the file has "${read}" instead of ${key}.`
           : `The key ${key} is misspelled as "${read}", so ZooKeeper does not recognize it.`;
@@ -152,12 +157,12 @@ export const messages: Messages<
         : `ZooKeeper reads the key ${key} as "${read}", and does not know a setting with that name.`;
     },
     effect: ({ keys }) =>
-      keys.every((key) => /^server\./.test(key))
+      keys.every(isServerKey)
         ? `The server ignores ${list(keys)}, so it uses an incomplete member list to decide which servers form a quorum.`
         : `The server behaves as if ${list(keys)} were not set.`,
     fix: ({ key, keys, read }) =>
-      isMisspelled(read)
-        ? `In zoo.cfg, change ${keys.length > 1 ? "the misspelled keys" : `"${read}"`} to ${list(keys)}${read.toLowerCase() === key.toLowerCase() ? ". Keys are case-sensitive" : ""}.`
+      classifyMisreadKey(key, read) !== "invisible"
+        ? `In zoo.cfg, change ${keys.length > 1 ? "the misspelled keys" : `"${read}"`} to ${list(keys)}${classifyMisreadKey(key, read) === "letter-case" ? ". Keys are case-sensitive" : ""}.`
         : `Retype the ${pluralForm(keys, "line", "lines")} of ${list(keys)} to remove the invisible characters. Save the file as UTF-8 without a byte-order mark (BOM).`,
   },
   "misread-value": {
@@ -175,7 +180,7 @@ export const messages: Messages<
     effect: ({ want, readAsFalse, keys }) =>
       readAsFalse
         ? "This version of ZooKeeper treats the invalid value as false. From version 3.7, such a value prevents the server from starting."
-        : want === "switch" && !keys.some((key) => /^(?:standalone|reconfig)Enabled$/.test(key))
+        : want === "switch" && !keys.some(isStrictSwitch)
           ? "From ZooKeeper 3.7, the invalid value prevents the server from starting. Older versions treat the value as false."
           : want === "path"
             ? "The server uses the wrong path, so it does not find the files in the folder that you meant."

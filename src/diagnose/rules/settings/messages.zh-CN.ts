@@ -7,11 +7,15 @@ import type { Names } from "../../messages/names.ts";
 import { duration } from "../../messages/phrases.zh-CN.ts";
 import { addStepsForExistingData } from "../../messages/procedures.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
+import {
+  classifyMisreadKey,
+  classifyServerLine,
+  isAddressKey,
+  isServerKey,
+  isStrictSwitch,
+} from "../../parse/setting-mistakes.ts";
 
 const usualSettings = (keys: readonly string[]) => joinAdvice(keys.map(usualSetting), "、");
-
-/** In plain ASCII, the user can see the mistake. */
-const isMisspelled = (read: string) => /^[\x21-\x7e]+$/.test(read);
 
 /** Returns the problem, the fix and, optionally, the effect. */
 function describeRefusal(
@@ -32,7 +36,7 @@ function describeRefusal(
         "3.6 及以后版本的服务器无法启动。",
       ];
     case "needs":
-      return key.endsWith("Address")
+      return isAddressKey(key)
         ? [`设置了 ${key}，但没有设置 ${other}。`, `设置 ${other}，或删除 ${key}。`]
         : [`启用了 ${key}，但没有启用 ${other}。`, `设置 ${other}=true，或设置 ${key}=false。`];
     case "session-timeouts":
@@ -96,16 +100,15 @@ export const messages: Messages<
         ? `ZooKeeper 无法解析 ${list(keys)} 这几行，其中第一行是 ${key}=${value}。`
         : `ZooKeeper 无法解析 ${key}=${value} 这一行。`,
     effect: () => "服务器无法启动。",
-    fix: ({ value, bare }) =>
-      bare
-        ? "IPv6 地址要放在方括号里：server.1=[2001:db8::1]:2888:3888。"
-        : /[,;\s]server\.\d+=/.test(value)
-          ? "在 zoo.cfg 中每台服务器单独写一行；在 ZOO_SERVERS 中用空格隔开，不能用逗号或分号。"
-          : /^server\.\d+=|,[^,]+:\d+:\d+/.test(value)
-            ? "每台服务器单独写一行。ZOOKEEPER_SERVERS 中只写地址，用分号隔开：zk1:2888:3888;zk2:2888:3888。"
-            : /[^\x20-\x7e]/.test(value)
-              ? "用英文输入法重新输入这一行：其中有全角字符（例如中文冒号），或看不见的字符。"
-              : "写成 server.N=host:2888:3888，观察者在后面加上 :observer。",
+    fix: (finding) =>
+      ({
+        "bare-ipv6": "IPv6 地址要放在方括号里：server.1=[2001:db8::1]:2888:3888。",
+        "joined-lines": "在 zoo.cfg 中每台服务器单独写一行；在 ZOO_SERVERS 中用空格隔开，不能用逗号或分号。",
+        "joined-addresses":
+          "每台服务器单独写一行。ZOOKEEPER_SERVERS 中只写地址，用分号隔开：zk1:2888:3888;zk2:2888:3888。",
+        "not-ascii": "用英文输入法重新输入这一行：其中有全角字符（例如中文冒号），或看不见的字符。",
+        other: "写成 server.N=host:2888:3888，观察者在后面加上 :observer。",
+      })[classifyServerLine(finding)],
   },
   "id-twice": {
     what: ({ id, times }) => `server.${id} 定义了${times === 2 ? "两" : ` ${times} `}次。`,
@@ -140,7 +143,7 @@ export const messages: Messages<
   },
   "misread-key": {
     what: ({ key, keys, read }) => {
-      if (isMisspelled(read))
+      if (classifyMisreadKey(key, read) !== "invisible")
         return keys.length > 1
           ? `${list(keys)} 拼写有误，ZooKeeper 无法识别。例如 ${key} 写成了“${read}”。`
           : `${key} 误写成了“${read}”，ZooKeeper 无法识别。`;
@@ -149,12 +152,12 @@ export const messages: Messages<
         : `ZooKeeper 把 ${key} 读作“${read}”，这不是已知的配置项。`;
     },
     effect: ({ keys }) =>
-      keys.every((key) => /^server\./.test(key))
+      keys.every(isServerKey)
         ? `服务器会忽略 ${list(keys)}，按不完整的成员列表计算过半。`
         : `相当于没有设置 ${list(keys)}。`,
     fix: ({ key, keys, read }) =>
-      isMisspelled(read)
-        ? `在 zoo.cfg 中，把${keys.length > 1 ? "写错的配置项" : `“${read}”`}改为 ${list(keys)}${read.toLowerCase() === key.toLowerCase() ? "，注意大小写" : ""}。`
+      classifyMisreadKey(key, read) !== "invisible"
+        ? `在 zoo.cfg 中，把${keys.length > 1 ? "写错的配置项" : `“${read}”`}改为 ${list(keys)}${classifyMisreadKey(key, read) === "letter-case" ? "，注意大小写" : ""}。`
         : `重新输入 ${list(keys)} ${keys.length > 1 ? "这几行" : "那一行"}：其中有看不见的字符。文件要存为不带 BOM 的 UTF-8。`,
   },
   "misread-value": {
@@ -170,7 +173,7 @@ export const messages: Messages<
     effect: ({ want, readAsFalse, keys }) =>
       readAsFalse
         ? "这个版本的 ZooKeeper 把该值当作 false。从 3.7 起，服务器将无法启动。"
-        : want === "switch" && !keys.some((key) => /^(?:standalone|reconfig)Enabled$/.test(key))
+        : want === "switch" && !keys.some(isStrictSwitch)
           ? "从 ZooKeeper 3.7 起，服务器无法启动；更早的版本把该值当作 false。"
           : want === "path"
             ? "服务器使用的路径与预期不同，因此找不到预期目录中的文件。"

@@ -1,0 +1,49 @@
+/** Names the cause that a finding's quoted error shows, so that its messages can choose the right words. */
+
+/**
+ * - `threads`: no thread could be started
+ * - `host`: the operating system gave the JVM no memory
+ */
+export type MemoryShortage = "threads" | "host" | "heap";
+
+export function classifyMemoryError(reason: string): MemoryShortage {
+  if (/thread/i.test(reason)) return "threads";
+  return /insufficient memory|reserve enough|[Cc]annot allocate/.test(reason) ? "host" : "heap";
+}
+
+export function classifyNeighbourError(reason: string): "memory" | "other" {
+  return /memory|reserve/i.test(reason) ? "memory" : "other";
+}
+
+/** `election-thread` is one of the two threads of FastLeaderElection that exchange the votes. */
+export function classifyLastWords(said: string | null): "jvm-crash" | "election-thread" | "other" {
+  if (said === null) return "other";
+  if (/^#? ?SIG/.test(said)) return "jvm-crash";
+  return /Worker(?:Receiver|Sender)\b/.test(said) ? "election-thread" : "other";
+}
+
+export function classifySaslError(reason: string | null): "clock" | "password" | "other" {
+  if (reason === null) return "other";
+  if (/clock skew/i.test(reason)) return "clock";
+  return /digest/i.test(reason) ? "password" : "other";
+}
+
+export function classifyKeyStoreError(reason: string): "nothing-trusted" | "other" {
+  return /trustAnchors/.test(reason) ? "nothing-trusted" : "other";
+}
+
+/** Which of its files a server may not write. */
+export function classifyDeniedFile(reason: string): "log" | "config" | "data" {
+  if (/zookeeper\S*\.(?:out|log)\b/.test(reason)) return "log";
+  return /\.cfg\b|\/conf\//.test(reason) ? "config" : "data";
+}
+
+/** From "already running as process 123". */
+export function parseProcessId(reason: string): string | undefined {
+  return /\d+/.exec(reason)?.[0];
+}
+
+/** Releases unpack into apache-zookeeper-VERSION-bin from 3.5.5, and into zookeeper-VERSION before that. */
+export function isApacheFolder(path: string): boolean {
+  return path.includes("apache-zookeeper");
+}

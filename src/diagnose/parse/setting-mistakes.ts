@@ -1,0 +1,42 @@
+/** Names the mistake in a key, value or variable that a finding quotes. */
+
+/**
+ * - `joined-lines`: several `server.N=` entries on one line
+ * - `joined-addresses`: a list meant for ZOOKEEPER_SERVERS, but with prefixes or commas
+ */
+export type ServerLineMistake = "bare-ipv6" | "joined-lines" | "joined-addresses" | "not-ascii" | "other";
+
+export function classifyServerLine({ value, bare }: { value: string; bare?: boolean }): ServerLineMistake {
+  if (bare) return "bare-ipv6";
+  if (/[,;\s]server\.\d+=/.test(value)) return "joined-lines";
+  if (/^server\.\d+=|,[^,]+:\d+:\d+/.test(value)) return "joined-addresses";
+  return /[^\x20-\x7e]/.test(value) ? "not-ascii" : "other";
+}
+
+/** In plain ASCII, the user can see the mistake. */
+export function classifyMisreadKey(key: string, read: string): "invisible" | "letter-case" | "spelling" {
+  if (!/^[\x21-\x7e]+$/.test(read)) return "invisible";
+  return read.toLowerCase() === key.toLowerCase() ? "letter-case" : "spelling";
+}
+
+export function isServerKey(key: string): boolean {
+  return key.startsWith("server.");
+}
+
+export function isAddressKey(key: string): boolean {
+  return key.endsWith("Address");
+}
+
+/** Every release rejects an invalid value of these two. Before 3.7, it meant false for the other switches. */
+export function isStrictSwitch(key: string): boolean {
+  return key === "standaloneEnabled" || key === "reconfigEnabled";
+}
+
+export function isIdVariable(name: string): boolean {
+  return name.endsWith("_ID");
+}
+
+/** `text` was decoded as Latin-1, as Java does. */
+export function hasByteOrderMark(text: string): boolean {
+  return text.startsWith("ï»¿");
+}
