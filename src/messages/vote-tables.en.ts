@@ -216,8 +216,11 @@ export const texts = {
     `Leader S${leader} commits ${plural(count, "transaction", "transactions")} on ${servers(on)}. ${pluralForm(count, "Its zxid is", "The last one has zxid")} ${zxid}.`,
   nothingCommitted: "There is no active leader, so nothing is written.",
   nothingHappens: "No server starts an election.",
-  decideOn: (sids: readonly number[], leader: number, state: ServerState) =>
-    `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader} as the leader, but S${leader} is ${state === "DOWN" ? "down" : state === "LEADING" ? state : `${state}, not LEADING`}.`,
+  decideOn(sids: readonly number[], leader: number, state: ServerState): string {
+    const decide = `${servers(sids)} ${pluralForm(sids, "decides", "decide")} on S${leader} as the leader`;
+    if (state === "DOWN") return `${decide}, but S${leader} is down.`;
+    return `${decide}, but S${leader} is ${state === "LEADING" ? state : `${state}, not LEADING`}.`;
+  },
   leads: (
     leader: number,
     election: number | undefined,

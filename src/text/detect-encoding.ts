@@ -76,12 +76,14 @@ function incompleteCharOffset(bytes: Uint8Array): number {
   for (let at = bytes.length - 1; at >= Math.max(0, bytes.length - 3); at--) {
     const byte = bytes[at] as number;
     if (byte < 0x80) return bytes.length;
-    if (byte >= 0xc0) {
-      const length = byte >= 0xf0 ? 4 : byte >= 0xe0 ? 3 : 2;
-      return at + length > bytes.length ? at : bytes.length;
-    }
+    if (byte >= 0xc0) return at + utf8Length(byte) > bytes.length ? at : bytes.length;
   }
   return bytes.length;
+}
+
+function utf8Length(leadByte: number): number {
+  if (leadByte >= 0xf0) return 4;
+  return leadByte >= 0xe0 ? 3 : 2;
 }
 
 /** Stops waiting for `count` bytes if the stream ends, or if an empty chunk signals that no more data is there yet. */

@@ -136,13 +136,11 @@ function valueOfKey(text: string, key: string, start: number): Span | undefined 
   const inXml = /<(?:name>)?$/.test(before) ? after(xmlValue) : undefined;
   if (inXml !== undefined) return { from: inXml, to: search(/[<\r\n]/g, text, inXml) };
 
-  const isInBraces = /\{[^{}\r\n]*$/.test(before);
   const paired = after(pairedValue);
   if (paired !== undefined) {
     const indent = /\n([ \t]*)\S+[ \t]*$/.exec(text.slice(end, paired))?.[1];
-    return indent === undefined
-      ? inlineValue(text, paired, isInBraces ? nextField : nextSetting)
-      : blockValue(text, paired, indent.length);
+    if (indent !== undefined) return blockValue(text, paired, indent.length);
+    return inlineValue(text, paired, isInBraces(before) ? nextField : nextSetting);
   }
 
   const isOption = key.startsWith("-");
@@ -156,11 +154,20 @@ function valueOfKey(text: string, key: string, start: number): Span | undefined 
   if (separatorText.startsWith(":") && isPathOrHost) return undefined;
 
   if (beginsLine) return blockValue(text, from, separatorText.includes(":") ? prefix.length : Number.POSITIVE_INFINITY);
+  return inlineValue(text, from, chooseValueEnd(before, separatorText, isOption));
+}
+
+function isInBraces(before: string): boolean {
+  return /\{[^{}\r\n]*$/.test(before);
+}
+
+function chooseValueEnd(before: string, separatorText: string, isOption: boolean): RegExp {
   // In `-e "KEY=two words"`, the value extends to the closing quote.
   const enclosing = /^\\?["']/.test(separatorText) ? undefined : closingQuotes[/\\?["']$/.exec(before)?.[0] ?? ""];
+  if (enclosing) return enclosing;
   const isShellWord = isOption || /(?:^|\s)(?:-e|--env|--set)[ =]$/.test(before);
-  const unquotedEnd = isInBraces && separatorText.includes(":") ? nextField : nextSetting;
-  return inlineValue(text, from, enclosing ?? (isShellWord ? wordEnd : unquotedEnd));
+  if (isShellWord) return wordEnd;
+  return isInBraces(before) && separatorText.includes(":") ? nextField : nextSetting;
 }
 
 /** A quoted value ends at its closing quote, and an unquoted one at `terminator`. */

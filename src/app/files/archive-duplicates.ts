@@ -67,8 +67,9 @@ export class ArchiveDuplicateFinder {
 }
 
 function filesOf(name: string, io: Io): string[] {
+  if (name === "-") return [];
   try {
-    return name === "-" ? [] : io.find(name) === "directory" ? findFilesRecursively(name, io, () => true) : [name];
+    return io.find(name) === "directory" ? findFilesRecursively(name, io, () => true) : [name];
   } catch {
     // The error is reported when the file is read.
     return [];

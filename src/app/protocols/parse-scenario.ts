@@ -50,12 +50,12 @@ export function unknownScenarioErrorCode(name: string): ErrorCode {
   if (/^[\d,]+$/.test(name))
     return ["noScenarioNumber", quote(name), `--${name.includes(",") ? "zxid" : "servers"} ${name}`];
   const alike = findMatchingScenarios(name);
+  if (alike.length > 0) return ["noScenarioNear", quote(name), alike];
   const near = findClosestWord(
     name,
     builtinScenarios().map((scenario) => scenario.name),
   );
-  const meant = alike.length > 0 ? alike : near ? [near] : [];
-  return meant.length > 0 ? ["noScenarioNear", quote(name), meant] : ["noScenario", quote(name)];
+  return near ? ["noScenarioNear", quote(name), [near]] : ["noScenario", quote(name)];
 }
 
 function withExtensions<Arguments extends unknown[], Result>(

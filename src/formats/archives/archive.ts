@@ -88,7 +88,8 @@ export class Archive {
   }
 
   find(path: string): Kind | undefined {
-    return this.#folders.has(path) ? "directory" : this.#files.has(path) ? "file" : undefined;
+    if (this.#folders.has(path)) return "directory";
+    return this.#files.has(path) ? "file" : undefined;
   }
 
   list(folder: string): { name: string; kind: Kind }[] {

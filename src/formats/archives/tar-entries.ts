@@ -6,7 +6,7 @@ import { RestartableReader, SequentialReader } from "./byte-reader.ts";
 import type { ByteSource } from "./byte-stream.ts";
 import { looksLikeGzip } from "./detect-binary-format.ts";
 import { decompressWithLimit } from "./size-limit.ts";
-import { readTarMembers } from "./tar-headers.ts";
+import { readTarMembers, type TarMember } from "./tar-headers.ts";
 import { exceedsSizeLimit } from "./unpack-limit.ts";
 
 /** A .tar.gz or a pipe can only be read in order, but callers read logs side by side. So contents are cached. */
@@ -20,8 +20,7 @@ export async function readTarEntries(
   const unpack = (packed: AsyncIterable<Uint8Array>) =>
     kind === "tar" ? packed : decompressWithLimit(packed, file, ["unpacksToMore", command]);
   const isPipe = !("part" in source);
-  const parts = isPipe ? undefined : kind === "tar" ? source : new RestartableReader(source, unpack);
-  const bytes = new SequentialReader(isPipe ? unpack(source) : parts === source ? source : unpack(source.part(0)));
+  const { bytes, parts } = openTar(source, kind, unpack);
   const members = readTarMembers(bytes, (name, length) => bufferFile(name, length, bytes, budget, parts !== source));
   const files: ArchiveEntry[] = [];
   const byName = new Map<string, ArchiveEntry>();
@@ -49,20 +48,40 @@ export async function readTarEntries(
       add({ ...target, name: next.value.name });
       continue;
     }
-    const { name, from, length, isTruncated, taken } = next.value;
-    add({
-      name,
-      length,
-      isTruncated,
-      head: () => inflateRawSync(taken.head),
-      async *rest() {
-        for (const part of taken.more) yield inflateRawSync(part);
-        if (taken.length >= length) return;
-        if (!parts) throw new InputError([{ file, fault: ["longPipe", maxMegabytes] }]);
-        yield* parts.part(from + taken.length, from + length);
-      },
-    });
+    add(toEntry(file, next.value, parts));
   }
+}
+
+type Parts = ByteSource | RestartableReader;
+
+/** `bytes` reads the archive once. `parts` reads a range again later, which a pipe cannot do. */
+function openTar(
+  source: ByteSource | AsyncIterable<Uint8Array>,
+  kind: "tar" | "tar.gz",
+  unpack: (packed: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>,
+): { bytes: SequentialReader; parts?: Parts } {
+  if (!("part" in source)) return { bytes: new SequentialReader(unpack(source)) };
+  if (kind === "tar") return { bytes: new SequentialReader(source), parts: source };
+  return { bytes: new SequentialReader(unpack(source.part(0))), parts: new RestartableReader(source, unpack) };
+}
+
+function toEntry(
+  file: string,
+  { name, from, length, isTruncated, taken }: TarMember<Awaited<ReturnType<typeof bufferFile>>>,
+  parts: Parts | undefined,
+): ArchiveEntry {
+  return {
+    name,
+    length,
+    isTruncated,
+    head: () => inflateRawSync(taken.head),
+    async *rest() {
+      for (const part of taken.more) yield inflateRawSync(part);
+      if (taken.length >= length) return;
+      if (!parts) throw new InputError([{ file, fault: ["longPipe", maxMegabytes] }]);
+      yield* parts.part(from + taken.length, from + length);
+    },
+  };
 }
 
 function keyOf(name: Uint8Array): string {

@@ -36,47 +36,19 @@ export async function* readTarMembers<Taken>(
   take: (name: Uint8Array, length: number) => Promise<Taken>,
 ): AsyncGenerator<TarMember<Taken> | TarLink, boolean> {
   try {
-    let extended: ExtendedHeader = {};
     let optionalDataBytes = 0;
     for (;;) {
-      const header = await bytes.take(blockBytes);
-      if (header.length < blockBytes) return header.length === 0 && bytes.at > 0 && !bytes.isBroken;
-      if (header.every((byte) => byte === 0)) return true;
-      const previousOptionalBytes = optionalDataBytes;
-      optionalDataBytes = 0;
-      if (!isHeader(header)) {
-        if (previousOptionalBytes === 0) return false;
-        await bytes.skip(previousOptionalBytes + padding(previousOptionalBytes) - blockBytes);
-        continue;
-      }
-      const type = String.fromCharCode(header[156] ?? 0);
-      const stored = parseNumber(header, 124, 12);
-      if (type === "L" || type === "K" || type === "x") {
-        if (stored > maxHeaderBytes) return false;
-        const text = await bytes.take(stored);
-        await bytes.skip(padding(stored));
-        if (type === "x") extended = { ...extended, ...parsePaxRecords(text) };
-        else extended = { ...extended, [type === "L" ? "name" : "target"]: untilZero(text) };
-        continue;
-      }
-      if (type === "g") {
-        await bytes.skip(stored + padding(stored));
-        continue;
-      }
-      // A GNU sparse file can have extra header blocks.
-      let hasMore = type === "S" && header[482] === 1;
-      while (hasMore) hasMore = (await bytes.take(blockBytes))[504] === 1;
-      const length = extended.length ?? stored;
-      const name = extended.name ?? parseName(header);
-      const { hasSparseMap } = extended;
-      if (type === "1") yield { name, target: extended.target ?? untilZero(header.subarray(157, 257)) };
-      extended = {};
+      const header = await readHeader(bytes, optionalDataBytes);
+      if (header === "end") return true;
+      if (header === "broken") return false;
+      const { type, name, target, length } = header;
+      if (type === "1") yield { name, target };
       // Links, devices, directories and FIFOs may declare a size. Some tar programs then write that many bytes, and
       // others write none.
       optionalDataBytes = /[1-6]/.test(type) ? length : 0;
       if (optionalDataBytes > 0) continue;
       const end = bytes.at + length;
-      if (hasSparseMap) await skipSparseMap(bytes);
+      if (header.hasSparseMap) await skipSparseMap(bytes);
       const from = bytes.at;
       if (/[0\0S7]/.test(type) && name.at(-1) !== slash) {
         const taken = await take(name, end - from);
@@ -89,6 +61,62 @@ export async function* readTarMembers<Taken>(
   } finally {
     await bytes.close();
   }
+}
+
+interface Header {
+  readonly type: string;
+  readonly name: Uint8Array;
+  readonly target: Uint8Array;
+  readonly length: number;
+  readonly hasSparseMap: boolean;
+}
+
+/** Reads a member's header, together with the extended headers before it. */
+async function readHeader(bytes: SequentialReader, optionalDataBytes: number): Promise<Header | "end" | "broken"> {
+  let extended: ExtendedHeader = {};
+  let block = await readHeaderBlock(bytes, optionalDataBytes);
+  for (; typeof block !== "string"; block = await readHeaderBlock(bytes, 0)) {
+    const type = String.fromCharCode(block[156] ?? 0);
+    const stored = parseNumber(block, 124, 12);
+    if (type === "g") {
+      await bytes.skip(stored + padding(stored));
+    } else if (type === "L" || type === "K" || type === "x") {
+      if (stored > maxHeaderBytes) return "broken";
+      extended = { ...extended, ...parseExtendedHeader(type, await bytes.take(stored)) };
+      await bytes.skip(padding(stored));
+    } else {
+      // A GNU sparse file can have extra header blocks.
+      let hasMore = type === "S" && block[482] === 1;
+      while (hasMore) hasMore = (await bytes.take(blockBytes))[504] === 1;
+      return {
+        type,
+        name: extended.name ?? parseName(block),
+        target: extended.target ?? untilZero(block.subarray(157, 257)),
+        length: extended.length ?? stored,
+        hasSparseMap: Boolean(extended.hasSparseMap),
+      };
+    }
+  }
+  return block;
+}
+
+/** If the next block is no header, it begins the `optionalDataBytes` of the previous member, which are skipped. */
+async function readHeaderBlock(
+  bytes: SequentialReader,
+  optionalDataBytes: number,
+): Promise<Uint8Array | "end" | "broken"> {
+  const block = await bytes.take(blockBytes);
+  if (block.length < blockBytes) return block.length === 0 && bytes.at > 0 && !bytes.isBroken ? "end" : "broken";
+  if (block.every((byte) => byte === 0)) return "end";
+  if (isHeader(block)) return block;
+  if (optionalDataBytes === 0) return "broken";
+  await bytes.skip(optionalDataBytes + padding(optionalDataBytes) - blockBytes);
+  return readHeaderBlock(bytes, 0);
+}
+
+function parseExtendedHeader(type: "L" | "K" | "x", text: Uint8Array): ExtendedHeader {
+  if (type === "x") return parsePaxRecords(text);
+  return type === "L" ? { name: untilZero(text) } : { target: untilZero(text) };
 }
 
 /** Values from a pax or GNU header, which do not fit in a normal one. */

@@ -162,5 +162,6 @@ function toServices(
 /** Assumes 2 for Swarm's `global` mode, which starts one per host. */
 export function countReplicas({ deploy, scale }: Fields): number {
   const { mode, replicas = scale } = fieldsOf(deploy);
-  return mode === "global" ? 2 : /^\d+$/.test(String(replicas)) ? Number(replicas) : 1;
+  if (mode === "global") return 2;
+  return /^\d+$/.test(String(replicas)) ? Number(replicas) : 1;
 }

@@ -54,46 +54,55 @@ interface Word {
 }
 
 /** Undefined if the command does not start ZooKeeper, or uses shell variables for its settings. */
+interface RunOption {
+  readonly name: string;
+  readonly value: string;
+  readonly line: number;
+}
+
+/** Splits the words after `run` into its options and the rest: the image and its command. */
+function splitOptions(words: readonly Word[]): { options: RunOption[]; rest: Word[] } {
+  const options: RunOption[] = [];
+  let at = words.findIndex(({ text }) => text === "run") + 1;
+  for (; words[at]?.text.startsWith("-"); at++) {
+    const { text, line } = words[at] as Word;
+    const [, name = text, inside] = /^(--[\w-]+)=(.*)$/s.exec(text) ?? [];
+    const value = inside ?? (optionWithoutValue.test(text) ? "" : (words[++at]?.text ?? ""));
+    options.push({ name, value, line });
+  }
+  return { options, rest: words.slice(at) };
+}
+
+function readVariables(options: readonly RunOption[]): Map<string, Variable> {
+  const variables = new Map<string, Variable>();
+  for (const { name, value, line } of options) {
+    const [, key, content] = /^(\w+)(?:=(.*))?$/s.exec(value) ?? [];
+    if ((name !== "-e" && name !== "--env") || key === undefined) continue;
+    // `-e NAME` takes its value from the user's shell.
+    variables.set(key, { value: content ?? `\${${key}}`, line });
+  }
+  return variables;
+}
+
+function findNeighbours(network: string | undefined, isLinked: boolean): ComposeServer["neighbours"] {
+  if (network === "host") return undefined;
+  // Docker's default network does not resolve container names.
+  const hasNoDns = (!network || network === "bridge") && !isLinked;
+  return hasNoDns ? [] : "untold";
+}
+
 function parseCommand(
   lines: readonly string[],
   first: number,
   hasNetworkConnect: boolean,
 ): StartedContainer | undefined {
   const words = lines.flatMap((line, at) => splitShellWords(line).map((text): Word => ({ text, line: first + at })));
-  const begin = words.findIndex(({ text }) => text === "run") + 1;
-  const variables = new Map<string, Variable>();
-  let name = "";
-  let network = "";
-  const ports: string[] = [];
-  const volumes: string[] = [];
-  const outside: Unevaluated[] = [];
-  // All ports are published, or the container has its own IP address.
-  let areAllPortsOpen = false;
-  let hasMountedConfig = false;
-  let isScripted = false;
-  let isLinked = hasNetworkConnect;
-  let at = begin;
-  for (; at < words.length && words[at]?.text.startsWith("-"); at++) {
-    const { text, line } = words[at] as Word;
-    const [, option = text, inside] = /^(--[\w-]+)=(.*)$/s.exec(text) ?? [];
-    const value = inside ?? (optionWithoutValue.test(text) ? "" : (words[++at]?.text ?? ""));
-    if (option === "--name") name = value;
-    if (/^--net(?:work)?$/.test(option)) network = value;
-    isLinked ||= /^--(?:link|add-host|dns|pod)$/.test(option);
-    hasMountedConfig ||=
-      /^(?:-v|--volume|--mount|--env-file)$/.test(option) && /conf|\.cfg|\.properties|\.env/.test(value);
-    if (option === "-v" || option === "--volume") volumes.push(value);
-    if (option === "--env-file") outside.push({ kind: "file", name: value });
-    isScripted ||= option === "--entrypoint";
-    if (option === "-p" || option === "--publish") ports.push(value);
-    areAllPortsOpen ||= /^(?:-[dhitP]*P[dhitP]*|--publish-all|--ip)$/.test(option);
-    const [, key, content] = /^(\w+)(?:=(.*))?$/s.exec(value) ?? [];
-    // `-e NAME` takes its value from the user's shell.
-    if ((option === "-e" || option === "--env") && key !== undefined)
-      variables.set(key, { value: content ?? `\${${key}}`, line });
-  }
-  const image = words[at];
-  if (inspectionCommand.test(words[at + 1]?.text ?? "")) return undefined;
+  const { options, rest } = splitOptions(words);
+  const [image, command] = rest;
+  if (inspectionCommand.test(command?.text ?? "")) return undefined;
+  const valuesOf = (pattern: RegExp) => options.filter(({ name }) => pattern.test(name)).map(({ value }) => value);
+  const has = (pattern: RegExp) => valuesOf(pattern).length > 0;
+  const variables = readVariables(options);
   const setsIdOrServerList = [...serverIdVariables, ...serverListVariables].some((one) => variables.has(one));
   const isZooKeeper = setsIdOrServerList || variablesOfImage(image?.text ?? "") !== undefined;
   if (
@@ -104,12 +113,18 @@ function parseCommand(
   )
     return undefined;
   const version = parseImageVersion(image.text, () => image.line);
-  // Docker's default network does not resolve container names.
-  const hasNoDns = (network === "" || network === "bridge") && !isLinked;
-  const neighbours = network === "host" ? undefined : hasNoDns ? [] : "untold";
+  const name = valuesOf(/^--name$/).at(-1) ?? "";
+  const isLinked = hasNetworkConnect || has(/^--(?:link|add-host|dns|pod)$/);
+  const neighbours = findNeighbours(valuesOf(/^--net(?:work)?$/).at(-1), isLinked);
+  const ports = valuesOf(/^(?:-p|--publish)$/);
+  // All ports are published, or the container has its own IP address.
+  const areAllPortsOpen = has(/^(?:-[dhitP]*P[dhitP]*|--publish-all|--ip)$/);
   const published = neighbours && !areAllPortsOpen ? parsePublishedPorts(ports) : undefined;
-  if (isScripted) outside.push({ kind: "script", name: name || image.text });
-  if (suppliesConfig(volumes)) outside.push({ kind: "config", name: name || image.text });
+  const mounts = valuesOf(/^(?:-v|--volume|--mount|--env-file)$/);
+  const hasMountedConfig = mounts.some((mount) => /conf|\.cfg|\.properties|\.env/.test(mount));
+  const outside = valuesOf(/^--env-file$/).map((file): Unevaluated => ({ kind: "file", name: file }));
+  if (has(/^--entrypoint$/)) outside.push({ kind: "script", name: name || image.text });
+  if (suppliesConfig(valuesOf(/^(?:-v|--volume)$/))) outside.push({ kind: "config", name: name || image.text });
   const server = buildContainerServer(name, image.text, new Variables(variables, first), outside);
   const own = { ...server, ...(!setsIdOrServerList && { settings: [] }) };
   const more = {

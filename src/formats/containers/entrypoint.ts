@@ -92,22 +92,15 @@ export function buildContainerServer(
   const { variables, files } = resolveValueFiles(given, profile);
   const { id: idVariable, list: listVariable } = profile.variables;
   const list = variables.get(...(known ? [listVariable] : serverListVariables));
-  const format = isUnknownImage && profile !== confluentImage ? undefined : profile.listFormat;
-  const { entries, problem } = parseServerList(list?.value ?? "", format);
-  // An unknown image may have its own format.
-  const isReadable = !isUnknownImage || !entries.some(isMalformed);
-  const lines = list && isReadable ? entries.map((entry) => ({ ...entry, line: list.line, column: 1 })) : [];
+  const { lines, problem } = readServerLines(list, profile, isUnknownImage);
 
   const isFullyKnown = known !== undefined && externalInfluences.length === 0;
   const isAsWritten = known !== undefined && externalInfluences.every(({ kind }) => kind === "file");
   const ignored = isFullyKnown && idVariable ? findIgnoredVariables(profile, variables) : [];
   const id = variables.get(...(known ? [idVariable] : serverIdVariables));
   const hasDefaultId = isFullyKnown && lines.length > 0 && !profile.requiresIdAndPort;
-  const myid = id?.value
-    ? id
-    : hasDefaultId
-      ? { value: "1", line: ignored[0]?.line ?? variables.definitionLine }
-      : undefined;
+  const defaultId = hasDefaultId ? { value: "1", line: ignored[0]?.line ?? variables.definitionLine } : undefined;
+  const myid = id?.value ? id : defaultId;
   return {
     name,
     image: image ?? "",
@@ -132,6 +125,15 @@ export function buildContainerServer(
       ...findUnknownValues(profile, given),
     ],
   };
+}
+
+function readServerLines(list: Variable | undefined, profile: ImageProfile, isUnknownImage: boolean) {
+  const format = isUnknownImage && profile !== confluentImage ? undefined : profile.listFormat;
+  const { entries, problem } = parseServerList(list?.value ?? "", format);
+  // An unknown image may have its own format.
+  const isReadable = !isUnknownImage || !entries.some(isMalformed);
+  const lines = list && isReadable ? entries.map((entry) => ({ ...entry, line: list.line, column: 1 })) : [];
+  return { lines, problem };
 }
 
 function guessProfile(variables: Variables): ImageProfile {

@@ -145,9 +145,12 @@ export function onMasterTimeout(node: Node): ZenStep {
 
 /** MasterFaultDetection.MasterPingRequestHandler */
 export function onPingFromNode(node: Node, from: number): ZenStep {
-  const isMaster = node.role.kind === "master";
-  const kind = !isMaster ? "not-master" : members(node).includes(from) ? "master-alive" : "not-in-cluster";
-  return { state: node, effects: [{ kind: "send", to: from, message: { kind } }] };
+  return { state: node, effects: [{ kind: "send", to: from, message: { kind: answerPing(node, from) } }] };
+}
+
+function answerPing(node: Node, from: number): "not-master" | "master-alive" | "not-in-cluster" {
+  if (node.role.kind !== "master") return "not-master";
+  return members(node).includes(from) ? "master-alive" : "not-in-cluster";
 }
 
 export function onMasterAlive(node: Node, from: number): ZenStep {

@@ -270,12 +270,12 @@ const short: ShortFactMessages<ZenFact> = {
   stays: ({ sid }) => `S${sid} is still the master. No election is held while there is a master.`,
   two: ({ sides, need, majority }) =>
     `${shortServers(sides.map(({ master }) => master))} are masters at the same time. ${need < majority ? `A master needs only ${plural(need, "node")}, and each side of the split network had enough nodes.` : "One master has not yet noticed that the other nodes no longer follow it."}`,
-  nobody: ({ most, need, eligible }) =>
-    most >= need
-      ? "There is no master. Enough nodes see each other, but the run ended before they agreed on a master."
-      : need === 1
-        ? "There is no master: no master-eligible node is up."
-        : `There is no master. An election needs ${need} of the ${eligible} master-eligible nodes, but no node sees more than ${most}, including itself.`,
+  nobody({ most, need, eligible }) {
+    if (most >= need)
+      return "There is no master. Enough nodes see each other, but the run ended before they agreed on a master.";
+    if (need === 1) return "There is no master: no master-eligible node is up.";
+    return `There is no master. An election needs ${need} of the ${eligible} master-eligible nodes, but no node sees more than ${most}, including itself.`;
+  },
   step: ({ action }) =>
     sentence(
       Array.isArray(action["partition"])

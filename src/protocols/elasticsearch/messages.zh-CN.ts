@@ -105,12 +105,16 @@ const facts: FactMessages<ZenFact> = {
   unaware: ({ masters }) =>
     `${servers(masters)} 都仍是 master：每个 master 只 ping 自己集群里的节点（NodesFaultDetection），而对方的节点已被移出。正在寻找 master 的节点会得知这两个 master，但现在没有节点在寻找。`,
   overlaps: () => "同时有两个 master",
-  overlap: ({ masters, from, to, cut, need, majority, eligible }) =>
-    `${servers(masters)} 从整个运行的第 ${from} ms 起，${to === null ? (cut ? "到 trace 中断为止" : "直到最后") : `到第 ${to} ms 为止`}，同时是 master${to === null ? "" : `，共 ${to - from} ms`}。${
+  overlap({ masters, from, to, cut, need, majority, eligible }) {
+    const openEnd = cut ? "到 trace 中断为止" : "直到最后";
+    const until = to === null ? openEnd : `到第 ${to} ms 为止`;
+    const length = to === null ? "" : `，共 ${to - from} ms`;
+    const why =
       need < majority
         ? `minimum_master_nodes 为 ${need}；若设为 ${majority}，即 ${eligible} 个节点的过半数，网络分区的两边就不可能都有足够的节点。`
-        : "其中一个 master 还没有发现其他节点已不再跟随它。没有足够多的节点，master 无法修改集群状态。"
-    }`,
+        : "其中一个 master 还没有发现其他节点已不再跟随它。没有足够多的节点，master 无法修改集群状态。";
+    return `${servers(masters)} 从整个运行的第 ${from} ms 起，${until}，同时是 master${length}。${why}`;
+  },
 
   others: () => "为什么不是其他节点",
   not: ({ why, than }) => {
@@ -247,12 +251,11 @@ const short: ShortFactMessages<ZenFact> = {
   stays: ({ sid }) => `master 仍是 S${sid}：有 master 时不会选举。`,
   two: ({ sides, need, majority }) =>
     `同时有 ${sides.length} 个 master：${servers(sides.map(({ master }) => master))}。${need < majority ? `网络分区后，每一边都有所需的 ${need} 个节点。` : "其中一个 master 还没有发现其他节点已不再跟随它。"}`,
-  nobody: ({ most, need, eligible }) =>
-    most >= need
-      ? "没有 master：互相可见的节点够多，但到最后还没有选出来。"
-      : need === 1
-        ? "没有 master：没有在线的、有 master 资格的节点。"
-        : `没有 master：${eligible} 个有 master 资格的节点中，需要 ${need} 个互相可见，而最多只有 ${most} 个。`,
+  nobody({ most, need, eligible }) {
+    if (most >= need) return "没有 master：互相可见的节点够多，但到最后还没有选出来。";
+    if (need === 1) return "没有 master：没有在线的、有 master 资格的节点。";
+    return `没有 master：${eligible} 个有 master 资格的节点中，需要 ${need} 个互相可见，而最多只有 ${most} 个。`;
+  },
   step: ({ action }) =>
     `${Array.isArray(action["partition"]) ? shared.sides(action["partition"].map(parseSidList)) : shared.step(action, undefined)}。`,
   started: () => undefined,

@@ -241,11 +241,10 @@ function notifyBrokers(draft: Draft, controller: Controller, work: ActiveTask): 
   const { task, changed } = work;
   const names = draft.options.partitions.map(({ name }) => name).filter((name) => controller.partitions.get(name));
   const announced = new Map(names.map((name) => [name, announcedPartition(controller, name)] as const));
-  const newBrokers = task.kind === "failover" ? controller.live : task.kind === "back" ? task.brokers : new Map();
   const changedNames = new Set(changed);
   const liveChanged = task.kind === "failover" || task.kind === "back" || task.kind === "gone";
   for (const broker of [...controller.live.keys()]) {
-    const needsAllPartitions = newBrokers.has(broker);
+    const needsAllPartitions = task.kind === "failover" || (task.kind === "back" && task.brokers.has(broker));
     const partitions = [...announced.values()].filter(
       ({ partition }) => needsAllPartitions || changedNames.has(partition),
     );

@@ -5,32 +5,33 @@ import type { StepAction } from "../../trace/format/events.ts";
 import type { ShortFactMessages } from "../presenter.ts";
 import { shortSessions } from "../zookeeper-clients/messages.en.ts";
 import type { KafkaFact, ReplicaState } from "./facts.ts";
-import { describeDataLoss, describeLostTotal, full, partitions } from "./messages.en.ts";
+import {
+  describeDataLoss,
+  describeLeaders,
+  describeLostTotal,
+  describeStaleTime,
+  full,
+  partitions,
+} from "./messages.en.ts";
 
 /** The text starts with a space. */
 function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
-  const led =
-    offline > 0
-      ? ` ${offline} of ${plural(all, "partition")} ${pluralForm(offline, "has", "have")} no leader.`
-      : all === 1
-        ? " The cluster's only partition has a leader."
-        : ` ${all === 2 ? "Both" : `All ${all}`} partitions have a leader.`;
+  const led = all === 2 && offline === 0 ? " Both partitions have a leader." : ` ${describeLeaders(all, offline)}`;
   return lost === 0 ? led : `${led} ${describeLostTotal(lost)}`;
 }
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;
 
+function describeLeader({ was, fromBefore, leader }: Changed): string {
+  if (leader === null) return "there is no leader now";
+  if (was === null) return `S${leader} becomes the leader`;
+  if (was !== leader) return `S${leader} replaces S${was} as leader`;
+  return fromBefore ? `S${leader} leads, because ZooKeeper already listed it as the leader` : `S${leader} still leads`;
+}
+
 function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
-  const { partitions: which, was, fromBefore, leader, replicas, reason } = fact;
-  const led =
-    leader === null
-      ? "there is no leader now"
-      : was === leader
-        ? `S${leader} ${fromBefore ? "leads, because ZooKeeper already listed it as the leader" : "still leads"}`
-        : was === null
-          ? `S${leader} becomes the leader`
-          : `S${leader} replaces S${was} as leader`;
-  const change = `${partitions(which)}: ${led}.`;
+  const { partitions: which, was, leader, replicas, reason } = fact;
+  const change = `${partitions(which)}: ${describeLeader(fact)}.`;
   if (!isNew(`changed ${reason}`)) return change;
   const replicaList = replicas === null ? "the replica list" : `the replica list (${serversInOrder(replicas)})`;
   const rules: Record<Changed["reason"], string> = {
@@ -92,13 +93,13 @@ const facts: ShortFactMessages<KafkaFact> = {
   unopposed: ({ sid, epoch }) => `S${sid} creates /controller and becomes the controller (epoch ${epoch}).`,
   vacant: ({ ms }) => `There was no controller for ${formatThousands(ms)} ms.`,
   stale: ({ sid, ms, step }) =>
-    `S${sid} does not know that it has been replaced, and considers itself the controller ${ms !== null ? `for ${formatThousands(ms)} ms` : step !== null ? `until step ${step}` : "until the run ends"}.`,
-  resigned: ({ sid, reason }) =>
-    reason === "session-expired"
-      ? `S${sid} learns that its session has expired: it is no longer the controller.`
-      : reason === "shut-down"
-        ? undefined
-        : `S${sid} owns /controller, but resigns as controller: another broker has raised the controller epoch.`,
+    `S${sid} does not know that it has been replaced, and considers itself the controller ${describeStaleTime(ms === null ? null : formatThousands(ms), step)}.`,
+  resigned({ sid, reason }) {
+    if (reason === "shut-down") return undefined;
+    if (reason === "session-expired")
+      return `S${sid} learns that its session has expired: it is no longer the controller.`;
+    return `S${sid} owns /controller, but resigns as controller: another broker has raised the controller epoch.`;
+  },
   changed: changedText,
   kept: () => undefined,
   told: ({ by, underway }) =>

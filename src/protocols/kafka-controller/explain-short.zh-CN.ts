@@ -10,27 +10,27 @@ import { full } from "./messages.zh-CN.ts";
 const partitions = ({ count, names }: Alike) =>
   count <= names.length ? list(names) : `${count} 个分区（${list(names)} 等）`;
 
+function describeLeaders(all: number, offline: number): string {
+  if (offline > 0) return `${all} 个分区中有 ${offline} 个没有 Leader。`;
+  return all === 1 ? "集群中唯一的分区有 Leader。" : `${all} 个分区都有 Leader。`;
+}
+
 function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
-  const led =
-    offline > 0
-      ? `${all} 个分区中有 ${offline} 个没有 Leader。`
-      : all === 1
-        ? "集群中唯一的分区有 Leader。"
-        : `${all} 个分区都有 Leader。`;
+  const led = describeLeaders(all, offline);
   return lost === 0 ? led : `${led}运行期间丢失了 ${lost} 条已提交的记录，因为分区的新 Leader 没有这些记录。`;
 }
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;
 
+function describeLeader({ was, fromBefore, leader }: Changed): string {
+  if (leader === null) return "没有 Leader";
+  if (was === leader) return `Leader ${fromBefore ? "沿用 ZooKeeper 的记录，" : "仍"}是 S${leader}`;
+  return `Leader ${was === null ? "" : `由 S${was} `}换成 S${leader}`;
+}
+
 function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
-  const { partitions: which, was, fromBefore, leader, replicas, reason } = fact;
-  const led =
-    leader === null
-      ? "没有 Leader"
-      : was === leader
-        ? `Leader ${fromBefore ? "沿用 ZooKeeper 的记录，" : "仍"}是 S${leader}`
-        : `Leader ${was === null ? "" : `由 S${was} `}换成 S${leader}`;
-  const change = `${partitions(which)}：${led}`;
+  const { partitions: which, was, leader, replicas, reason } = fact;
+  const change = `${partitions(which)}：${describeLeader(fact)}`;
   if (!isNew(`changed ${reason}`)) return `${change}。`;
   const of = replicas === null ? "副本" : `副本 ${serversInOrder(replicas)} `;
   const rules: Record<Changed["reason"], string> = {
@@ -80,14 +80,15 @@ const facts: ShortMessages["facts"] = {
     `${servers(tried)} 争抢创建 /controller；S${winner} 抢先，成为 epoch ${epoch} 的控制器。`,
   unopposed: ({ sid, epoch }) => `S${sid} 创建 /controller，成为 epoch ${epoch} 的控制器。`,
   vacant: ({ ms }) => `有 ${formatThousands(ms)} ms 没有控制器。`,
-  stale: ({ sid, ms, step }) =>
-    `S${sid} 不知道自己已被取代，仍自认为是控制器，${ms !== null ? `持续 ${formatThousands(ms)} ms` : step !== null ? `直到第 ${step} 步` : "直到最后"}。`,
-  resigned: ({ sid, reason }) =>
-    reason === "session-expired"
-      ? `S${sid} 得知会话已过期，不再是控制器。`
-      : reason === "shut-down"
-        ? undefined
-        : `S${sid} 拥有 /controller，但 epoch 已被其他 broker 递增，于是放弃控制器身份。`,
+  stale({ sid, ms, step }) {
+    const until = step === null ? "直到最后" : `直到第 ${step} 步`;
+    return `S${sid} 不知道自己已被取代，仍自认为是控制器，${ms === null ? until : `持续 ${formatThousands(ms)} ms`}。`;
+  },
+  resigned({ sid, reason }) {
+    if (reason === "shut-down") return undefined;
+    if (reason === "session-expired") return `S${sid} 得知会话已过期，不再是控制器。`;
+    return `S${sid} 拥有 /controller，但 epoch 已被其他 broker 递增，于是放弃控制器身份。`;
+  },
   changed: changedText,
   kept: () => undefined,
   told: ({ by, underway }) => (underway ? `S${by} 发给各 broker 的通知，到下一步开始时还在途中。` : undefined),

@@ -29,13 +29,41 @@ export function describeLostTotal(lost: number): string {
   return `During the run, ${plural(lost, "committed record")} ${pluralForm(lost, "was", "were")} lost, because a new partition leader did not have ${pluralForm(lost, "it", "them")}.`;
 }
 
+export function describeLeaders(all: number, offline: number): string {
+  if (offline > 0) return `${offline} of ${plural(all, "partition")} ${pluralForm(offline, "has", "have")} no leader.`;
+  return all === 1 ? "The cluster's only partition has a leader." : `All ${all} partitions have a leader.`;
+}
+
+export function describeStaleTime(ms: number | string | null, step: number | null): string {
+  if (ms !== null) return `for ${ms} ms`;
+  return step === null ? "until the run ends" : `until step ${step}`;
+}
+
+function describeCommitted(records: number, committed: number): string {
+  if (committed === records) {
+    return `All in-sync replicas have fetched ${pluralForm(records, "the record, so it is", "the records, so they are")} committed.`;
+  }
+  if (committed === 0) {
+    return records === 1
+      ? "The record is not committed, because it has not reached every in-sync replica."
+      : "The records are not committed, because they have not reached every in-sync replica.";
+  }
+  const remaining = records - committed === 1 ? "record has" : `${records - committed} records have`;
+  return `Only ${committed} of the records ${pluralForm(committed, "is", "are")} committed. The remaining ${remaining} not reached every in-sync replica.`;
+}
+
+function describeUncommitted(sid: number, kept: number, lost: number): string {
+  if (kept === 0) {
+    return `${plural(lost, "uncommitted record")} ${pluralForm(lost, "is", "are")} lost, because ${pluralForm(lost, "it", "they")} had not reached every in-sync replica`;
+  }
+  const areKept = `${plural(kept, "uncommitted record")} ${pluralForm(kept, "is", "are")} kept`;
+  const hasThem = `the new leader S${sid} has ${pluralForm(kept, "it", "them")}`;
+  if (lost === 0) return `${areKept}: ${hasThem}`;
+  return `${areKept}, because ${hasThem}. The other ${lost === 1 ? "one is" : `${lost} are`} lost`;
+}
+
 function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
-  const led =
-    offline === 0
-      ? all === 1
-        ? "The cluster's only partition has a leader."
-        : `All ${all} partitions have a leader.`
-      : `${offline} of ${plural(all, "partition")} ${pluralForm(offline, "has", "have")} no leader.`;
+  const led = describeLeaders(all, offline);
   return lost === 0 ? led : `${led} ${describeLostTotal(lost)}`;
 }
 
@@ -177,7 +205,7 @@ export const full: FactMessages<KafkaFact> = {
     `S${sid} creates /controller before any other broker tries. At ${ms} ms into this step, S${sid} raises /controller_epoch to ${epoch} and becomes the controller.`,
   vacant: ({ ms }) => `There was no controller for ${ms} ms.`,
   stale: ({ sid, epoch, ms, step }) =>
-    `S${sid} does not know that it has been replaced. It still considers itself the controller (epoch ${epoch}) ${ms !== null ? `for ${ms} ms` : step !== null ? `until step ${step}` : "until the run ends"}.`,
+    `S${sid} does not know that it has been replaced. It still considers itself the controller (epoch ${epoch}) ${describeStaleTime(ms, step)}.`,
   resigned: ({ sid, epoch, reason }) =>
     reason === "epoch-raised"
       ? `S${sid} owns /controller, but resigns as controller. S${sid} cannot raise /controller_epoch, because another broker raised the epoch after S${sid} had read it.`
@@ -195,16 +223,7 @@ export const full: FactMessages<KafkaFact> = {
       twoLeaders === 0
         ? ""
         : ` ${count === 1 ? "This partition has" : `${twoLeaders} of these partitions ${pluralForm(twoLeaders, "has", "have")}`} two leaders, and each leader appends its own records.`;
-    const done =
-      committed === records
-        ? records === 1
-          ? `All in-sync replicas have fetched the record, so it is committed.`
-          : `All in-sync replicas have fetched the records, so they are committed.`
-        : committed === 0
-          ? records === 1
-            ? `The record is not committed, because it has not reached every in-sync replica.`
-            : `The records are not committed, because they have not reached every in-sync replica.`
-          : `Only ${committed} of the records ${pluralForm(committed, "is", "are")} committed. The remaining ${records - committed === 1 ? "record has" : `${records - committed} records have`} not reached every in-sync replica.`;
+    const done = describeCommitted(records, committed);
     const those =
       later < records - committed
         ? `${later} of the uncommitted records`
@@ -213,13 +232,7 @@ export const full: FactMessages<KafkaFact> = {
     return `${plural(records, "record")} ${pluralForm(records, "is", "are")} appended to ${plural(count, "partition")}.${two} ${done}${after}`;
   },
   uncommitted: ({ partitions: which, sid, kept, lost }) =>
-    `${partitions(which)}: ${
-      kept > 0 && lost > 0
-        ? `${plural(kept, "uncommitted record")} ${pluralForm(kept, "is", "are")} kept, because the new leader S${sid} has ${pluralForm(kept, "it", "them")}. The other ${lost === 1 ? "one is" : `${lost} are`} lost`
-        : kept > 0
-          ? `${plural(kept, "uncommitted record")} ${pluralForm(kept, "is", "are")} kept: the new leader S${sid} has ${pluralForm(kept, "it", "them")}`
-          : `${plural(lost, "uncommitted record")} ${pluralForm(lost, "is", "are")} lost, because ${pluralForm(lost, "it", "they")} had not reached every in-sync replica`
-    }.`,
+    `${partitions(which)}: ${describeUncommitted(sid, kept, lost)}.`,
   dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
     `${partitions(which)}: S${sid} became the leader although it was out of sync. ${describeDataLoss(sid, which, committedLost, lost)}`,
   truncated: ({ partitions: which, sid, records }) =>

@@ -8,13 +8,25 @@ const partitions = ({ count, names }: Alike) =>
   count <= names.length ? `分区 ${list(names)}` : `${count} 个分区（${list(names)} 等）`;
 const who = (leader: number | null) => (leader === null ? "无" : `S${leader}`);
 
+function describeLeaders(all: number, offline: number): string {
+  if (all === 1) return `集群中唯一的分区${offline === 0 ? "有" : "没有"} Leader。`;
+  return offline === 0 ? `${all} 个分区都有 Leader。` : `${all} 个分区中有 ${offline} 个没有 Leader。`;
+}
+
+function describeCommitted(records: number, committed: number): string {
+  if (committed === records) return "ISR 里的副本都已拉取，记录已提交。";
+  if (committed === 0) return "ISR 里的副本没有全部拉取，记录没有提交。";
+  return `只有 ${committed} 条已提交；另外 ${records - committed} 条还没有复制到 ISR 里的所有副本。`;
+}
+
+function describeUncommitted(sid: number, kept: number, lost: number): string {
+  if (kept === 0) return `丢失 ${lost} 条未提交的记录：并非每个 ISR 副本上都有`;
+  if (lost === 0) return `${kept} 条未提交的记录保留下来：新 Leader S${sid} 有这些记录`;
+  return `新 Leader S${sid} 上有 ${kept} 条未提交的记录，得以保留；另外 ${lost} 条丢失`;
+}
+
 function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
-  const led =
-    all === 1
-      ? `集群中唯一的分区${offline === 0 ? "有" : "没有"} Leader。`
-      : offline === 0
-        ? `${all} 个分区都有 Leader。`
-        : `${all} 个分区中有 ${offline} 个没有 Leader。`;
+  const led = describeLeaders(all, offline);
   return lost === 0 ? led : `${led}运行期间丢失了 ${lost} 条已提交的记录，因为分区的新 Leader 没有这些记录。`;
 }
 
@@ -30,7 +42,8 @@ function changedText(fact: Changed): string {
   const of = replicas === null ? "副本" : `副本 ${serversInOrder(replicas)} `;
   const them = which.count > 1 ? `${partitions(which)}：` : "";
   const epochs = epoch === null ? "" : `（leader epoch ${epoch}）`;
-  const change = `${them}${was === null ? "原来没有 Leader" : fromBefore ? `场景开始前，ZooKeeper 里记录的 Leader 是 ${who(was)}` : `Leader 原是 ${who(was)}`}，现在${leader === null ? "没有" : `是 ${who(leader)}${epochs}`}`;
+  const oldLeader = fromBefore ? `场景开始前，ZooKeeper 里记录的 Leader 是 ${who(was)}` : `Leader 原是 ${who(was)}`;
+  const change = `${them}${was === null ? "原来没有 Leader" : oldLeader}，现在${leader === null ? "没有" : `是 ${who(leader)}${epochs}`}`;
   const stays = fromBefore
     ? `${them}场景开始前，ZooKeeper 里记录的 Leader 就是 ${who(was)}；它在线，所以继续担任${epochs}`
     : `${them}${leader === null ? "仍然没有" : `S${leader} 继续担任`} Leader${epochs}`;
@@ -119,8 +132,10 @@ export const full: FactMessages<KafkaFact> = {
   unopposed: ({ sid, epoch, ms }) =>
     `S${sid} 抢在其他 broker 之前创建了 /controller，把 /controller_epoch 增加到 ${epoch}，在本步开始后 ${ms} ms 成为控制器。`,
   vacant: ({ ms }) => `此前有 ${ms} ms 没有控制器。`,
-  stale: ({ sid, epoch, ms, step }) =>
-    `S${sid} 不知道自己已被取代，仍自认为是控制器（epoch ${epoch}），${ms !== null ? `持续 ${ms} ms` : step !== null ? `直到第 ${step} 步` : "一直到最后"}。`,
+  stale({ sid, epoch, ms, step }) {
+    const until = step === null ? "一直到最后" : `直到第 ${step} 步`;
+    return `S${sid} 不知道自己已被取代，仍自认为是控制器（epoch ${epoch}），${ms === null ? until : `持续 ${ms} ms`}。`;
+  },
   resigned: ({ sid, epoch, reason }) =>
     reason === "epoch-raised"
       ? `S${sid} 拥有 /controller，但它读取 /controller_epoch 之后，其他 broker 抢先递增了这个值，于是 S${sid} 放弃控制器身份。`
@@ -133,16 +148,14 @@ export const full: FactMessages<KafkaFact> = {
     `S${from} 以控制器身份（epoch ${epoch}）发出的 ${rpcs} 个 RPC 到达。${serversInOrder(by)} 已经见过 epoch ${current}，予以拒绝（StaleControllerEpoch）：${epoch} < ${current}。什么都没有改变。`,
   inSync: inSyncText,
   notWritten: () => "客户端无法写入：所有分区都没有在线的 Leader。",
-  written: ({ records, committed, partitions: count, twoLeaders, later = 0 }) =>
-    `向 ${count} 个分区写入 ${records} 条记录${twoLeaders === 0 ? "" : `；${count === 1 ? "这个分区" : `其中 ${twoLeaders} 个分区`}有两个 Leader，各自写入自己的记录`}。${committed === records ? "ISR 里的副本都已拉取，记录已提交。" : committed === 0 ? "ISR 里的副本没有全部拉取，记录没有提交。" : `只有 ${committed} 条已提交；另外 ${records - committed} 条还没有复制到 ISR 里的所有副本。`}${later === 0 ? "" : `后面的步骤提交了其中 ${later} 条。`}`,
+  written({ records, committed, partitions: count, twoLeaders, later = 0 }) {
+    const which = count === 1 ? "这个分区" : `其中 ${twoLeaders} 个分区`;
+    const two = twoLeaders === 0 ? "" : `；${which}有两个 Leader，各自写入自己的记录`;
+    const after = later === 0 ? "" : `后面的步骤提交了其中 ${later} 条。`;
+    return `向 ${count} 个分区写入 ${records} 条记录${two}。${describeCommitted(records, committed)}${after}`;
+  },
   uncommitted: ({ partitions: which, sid, kept, lost }) =>
-    `${partitions(which)}：${
-      kept > 0 && lost > 0
-        ? `新 Leader S${sid} 上有 ${kept} 条未提交的记录，得以保留；另外 ${lost} 条丢失`
-        : kept > 0
-          ? `${kept} 条未提交的记录保留下来：新 Leader S${sid} 有这些记录`
-          : `丢失 ${lost} 条未提交的记录：并非每个 ISR 副本上都有`
-    }。`,
+    `${partitions(which)}：${describeUncommitted(sid, kept, lost)}。`,
   dataLoss: ({ partitions: which, sid, committedLost, lost }) =>
     `${partitions(which)}：S${sid} 不在 ISR 里却成为 Leader，${which.count > 1 ? "每个分区" : ""}缺 ${committedLost} 条已提交的记录${lost > 0 ? `和 ${lost} 条未提交的记录` : ""}。已提交的记录早已向客户端确认过，却丢失了。`,
   truncated: ({ partitions: which, sid, records }) =>

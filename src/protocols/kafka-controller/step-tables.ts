@@ -109,38 +109,42 @@ function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: Words): Ro
   trace.events.slice(0, part.to).forEach((event, at) => {
     const isInStep = at >= part.from;
     if (event.type === "partitions") {
-      for (const { partition, replicas, isr, leader } of event.partitions) {
-        rows.set(partition, { partition, replicas, isrs: [isr], leaders: [leader], why: [] });
-      }
+      for (const initial of event.partitions) rows.set(initial.partition, initialRow(initial));
     } else if (event.type === "partition") {
-      const { partition, replicas, isr, leader, selector, reason } = event;
-      const row = (isInStep && rows.get(partition)) || { isrs: [], leaders: [], why: [] };
-      const why = selector === null ? words.why[reason] : words.by(selector, words.why[reason]);
-      rows.set(partition, {
-        partition,
-        replicas,
-        isrs: [...row.isrs, isr],
-        leaders: [...row.leaders, leader],
-        why: isInStep ? [...row.why, why] : [],
-      });
+      const row = withNewLeader(isInStep ? rows.get(event.partition) : undefined, event, words);
+      rows.set(event.partition, isInStep ? row : { ...row, why: [] });
     } else if (event.type === "isr") {
       const row = rows.get(event.partition);
-      if (!row) return;
-      const { isr } = event;
-      const why = isr.length > event.isrWas.length ? words.caughtUp : words.lagged;
-      rows.set(
-        event.partition,
-        isInStep ? { ...row, isrs: [...row.isrs, isr], why: [...row.why, why] } : { ...row, isrs: [isr] },
-      );
+      if (row) rows.set(event.partition, isInStep ? withNewIsr(row, event, words) : { ...row, isrs: [event.isr] });
     } else if (event.type === "kept" && isInStep) {
-      for (const name of event.partitions) {
-        const row = rows.get(name);
-        const why = words.by(event.selector, words.keeps);
-        if (row?.why.length === 0 && row.leaders.at(-1) !== null) rows.set(name, { ...row, why: [why] });
-      }
+      markKept(rows, event, words);
     }
   });
   return [...rows.values()];
+}
+
+function initialRow({ partition, replicas, isr, leader }: EventOf<"partitions">["partitions"][number]): Row {
+  return { partition, replicas, isrs: [isr], leaders: [leader], why: [] };
+}
+
+function markKept(rows: Map<string, Row>, { partitions, selector }: EventOf<"kept">, words: Words): void {
+  const why = [words.by(selector, words.keeps)];
+  for (const name of partitions) {
+    const row = rows.get(name);
+    if (row?.why.length === 0 && row.leaders.at(-1) !== null) rows.set(name, { ...row, why });
+  }
+}
+
+function withNewLeader(row: Row | undefined, event: EventOf<"partition">, words: Words): Row {
+  const { partition, replicas, isr, leader, selector, reason } = event;
+  const { isrs = [], leaders = [], why = [] } = row ?? {};
+  const cause = selector === null ? words.why[reason] : words.by(selector, words.why[reason]);
+  return { partition, replicas, isrs: [...isrs, isr], leaders: [...leaders, leader], why: [...why, cause] };
+}
+
+function withNewIsr(row: Row, { isr, isrWas }: EventOf<"isr">, words: Words): Row {
+  const cause = isr.length > isrWas.length ? words.caughtUp : words.lagged;
+  return { ...row, isrs: [...row.isrs, isr], why: [...row.why, cause] };
 }
 
 /** A table cell shows at most this many changes, as in "S1 → S2 → S3". With more, it shows "S1 → … → S4". */

@@ -180,7 +180,7 @@ export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
 function answerOf({ header, events, result }: RaftTrace, run: RaftRun): RaftStatement {
   const last = run.steps.at(-1);
   const settled = events.findLast((event) => event.type === "settled");
-  const leader = result ? result.leader : settled?.type === "settled" ? settled.leader : undefined;
+  const leader = (result ?? settled)?.leader;
   if (!last) return { fact: { kind: "unknown" }, lines: [] };
   const resultLine = result ? [events.length + 2] : [];
   if (typeof leader === "number") {

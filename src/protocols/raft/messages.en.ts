@@ -17,6 +17,64 @@ function describeUncommitted(count: number, later: number | undefined): string {
   return later === undefined ? `${subject} not committed.` : `${subject} not committed until step ${later}.`;
 }
 
+type Candidacy = Extract<RaftFact, { kind: "candidacy" }>;
+type IsNew = (rule: string) => boolean;
+
+function describeTimeout({ sid, first, ms }: Candidacy): string {
+  return first ? `S${sid} is the first server to time out, after ${ms} ms. ` : `S${sid} times out after ${ms} ms. `;
+}
+
+function describeResult({ sid, term, pre, votes, need, of: total, won, rivals, winner }: Candidacy): string {
+  if (won) return `S${sid} becomes the leader with ${votes} of ${total} votes.`;
+  if (pre && votes >= need) return `S${sid} would get a majority: ${votes} of ${total} votes.`;
+  if (pre) return `S${sid} would get only ${votes} of ${total} votes, so it starts no new term.`;
+  if (votes < need) {
+    const competition = rivals.length > 0 ? ` ${shortServers(rivals)} also asked for votes in term ${term}.` : "";
+    return `S${sid} has ${votes} of ${total} votes, but needs ${need}.${competition}`;
+  }
+  if (winner === sid) return `The votes reach S${sid} only in a later step.`;
+  return `But S${sid} does not win: too few of its ${votes} votes arrived before a later term began.`;
+}
+
+function explainPreVote({ sid, no, votes, need, silent, of }: Candidacy, isNew: IsNew): string | undefined {
+  const alive = no.find(({ why }) => why === "leader-alive");
+  if (alive && votes < need && isNew(`alive ${sid}`)) {
+    return `S${sid} loses its trial election (pre-vote), because S${alive.leader} still leads. So S${sid} starts no new term.`;
+  }
+  if (silent.length <= of - need || !isNew(`alone ${sid}`)) return undefined;
+  const benefit = ` When S${sid} reconnects, it has no new term that would force a leader to step down.`;
+  return `S${sid} cannot reach a majority, so it starts no new term.${isNew("alone") ? benefit : ""}`;
+}
+
+function explainWin({ sid, term, encouraged, first, ms }: Candidacy): string {
+  if (encouraged) return `S${sid} wins term ${term}: a majority had agreed to vote for S${sid} in the pre-vote.`;
+  return `S${sid} wins term ${term}: it is the ${first ? "first" : "next"} server to time out (after ${ms} ms), and its log is new enough to get a majority of the votes.`;
+}
+
+function explainDefeat(fact: Candidacy, isNew: IsNew): string | undefined {
+  const { sid, term, ms, no, votes, need, first, rivals, winner, silent, of } = fact;
+  if (winner === sid) return undefined;
+  const behind = no.find(({ why }) => why === "log-behind");
+  if (behind) {
+    if (!isNew(`behind ${sid}`)) return undefined;
+    return `S${sid} ${first ? "becomes the first" : "also becomes a"} candidate after ${ms} ms, but its log is too old. ${describeOlderLog(sid, behind)}`;
+  }
+  if (votes >= need) {
+    return `S${sid} does not win term ${term}: enough servers voted for S${sid}, but a later term began before their votes arrived.`;
+  }
+  if (rivals.length > 0 && winner === undefined && isNew("split")) {
+    return `Term ${term} has no winner: ${shortServers([sid, ...rivals])} were candidates at the same time, and split the votes.`;
+  }
+  if (silent.length > of - need && isNew("silent")) {
+    return `S${sid} cannot reach the ${need} servers needed for a majority, so it keeps starting new terms without winning an election.`;
+  }
+  return undefined;
+}
+
+function describeCommit(commits: number): string {
+  return commits === 1 ? "So the entry is committed." : `So all entries up to entry ${commits} are committed.`;
+}
+
 function ignoring({ sids, leader }: Answer, whom: string): string {
   const reason =
     leader === sids[0]
@@ -105,50 +163,16 @@ const words: FactMessages<RaftFact> = {
 
   "leader-gone": ({ leader, term, alone }) =>
     `Leader S${leader} of term ${term} is gone${alone ? ", and no other voter is up." : ". The followers are not notified. Each follower waits for a heartbeat until its own random timeout expires (Raft paper, §5.2)."}`,
-  candidacy: ({
-    sid,
-    term,
-    pre,
-    encouraged,
-    ms,
-    end,
-    yes,
-    no,
-    silent,
-    votes,
-    need,
-    of: total,
-    won,
-    first,
-    rivals,
-    winner,
-  }) => {
-    const when = encouraged
-      ? ""
-      : first
-        ? `S${sid} is the first server to time out, after ${ms} ms. `
-        : `S${sid} times out after ${ms} ms. `;
+  candidacy(fact) {
+    const { sid, term, pre, encouraged, end, yes, no, silent } = fact;
+    const when = encouraged ? "" : describeTimeout(fact);
     const asks = pre
       ? `S${sid} holds a pre-vote: it asks the other servers whether they would vote for it.`
       : `${encouraged ? "After the pre-vote, " : ""}S${sid} starts term ${term} and votes for itself.`;
     const verb = pre ? "would vote" : pluralForm(yes, "votes", "vote");
     const agree = yes.length > 0 ? ` ${shortServers(yes)} ${verb} for S${sid}.` : "";
     const quiet = silent.length > 0 ? ` ${shortServers(silent)} ${pluralForm(silent, "does", "do")} not answer.` : "";
-    const competition = rivals.length > 0 ? ` ${shortServers(rivals)} also asked for votes in term ${term}.` : "";
-    const tooLate =
-      winner === sid
-        ? ` The votes reach S${sid} only in a later step.`
-        : ` But S${sid} does not win: too few of its ${votes} votes arrived before a later term began.`;
-    const result = won
-      ? ` S${sid} becomes the leader with ${votes} of ${total} votes.`
-      : votes >= need
-        ? pre
-          ? ` S${sid} would get a majority: ${votes} of ${total} votes.`
-          : tooLate
-        : pre
-          ? ` S${sid} would get only ${votes} of ${total} votes, so it starts no new term.`
-          : ` S${sid} has ${votes} of ${total} votes, but needs ${need}.${competition}`;
-    return `${pre ? `Before term ${term}` : `Term ${term}`}: ${when}${asks} S${sid}'s log ${logEnd(end)}.${agree}${refusals(no)}${quiet}${result}`;
+    return `${pre ? `Before term ${term}` : `Term ${term}`}: ${when}${asks} S${sid}'s log ${logEnd(end)}.${agree}${refusals(no)}${quiet} ${describeResult(fact)}`;
   },
   likewise: ({ pre, first, last, candidates, unanswered, need }) => {
     const keep = `${shortServers(candidates)} ${pluralForm(candidates, "keeps", "keep")}`;
@@ -176,7 +200,7 @@ const words: FactMessages<RaftFact> = {
   "loses-quorum": ({ sid, term, ms, need }) =>
     `After ${ms} ms, S${sid} steps down as the leader of term ${term}. Once per election timeout, a leader counts the voters that have answered it (check quorum). S${sid} counts fewer than ${need}, including itself.`,
   "no-op": ({ leader, term, index, commits, later, on, of: total }) =>
-    `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (Raft paper, §8).${index === 1 ? "" : " A leader can commit entries from earlier terms only together with an entry of its own term (§5.4.2)."} ${on.length === 1 && total > 1 ? "Only " : ""}${shortServers(on)} (${on.length} of ${total} servers) ${pluralForm(on, "has", "have")} the empty entry. ${commits === undefined ? describeUncommitted(1, later) : commits === 1 ? "So the entry is committed." : `So all entries up to entry ${commits} are committed.`}`,
+    `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (Raft paper, §8).${index === 1 ? "" : " A leader can commit entries from earlier terms only together with an entry of its own term (§5.4.2)."} ${on.length === 1 && total > 1 ? "Only " : ""}${shortServers(on)} (${on.length} of ${total} servers) ${pluralForm(on, "has", "have")} the empty entry. ${commits === undefined ? describeUncommitted(1, later) : describeCommit(commits)}`,
   written({ leader, term, entries, on, of: total, need, committed, later }) {
     const count = entries.last - entries.first + 1;
     const appends = `Leader S${leader} appends ${range(entries)} in term ${term}.`;
@@ -322,40 +346,15 @@ const electionTable = {
   preVote: "Pre-vote: before starting a term, a server asks if the others would vote for it.",
 
   reasons: {
-    candidacy({ sid, term, pre, encouraged, ms, no, votes, need, won, first, rivals, winner, silent, of }, isNew) {
+    candidacy(fact, isNew) {
+      const { sid, no, votes, need } = fact;
       const ignoredBy = no.filter(({ ignored }) => ignored);
       if (ignoredBy.length > 0 && votes < need) {
         if (!isNew(`ignored ${sid}`)) return undefined;
         return ignoredBy.map((answer) => `${ignoring(answer, `candidate S${sid}`)}.`).join(" ");
       }
-      if (pre) {
-        const [alive] = no.filter(({ why }) => why === "leader-alive");
-        if (alive && votes < need && isNew(`alive ${sid}`))
-          return `S${sid} loses its trial election (pre-vote), because S${alive.leader} still leads. So S${sid} starts no new term.`;
-        if (silent.length <= of - need || !isNew(`alone ${sid}`)) return undefined;
-        const benefit = ` When S${sid} reconnects, it has no new term that would force a leader to step down.`;
-        return `S${sid} cannot reach a majority, so it starts no new term.${isNew("alone") ? benefit : ""}`;
-      }
-      if (won) {
-        if (encouraged) return `S${sid} wins term ${term}: a majority had agreed to vote for S${sid} in the pre-vote.`;
-        return `S${sid} wins term ${term}: it is the ${first ? "first" : "next"} server to time out (after ${ms} ms), and its log is new enough to get a majority of the votes.`;
-      }
-      if (winner === sid) return undefined;
-      const behind = no.find(({ why }) => why === "log-behind");
-      if (behind) {
-        return isNew(`behind ${sid}`)
-          ? `S${sid} ${first ? "becomes the first" : "also becomes a"} candidate after ${ms} ms, but its log is too old. ${describeOlderLog(sid, behind)}`
-          : undefined;
-      }
-      if (votes >= need)
-        return `S${sid} does not win term ${term}: enough servers voted for S${sid}, but a later term began before their votes arrived.`;
-      if (rivals.length > 0 && winner === undefined && isNew("split")) {
-        return `Term ${term} has no winner: ${shortServers([sid, ...rivals])} were candidates at the same time, and split the votes.`;
-      }
-      if (silent.length > of - need && isNew("silent")) {
-        return `S${sid} cannot reach the ${need} servers needed for a majority, so it keeps starting new terms without winning an election.`;
-      }
-      return undefined;
+      if (fact.pre) return explainPreVote(fact, isNew);
+      return fact.won ? explainWin(fact) : explainDefeat(fact, isNew);
     },
     "won-late": ({ sid, term }) =>
       `S${sid} wins term ${term}: it asked for votes in an earlier step, and the votes arrive only now.`,

@@ -11,6 +11,52 @@ import type { Answer } from "./vote-facts.ts";
 
 const logEnd = ({ term, index }: End) => (index === 0 ? "为空" : `到条目 ${index}（写于 term ${term}）为止`);
 
+type Candidacy = Extract<RaftFact, { kind: "candidacy" }>;
+type IsNew = (rule: string) => boolean;
+
+function describeResult({ sid, pre, votes, need, of, won, rivals, winner }: Candidacy): string {
+  if (won) return `得票达到 ${votes}/${of}，S${sid} 成为 Leader。`;
+  if (pre) return `得票 ${votes}/${of}，${votes >= need ? "过半" : "没有过半：它的 term 不变"}。`;
+  if (votes < need) {
+    const competition = rivals.length > 0 ? `；${servers(rivals)} 也在这个 term 竞选` : "";
+    return `得票 ${votes}/${of}，需要 ${need} 票${competition}。`;
+  }
+  if (winner === sid) return `这些选票到后面的步骤才送到 S${sid}。`;
+  return `虽然 ${of} 台中有 ${votes} 台投给了 S${sid}，但选票还没到齐就开始了更高的 term，所以它没有当选。`;
+}
+
+function explainPreVote({ sid, no, votes, need, silent, of }: Candidacy, isNew: IsNew): string | undefined {
+  const alive = no.find(({ why }) => why === "leader-alive");
+  if (alive && votes < need && isNew(`alive ${sid}`)) {
+    return `S${alive.leader} 仍是 Leader，所以 S${sid} 没有通过预投票（pre-vote），不开始新的 term。`;
+  }
+  if (silent.length <= of - need || !isNew(`alone ${sid}`)) return undefined;
+  return `S${sid} 联系不到过半的服务器，所以不开始新的 term${isNew("alone") ? "，重新连上时也就不会干扰其他服务器" : ""}。`;
+}
+
+function explainWin({ sid, term, encouraged, first, ms }: Candidacy): string {
+  if (encouraged) return `S${sid} 在 term ${term} 当选：过半的服务器事先表示愿意投给它。`;
+  return `S${sid} 在 term ${term} 当选：${ms} ms 后，它的选举超时${first ? "最先" : "接着"}到期，而且日志够新，能获得过半选票。`;
+}
+
+function explainDefeat(fact: Candidacy, isNew: IsNew): string | undefined {
+  const { sid, term, ms, no, votes, need, first, rivals, winner, silent, of } = fact;
+  if (winner === sid) return undefined;
+  const behind = no.find(({ why }) => why === "log-behind");
+  if (behind) {
+    if (!isNew(`behind ${sid}`)) return undefined;
+    return `${ms} ms 后，S${sid} ${first ? "最先" : "也来"}竞选，但日志较旧：${describeOlderLog(behind)}。`;
+  }
+  if (votes >= need) return `S${sid} 得到了 term ${term} 的过半选票，但选票到达之前，已经开始了更高的 term。`;
+  if (rivals.length > 0 && winner === undefined && isNew("split")) {
+    return `term ${term} 无人当选：${servers([sid, ...rivals])} 同时竞选，选票被瓜分。`;
+  }
+  if (silent.length > of - need && isNew("silent")) {
+    return `S${sid} 联系不到 ${need} 台服务器，一个 term 接一个 term 地竞选，都没有结果。`;
+  }
+  return undefined;
+}
+
 function range({ first, last }: Entries): string {
   return first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`;
 }
@@ -79,29 +125,9 @@ const words: FactMessages<RaftFact> = {
 
   "leader-gone": ({ leader, term, alone }) =>
     `term ${term} 的 Leader S${leader} 不在了${alone ? "，其他有投票权的服务器也都不在线。" : "。跟随者不会收到通知，只能各自等待心跳，直到自己随机选取的选举超时到期（Raft 论文 §5.2）。"}`,
-  candidacy: ({
-    sid,
-    term,
-    pre,
-    encouraged,
-    ms,
-    end,
-    yes,
-    no,
-    silent,
-    votes,
-    need,
-    of,
-    won,
-    first,
-    rivals,
-    winner,
-  }) => {
-    const when = encouraged
-      ? ""
-      : first
-        ? `${ms} ms 后，S${sid} 的选举超时最先到期。`
-        : `${ms} ms 后，S${sid} 的选举超时到期。`;
+  candidacy(fact) {
+    const { sid, term, pre, encouraged, ms, end, yes, no, silent, first } = fact;
+    const when = encouraged ? "" : `${ms} ms 后，S${sid} 的选举超时${first ? "最先" : ""}到期。`;
     const its = `它的日志${logEnd(end)}`;
     const asks = pre
       ? `它先进行预投票（pre-vote），询问谁愿意投给它；${its}。`
@@ -109,27 +135,17 @@ const words: FactMessages<RaftFact> = {
     const agree = yes.length > 0 ? `${servers(yes)} ${pre ? "愿意投给它" : "投给它"}。` : "";
     const refuse = no.length > 0 ? `${no.map((answer) => refusal(answer)).join("；")}。` : "";
     const quiet = silent.length > 0 ? `${servers(silent)} 没有回答。` : "";
-    const tooLate =
-      winner === sid
-        ? `这些选票到后面的步骤才送到 S${sid}。`
-        : `虽然 ${of} 台中有 ${votes} 台投给了 S${sid}，但选票还没到齐就开始了更高的 term，所以它没有当选。`;
-    const result = won
-      ? `得票达到 ${votes}/${of}，S${sid} 成为 Leader。`
-      : votes >= need
-        ? pre
-          ? `得票 ${votes}/${of}，过半。`
-          : tooLate
-        : `得票 ${votes}/${of}${pre ? "，没有过半：它的 term 不变" : `，需要 ${need} 票`}${rivals.length > 0 && !pre ? `；${servers(rivals)} 也在这个 term 竞选` : ""}。`;
-    return `${pre ? `term ${term} 之前` : `term ${term}`}：${when}${asks}${agree}${refuse}${quiet}${result}`;
+    return `${pre ? `term ${term} 之前` : `term ${term}`}：${when}${asks}${agree}${refuse}${quiet}${describeResult(fact)}`;
   },
   likewise: ({ pre, first, last, candidates, unanswered, need }) =>
     `${pre ? `${servers(candidates)} 反复为 term ${first === last ? first : `${first} 到 ${last}`} 进行预投票（pre-vote）` : `term ${first} 到 ${last}：${servers(candidates)} 不断竞选`}，${unanswered ? `回答的服务器始终没有过半（需要 ${need} 台）` : "始终没有谁获得过半选票"}。`,
   late: ({ candidate, pre, first, last, yes, no }) => {
-    const what = pre ? `在 term ${last} 之前` : first === last ? `在 term ${last} ` : `在 term ${first} 到 ${last} `;
+    const terms = first === last ? `在 term ${last} ` : `在 term ${first} 到 ${last} `;
+    const what = pre ? `在 term ${last} 之前` : terms;
     const told = no.filter(({ ignored }) => pre || ignored);
     const refuse = told.length > 0 ? `${told.map((answer) => refusal(answer)).join("；")}。` : "";
-    const agree =
-      yes.length === 0 ? "" : pre ? `${servers(yes)} 愿意投给它。` : `在 term ${last}，${servers(yes)} 投给它。`;
+    const votes = pre ? `${servers(yes)} 愿意投给它。` : `在 term ${last}，${servers(yes)} 投给它。`;
+    const agree = yes.length > 0 ? votes : "";
     return `S${candidate} ${what}发出的${pre ? "预投票（pre-vote）" : "拉票"}请求现在才到。${agree}${refuse}`;
   },
   "won-late": ({ sid, term, votes, of }) =>
@@ -256,38 +272,15 @@ const electionTable: Messages["electionTable"] = {
   preVote: "预投票（pre-vote）：服务器在竞选之前，先问其他服务器是否愿意投给自己。",
 
   reasons: {
-    candidacy({ sid, term, pre, encouraged, ms, no, votes, need, won, first, rivals, winner, silent, of }, isNew) {
+    candidacy(fact, isNew) {
+      const { sid, no, votes, need } = fact;
       const ignoredBy = no.filter(({ ignored }) => ignored);
       if (ignoredBy.length > 0 && votes < need) {
         if (!isNew(`ignored ${sid}`)) return undefined;
         return `${ignoredBy.map((answer) => ignoring(answer, ` S${sid} 的拉票`)).join("；")}。`;
       }
-      if (pre) {
-        const [alive] = no.filter(({ why }) => why === "leader-alive");
-        if (alive && votes < need && isNew(`alive ${sid}`))
-          return `S${alive.leader} 仍是 Leader，所以 S${sid} 没有通过预投票（pre-vote），不开始新的 term。`;
-        if (silent.length <= of - need || !isNew(`alone ${sid}`)) return undefined;
-        return `S${sid} 联系不到过半的服务器，所以不开始新的 term${isNew("alone") ? "，重新连上时也就不会干扰其他服务器" : ""}。`;
-      }
-      if (won) {
-        if (encouraged) return `S${sid} 在 term ${term} 当选：过半的服务器事先表示愿意投给它。`;
-        return `S${sid} 在 term ${term} 当选：${ms} ms 后，它的选举超时${first ? "最先" : "接着"}到期，而且日志够新，能获得过半选票。`;
-      }
-      if (winner === sid) return undefined;
-      const behind = no.find(({ why }) => why === "log-behind");
-      if (behind) {
-        return isNew(`behind ${sid}`)
-          ? `${ms} ms 后，S${sid} ${first ? "最先" : "也来"}竞选，但日志较旧：${describeOlderLog(behind)}。`
-          : undefined;
-      }
-      if (votes >= need) return `S${sid} 得到了 term ${term} 的过半选票，但选票到达之前，已经开始了更高的 term。`;
-      if (rivals.length > 0 && winner === undefined && isNew("split")) {
-        return `term ${term} 无人当选：${servers([sid, ...rivals])} 同时竞选，选票被瓜分。`;
-      }
-      if (silent.length > of - need && isNew("silent")) {
-        return `S${sid} 联系不到 ${need} 台服务器，一个 term 接一个 term 地竞选，都没有结果。`;
-      }
-      return undefined;
+      if (fact.pre) return explainPreVote(fact, isNew);
+      return fact.won ? explainWin(fact) : explainDefeat(fact, isNew);
     },
     "won-late": ({ sid, term }) => `S${sid} 在 term ${term} 当选：先前拉的票现在才到齐。`,
     "led-on": ({ sid, beside }) =>

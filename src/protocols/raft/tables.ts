@@ -115,10 +115,11 @@ function candidacyRow(candidacy: Candidacy, context: Context): Cell[] {
   if (silent.length > 0) lines.push({ text: texts.said(serverCell(silent), texts.silent) });
   const votes = votesOf(candidacy);
   const amount = `${serverCell(votes)} ${signs.arrow} ${texts.amount(votes.length, run.voters.length)}`;
-  const verdict = won ? texts.leads : event.pre && votes.length >= run.majority ? texts.majority : undefined;
-  const voteCount: CellLine = verdict
-    ? { text: `${amount} ${signs.check} ${verdict}`, tone: "quorum" }
-    : { text: amount };
+  const winsPreVote = event.pre && votes.length >= run.majority;
+  const voteCount: CellLine =
+    won || winsPreVote
+      ? { text: `${amount} ${signs.check} ${won ? texts.leads : texts.majority}`, tone: "quorum" }
+      : { text: amount };
   return [line(`S${event.sid}`), line(endText(end)), lines, [voteCount]];
 }
 

@@ -101,7 +101,33 @@ interface LeaderDiscovery {
   readonly last: { readonly sid: number; readonly t: number; readonly line: number };
 }
 
-export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEvent>): StepStatistics {
+/** The races for the first partition's znode. */
+function findRaces({ events, lineOf }: Section<TracedRaceEvent>): Race[] {
+  const races: Race[number][][] = [[]];
+  // A server that connects after a race was won did not take part in it.
+  const latecomers = new Set<number>();
+  const lateTries: Race[] = [];
+  for (const [at, event] of events.entries()) {
+    const line = lineOf(at);
+    const race = races.at(-1) ?? [];
+    if (event.type === "session" && event.change === "opened" && race.some(({ won }) => won)) latecomers.add(event.sid);
+    if (!("path" in event) || event.path !== leaderPath(1)) continue;
+    if (event.type === "znode" && event.change === "deleted") {
+      races.push([]);
+      latecomers.clear();
+    } else if (event.type === "znode" && event.change === "created" && event.owner !== null) {
+      race.push({ sid: event.owner, won: true, line });
+    } else if (event.type === "refused" && event.request === "create") {
+      const lost = { sid: event.sid, won: false, line };
+      if (latecomers.has(event.sid)) lateTries.push([lost]);
+      else race.push(lost);
+    }
+  }
+  return [...races.filter(({ length }) => length > 0), ...lateTries];
+}
+
+export function collectStepStatistics(section: Section<TracedRaceEvent>): StepStatistics {
+  const { events, lineOf } = section;
   let before = 0;
   let after = 0;
   let fired = 0;
@@ -110,10 +136,6 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
   let messages = 0;
   const woken = new Set<number>();
   const won = new Map<number, number>();
-  const races: Race[number][][] = [[]];
-  // A server that connects after a race was won did not take part in it.
-  const latecomers = new Set<number>();
-  const lateTries: Race[] = [];
   const views = new Map<number, LeaderDiscovery>();
   const firedLines: number[] = [];
   events.forEach((event, at) => {
@@ -124,7 +146,6 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
         after = event.watches;
         break;
       case "session":
-        if (event.change === "opened" && races.at(-1)?.some(({ won }) => won)) latecomers.add(event.sid);
         after = event.held;
         break;
       case "watch":
@@ -136,22 +157,14 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
         else firedLines[1] = line;
         break;
       case "znode":
-        if (event.change === "deleted" && event.path === leaderPath(1)) {
-          races.push([]);
-          latecomers.clear();
-        }
         if (event.change !== "created" || event.owner === null) break;
         tried++;
         won.set(event.owner, (won.get(event.owner) ?? 0) + 1);
-        if (event.path === leaderPath(1)) races.at(-1)?.push({ sid: event.owner, won: true, line });
         break;
       case "refused":
         if (event.request !== "create") break;
         tried++;
         refused++;
-        if (event.path !== leaderPath(1)) break;
-        if (latecomers.has(event.sid)) lateTries.push([{ sid: event.sid, won: false, line }]);
-        else races.at(-1)?.push({ sid: event.sid, won: false, line });
         break;
       case "view":
         recordView(views, event, line);
@@ -163,8 +176,8 @@ export function collectStepStatistics({ events, lineOf }: Section<TracedRaceEven
         break;
     }
   });
-  const run = [...races.filter(({ length }) => length > 0), ...lateTries];
-  return { before, after, fired, woken: [...woken], tried, refused, won, races: run, messages, views, firedLines };
+  const races = findRaces(section);
+  return { before, after, fired, woken: [...woken], tried, refused, won, races, messages, views, firedLines };
 }
 
 export function longestDisagreement({ views }: StepStatistics): number {

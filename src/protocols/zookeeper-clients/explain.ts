@@ -94,9 +94,9 @@ export function sortFacts<F extends { readonly kind: string }>(statements: reado
   const lineOf = ({ fact, lines }: Statement<F>) => {
     // An expiry cites the crash first, if there was one.
     const line = fact.kind === "expired" ? lines.at(-1) : lines[0];
-    return fact.kind === "two" ? Number.POSITIVE_INFINITY : (line ?? Number.POSITIVE_INFINITY);
+    return fact.kind === "two" || line === undefined ? Number.MAX_SAFE_INTEGER : line;
   };
-  return [...statements].sort((a, b) => (lineOf(a) < lineOf(b) ? -1 : lineOf(a) > lineOf(b) ? 1 : 0));
+  return statements.toSorted((a, b) => lineOf(a) - lineOf(b));
 }
 
 /** Finds the split brains that begin in this scenario step. */
@@ -129,7 +129,8 @@ function isIn({ from, to }: Range, index: number): boolean {
 }
 
 function earlier(a: Leadership["ended"], b: Leadership["ended"]): Leadership["ended"] {
-  return a && b ? (a.index < b.index ? a : b) : (a ?? b);
+  if (!a || !b) return a ?? b;
+  return a.index < b.index ? a : b;
 }
 
 function linesOf({ began, ended }: Leadership): number[] {

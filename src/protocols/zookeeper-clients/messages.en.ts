@@ -61,12 +61,8 @@ export const shortSessions: SessionShortMessages = {
   facts: {
     step: ({ action }) => shortSessions.step(action),
     expired({ sid, crashed, since, timeout, znodes, resumed }, isNew) {
-      const andZnodesDeleted =
-        znodes === 0
-          ? ""
-          : znodes === 1
-            ? ", and its znode is deleted"
-            : `, and its ${formatThousands(znodes)} znodes are deleted`;
+      const itsZnodes = znodes === 1 ? "its znode is" : `its ${formatThousands(znodes)} znodes are`;
+      const andZnodesDeleted = znodes === 0 ? "" : `, and ${itsZnodes} deleted`;
       const when = crashed
         ? `${formatThousands(since)} ms after the crash`
         : `${formatThousands(since)} ms into the step`;
@@ -112,8 +108,10 @@ export const texts = {
   // The column of ZooKeeper's znodes.
   service: "ZooKeeper",
   lineOf: "znodes of",
-  znodeOf: (sid: number | null, epoch?: number) =>
-    sid === null ? "no znode" : epoch === undefined ? `S${sid}'s znode` : `S${sid}, epoch ${epoch}`,
+  znodeOf(sid: number | null, epoch?: number): string {
+    if (sid === null) return "no znode";
+    return epoch === undefined ? `S${sid}'s znode` : `S${sid}, epoch ${epoch}`;
+  },
   line: (sids: readonly number[], longest: number) =>
     sids.length === 0 ? "no znode" : `${orderedLabel(sids.slice(0, longest))}${sids.length > longest ? " …" : ""}`,
 

@@ -56,15 +56,9 @@ export const shortSessions: SessionShortMessages = {
         ? `S${sid} 仍自认为是 Leader，${formatThousands(since)} ms 后 ZooKeeper 才告诉它会话已过期。`
         : `S${sid} 得知会话已过期，于是建立新会话。`,
     two({ one, other, ms, cut, until }) {
-      const long =
-        ms === null
-          ? cut
-            ? "到 trace 中断为止"
-            : "直到最后"
-          : until === null
-            ? `有 ${formatThousands(ms)} ms`
-            : `直到第 ${until} 步`;
-      return `${long}，同时有两个 Leader：S${one} 和 S${other}，即脑裂。`;
+      const splitBrain = `同时有两个 Leader：S${one} 和 S${other}，即脑裂。`;
+      if (ms === null) return `${cut ? "到 trace 中断为止" : "直到最后"}，${splitBrain}`;
+      return `${until === null ? `有 ${formatThousands(ms)} ms` : `直到第 ${until} 步`}，${splitBrain}`;
     },
     fence: (_, isNew) =>
       isNew("fence")
@@ -92,8 +86,10 @@ export const texts: ZnodeElectionTableMessages = {
 
   service: "ZooKeeper",
   lineOf: "znode 队列",
-  znodeOf: (sid, epoch) =>
-    sid === null ? "没有 znode" : epoch === undefined ? `S${sid} 的 znode` : `S${sid}，epoch ${epoch}`,
+  znodeOf(sid, epoch) {
+    if (sid === null) return "没有 znode";
+    return epoch === undefined ? `S${sid} 的 znode` : `S${sid}，epoch ${epoch}`;
+  },
   line: (sids, longest) =>
     sids.length === 0 ? "没有 znode" : `${orderedLabel(sids.slice(0, longest))}${sids.length > longest ? " …" : ""}`,
 

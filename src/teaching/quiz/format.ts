@@ -63,7 +63,8 @@ export class QuizFormatter {
   verdict(question: QuizQuestion, key: string | undefined): string {
     const { shown, right, wrong } = this.words;
     const chosen = question.choices.find((choice) => choice.key === key);
-    const verdict = chosen === undefined ? shown : key === question.answer ? right : wrong;
+    const judge = key === question.answer ? right : wrong;
+    const verdict = chosen === undefined ? shown : judge;
     const why = chosen?.why === undefined ? this.#reason(question) : [chosen.why];
     return this.#table.sentences([verdict(rightChoiceText(question)), ...why]);
   }

@@ -138,12 +138,11 @@ export const texts = {
       newer
         ? "a server that receives a vote from a newer election joins that election"
         : "the election number increases by one when a server becomes LOOKING, not when it changes its vote",
-    data: (fate: LearnerDataOutcome, sid: number, leader: number) =>
-      fate === "drops"
-        ? `a follower's log must match the log of its leader, S${leader}`
-        : fate === "copies"
-          ? `S${leader} can no longer send S${sid} the missing writes one by one`
-          : `S${leader} sends its followers the writes that they lack`,
+    data(fate: LearnerDataOutcome, sid: number, leader: number): string {
+      if (fate === "drops") return `a follower's log must match the log of its leader, S${leader}`;
+      if (fate === "copies") return `S${leader} can no longer send S${sid} the missing writes one by one`;
+      return `S${leader} sends its followers the writes that they lack`;
+    },
     lastWrite: "the new leader keeps all writes that are in its own log, and no other writes",
   },
 

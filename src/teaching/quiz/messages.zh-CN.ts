@@ -27,8 +27,11 @@ export const texts: QuizMessages = {
   decision: (sid, { have, of, unit }) =>
     `S${sid} 统计到 ${have}/${of} ${unit === "votes" ? "票" : "组"}投给自己。它什么时候成为 Leader？`,
   epoch: (leader, accepted) => `S${leader} 当选。它和跟随者知道的最新 epoch 是 ${accepted}。现在开始的是哪个 epoch？`,
-  clock: (sid, was, changes, newer) =>
-    `S${sid} 原来的选举轮次（日志里的 n.round）是 ${was}，之后它进入 LOOKING，${newer ? `并收到 S${newer.sid} 的选票，S${newer.sid} 的选举轮次是 ${newer.electionEpoch}` : changes === 0 ? "没有改投过" : `改投了 ${changes} 次`}。现在 S${sid} 的选举轮次是几？`,
+  clock(sid, was, changes, newer) {
+    const changed = changes === 0 ? "没有改投过" : `改投了 ${changes} 次`;
+    const then = newer ? `并收到 S${newer.sid} 的选票，S${newer.sid} 的选举轮次是 ${newer.electionEpoch}` : changed;
+    return `S${sid} 原来的选举轮次（日志里的 n.round）是 ${was}，之后它进入 LOOKING，${then}。现在 S${sid} 的选举轮次是几？`;
+  },
   data: (sid, leader, own, leaders) =>
     `S${sid} 开始跟随 S${leader}。S${sid} 最后一次写入的 zxid 是 ${own}，S${leader} 的是 ${leaders}。S${sid} 的数据会怎样？`,
   lastWrite: (failed, leader, writes) =>
@@ -79,12 +82,11 @@ export const texts: QuizMessages = {
     epoch: (accepted) => `它们已知的最新 epoch 是 ${accepted}，新的再加一`,
     clock: (newer) =>
       newer ? "收到较新选举的选票，就加入那次选举" : "选举轮次在服务器进入 LOOKING 时加一，改票时不变",
-    data: (fate, sid, leader) =>
-      fate === "drops"
-        ? `以 Leader S${leader} 的日志为准，跟随者截掉只有自己才有的写入`
-        : fate === "copies"
-          ? `S${leader} 已经不能逐个补发 S${sid} 缺少的写入`
-          : `S${leader} 把缺少的写入发给跟随者`,
+    data(fate, sid, leader) {
+      if (fate === "drops") return `以 Leader S${leader} 的日志为准，跟随者截掉只有自己才有的写入`;
+      if (fate === "copies") return `S${leader} 已经不能逐个补发 S${sid} 缺少的写入`;
+      return `S${leader} 把缺少的写入发给跟随者`;
+    },
     lastWrite: "新 Leader 保留自己日志里的全部写入，也只保留这些",
   },
 

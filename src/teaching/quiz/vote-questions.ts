@@ -1,5 +1,5 @@
 import { isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
-import type { ReceiveEvent, Vote } from "../../trace/format/events.ts";
+import type { ReceiveEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { buildChoices, type IncomingVote, type Mistake, type VoteQuestion } from "./questions.ts";
 
@@ -81,6 +81,14 @@ export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
     const question = listeners.get(sid)?.end((index) => view.lineOf(index));
     if (question) questions.push(question);
   };
+  const onVote = ({ sid, by, vote, electionEpoch }: VoteEvent, index: number) => {
+    if (by === "initial" && vote.leader !== null) {
+      listeners.set(sid, new VoteQuestionBuilder(sid, vote, electionEpoch));
+      return;
+    }
+    listeners.get(sid)?.setVote(vote, electionEpoch);
+    for (const listener of listeners.values()) listener.recordVoteChange(index);
+  };
   events.forEach((event, index) => {
     if (event.type === "step") {
       for (const [sid, listener] of listeners) {
@@ -95,14 +103,8 @@ export function voteQuestions(view: ZooKeeperView): VoteQuestion[] {
     if (event.type === "state") {
       end(sid);
       listeners.delete(sid);
-    } else if (event.type === "vote") {
-      if (event.by === "initial" && event.vote.leader !== null) {
-        listeners.set(sid, new VoteQuestionBuilder(sid, event.vote, event.electionEpoch));
-      } else {
-        listener?.setVote(event.vote, event.electionEpoch);
-        for (const each of listeners.values()) each.recordVoteChange(index);
-      }
-    } else if (event.type === "tally") listener?.setHasQuorum(event.quorum);
+    } else if (event.type === "vote") onVote(event, index);
+    else if (event.type === "tally") listener?.setHasQuorum(event.quorum);
     else if (event.type === "receive" && event.from !== sid && isValidVote(event)) {
       // A vote whose sender has since stopped LOOKING would confuse the user.
       const isSenderLooking = event.state === "LOOKING" && view.servers.of(event.from, index)?.state === "LOOKING";

@@ -2,6 +2,7 @@ import { majorityOf } from "../../trace/cluster/quorum.ts";
 import type { SyncReason } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { trackLastWrites } from "../../zookeeper/timeline/history.ts";
+import { compareZxids } from "../../zxid.ts";
 import {
   buildChoices,
   type DataQuestion,
@@ -93,7 +94,7 @@ export function lastWriteQuestions(view: ZooKeeperView): LastWriteQuestion[] {
         ["newest-write-stays", largest],
         ["only-committed-stay", committedAt(view, from)],
       ],
-      (a, b) => (a < b ? -1 : a > b ? 1 : 0),
+      compareZxids,
     );
     if (!choices) return [];
     const question = { failed: before.sid, leader: after, writes: lastWrites, choices };

@@ -47,8 +47,9 @@ function findMajorityVoters({ servers }: TraceCluster): MajorityVoters | null {
   const voters = participants.filter(({ group, weight }) => group !== undefined || weight !== 0);
   if (voters.some(({ group }) => group !== undefined)) return null;
   const isGuessed = (field: string) => participants.some(({ inferred }) => inferred?.includes(field));
-  const guessed = isGuessed("role") ? "members" : isGuessed("weight") ? "weights" : undefined;
-  return { voters: voters.map(({ sid }) => sid), guessed };
+  const sids = voters.map(({ sid }) => sid);
+  if (isGuessed("role")) return { voters: sids, guessed: "members" };
+  return { voters: sids, guessed: isGuessed("weight") ? "weights" : undefined };
 }
 
 export function majorityOf(total: number): number {

@@ -1,6 +1,6 @@
 import { initialServerStates } from "../cluster/servers.ts";
-import type { ServerState } from "../format/events.ts";
-import { type AnyLine, isHeader, isResult, type RoleEvent } from "../format/protocol-events.ts";
+import type { Header, ServerState } from "../format/events.ts";
+import { type AnyLine, type AnyResult, isHeader, isResult, type RoleEvent } from "../format/protocol-events.ts";
 
 interface ServerGap {
   readonly sid: number;
@@ -34,35 +34,43 @@ export class GapFinder {
   }
 
   add(line: AnyLine, place: number): void {
-    if (isHeader(line)) {
-      this.#states = initialServerStates(line.cluster);
-      this.#isSimulation = line.source === "simulation";
-      this.#isZooKeeper = line.protocol === "zookeeper";
-      // Other protocols may run an observer as an ordinary server, so its initial state is unknown.
-      for (const { sid, role } of line.cluster.servers)
-        if (!this.#isZooKeeper && role === "observer") this.#states.delete(sid);
-    } else if (isResult(line)) {
-      for (const { sid, state } of line.servers) this.#recordGapUnless(sid, this.#matchesState(sid, state), place);
-      const count = "notifications" in line ? Number(line.notifications) : 0;
-      // Zero is fine, because a trace can be written without `receive` events.
-      if (this.#isSimulation && this.#receiveCount > 0 && this.#receiveCount < count)
-        this.#first ??= { votes: this.#receiveCount, of: count };
-    } else if (line.type === "receive") {
-      this.#receiveCount++;
-    } else if (line.type === "vote" && "sid" in line && "by" in line) {
-      if (line.by === "initial") this.#awaitingInitialVote.delete(line.sid as number);
-    } else if (line.type === "state") {
-      const { sid, from, to } = line as RoleEvent;
-      const isDecided = from === "LOOKING" && to !== "DOWN";
-      this.#recordGapUnless(
-        sid,
-        this.#matchesState(sid, from) && !(isDecided && this.#awaitingInitialVote.has(sid)),
-        place,
-      );
-      this.#states.set(sid, to);
-      if (this.#isZooKeeper && to === "LOOKING") this.#awaitingInitialVote.add(sid);
-      else this.#awaitingInitialVote.delete(sid);
+    if (isHeader(line)) this.#begin(line);
+    else if (isResult(line)) this.#checkResult(line, place);
+    else if (line.type === "receive") this.#receiveCount++;
+    else if (line.type === "state") this.#changeState(line as RoleEvent, place);
+    else if (line.type === "vote" && "sid" in line && "by" in line && line.by === "initial") {
+      this.#awaitingInitialVote.delete(line.sid as number);
     }
+  }
+
+  #begin({ cluster, source, protocol }: Header): void {
+    this.#states = initialServerStates(cluster);
+    this.#isSimulation = source === "simulation";
+    this.#isZooKeeper = protocol === "zookeeper";
+    // Other protocols may run an observer as an ordinary server, so its initial state is unknown.
+    for (const { sid, role } of cluster.servers)
+      if (!this.#isZooKeeper && role === "observer") this.#states.delete(sid);
+  }
+
+  #checkResult(result: AnyResult, place: number): void {
+    for (const { sid, state } of result.servers) this.#recordGapUnless(sid, this.#matchesState(sid, state), place);
+    const count = "notifications" in result ? Number(result.notifications) : 0;
+    // Zero is fine, because a trace can be written without `receive` events.
+    if (this.#isSimulation && this.#receiveCount > 0 && this.#receiveCount < count) {
+      this.#first ??= { votes: this.#receiveCount, of: count };
+    }
+  }
+
+  #changeState({ sid, from, to }: RoleEvent, place: number): void {
+    const isDecided = from === "LOOKING" && to !== "DOWN";
+    this.#recordGapUnless(
+      sid,
+      this.#matchesState(sid, from) && !(isDecided && this.#awaitingInitialVote.has(sid)),
+      place,
+    );
+    this.#states.set(sid, to);
+    if (this.#isZooKeeper && to === "LOOKING") this.#awaitingInitialVote.add(sid);
+    else this.#awaitingInitialVote.delete(sid);
   }
 
   #matchesState(sid: number, state: ServerState): boolean {

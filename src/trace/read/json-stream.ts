@@ -117,39 +117,37 @@ function splitObjects(text: string): JsonFragment[] {
  */
 function splitArray(text: string): JsonFragment[] {
   const pieces: JsonFragment[] = [];
-  let line = 1;
   let depth = 0;
-  let quoted = false;
-  let begin = -1;
-  let beginLine = 1;
+  let begin: { at: number; line: number } | undefined;
   const end = (at: number, isUnterminated: boolean) => {
-    if (begin >= 0) pieces.push({ text: text.slice(begin, at).trimEnd(), line: beginLine, isUnterminated });
-    begin = -1;
+    if (begin) pieces.push({ text: text.slice(begin.at, at).trimEnd(), line: begin.line, isUnterminated });
+    begin = undefined;
   };
-  for (let at = 0; at < text.length; at++) {
-    const char = text.charAt(at);
-    if (char === "\n") line++;
-    if (quoted) {
-      if (char === "\\") at++;
-      else if (char === '"') quoted = false;
-      continue;
-    }
+  for (const { char, at, line } of charactersOutsideStrings(text)) {
     if (depth === 1 && (char === "," || char === "]")) end(at, false);
-    else if (begin < 0 && depth !== 0 && char.trim() !== "") {
-      begin = at;
-      beginLine = line;
-    }
-    if (char === '"') quoted = true;
-    else if (char === "[" || char === "{") depth++;
+    else if (depth !== 0) begin ??= { at, line };
+    if (char === "[" || char === "{") depth++;
     else if (char === "]" || char === "}") depth--;
-    if (depth === 0 && char.trim() !== "" && text.slice(at + 1).trim() !== "") {
-      begin = at + 1;
-      beginLine = line;
+    if (depth === 0 && text.slice(at + 1).trim() !== "") {
+      begin = { at: at + 1, line };
       break;
     }
   }
   end(text.length, depth > 0);
   // An array without its closing bracket is truncated, even if all its elements are complete.
-  if (depth > 0) pieces.push({ text: "", line, isUnterminated: true });
+  if (depth > 0) pieces.push({ text: "", line: text.split("\n").length, isUnterminated: true });
   return pieces;
+}
+
+/** Leaves out white space. A string yields only its opening quote. */
+function* charactersOutsideStrings(text: string): Generator<{ char: string; at: number; line: number }> {
+  let line = 1;
+  let isQuoted = false;
+  for (let at = 0; at < text.length; at++) {
+    const char = text.charAt(at);
+    if (char === "\n") line++;
+    if (!isQuoted && char.trim() !== "") yield { char, at, line };
+    if (char === '"') isQuoted = !isQuoted;
+    else if (isQuoted && char === "\\") at++;
+  }
 }

@@ -159,27 +159,32 @@ export class ZabRunner {
         const event = toZabEvent(now, node, leader, effect, reach);
         if (event) this.#report.event(event);
       }
-      switch (effect.kind) {
-        case "send": {
-          const link = leader === node.sid ? this.#callbacks.linkTo(node, effect.to) : this.#callbacks.linkFrom(node);
-          if (link) this.#links.send(now, link, link.leader === node ? link.learner : link.leader, effect.packet);
-          break;
-        }
-        case "refuse":
-          this.#callbacks.refuse(node, effect.from);
-          break;
-        case "leave":
-          this.#callbacks.leave(node, effect.reason);
-          break;
-        case "serves":
-          this.#callbacks.serves(node, effect.epoch);
-          break;
-        case "committed": {
-          const { count = 0 } = this.#pendingCommits.get(node) ?? {};
-          const { zxid, servers } = effect;
-          if (this.#report) this.#pendingCommits.set(node, { count: count + effect.count, zxid, servers });
-          break;
-        }
+      this.#apply(node, leader, effect);
+    }
+  }
+
+  #apply(node: Node, leader: number, effect: ZabEffect): void {
+    switch (effect.kind) {
+      case "send": {
+        const link = leader === node.sid ? this.#callbacks.linkTo(node, effect.to) : this.#callbacks.linkFrom(node);
+        if (link)
+          this.#links.send(this.#clock.now, link, link.leader === node ? link.learner : link.leader, effect.packet);
+        break;
+      }
+      case "refuse":
+        this.#callbacks.refuse(node, effect.from);
+        break;
+      case "leave":
+        this.#callbacks.leave(node, effect.reason);
+        break;
+      case "serves":
+        this.#callbacks.serves(node, effect.epoch);
+        break;
+      case "committed": {
+        const { count = 0 } = this.#pendingCommits.get(node) ?? {};
+        const { zxid, servers } = effect;
+        if (this.#report) this.#pendingCommits.set(node, { count: count + effect.count, zxid, servers });
+        break;
       }
     }
   }

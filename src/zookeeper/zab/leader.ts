@@ -1,4 +1,4 @@
-import { counterOf, makeZxid, maxZxid } from "../../zxid.ts";
+import { compareZxids, counterOf, makeZxid, maxZxid } from "../../zxid.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
 import type { Packet, StepResult, ZabEffect } from "./packets.ts";
 import { planSync } from "./synchronize.ts";
@@ -336,7 +336,7 @@ function handleProposalAck(state: LeaderState, from: number, zxid: bigint): Resu
 function lastQuorumAckedZxid({ sid, verifier, learners, proposed }: LeaderState): bigint {
   const acks = [...learners].map(([learner, { acked }]) => ({ learner, acked }));
   acks.push({ learner: sid, acked: proposed });
-  acks.sort((a, b) => (a.acked < b.acked ? 1 : a.acked > b.acked ? -1 : 0));
+  acks.sort((a, b) => compareZxids(b.acked, a.acked));
   let support = verifier.none;
   for (const { learner, acked } of acks) {
     const index = verifier.indexOf(learner);

@@ -185,11 +185,12 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
     queuedCommit: isSnapshot ? 0n : lastZxidOf(sent),
     synced: isSnapshot ? zxid : lastZxidOf(sent),
   };
+  const lastWrite = sent.length > 0 ? lastZxidOf(sent) : state.history.zxid;
   const synchronized: ZabEffect = {
     kind: "synchronized",
     ...{ epoch, mode, why },
     from: history.zxid,
-    zxid: isSnapshot ? zxid : sent.length > 0 ? lastZxidOf(sent) : state.history.zxid,
+    zxid: isSnapshot ? zxid : lastWrite,
     ...(snapshot ? snapshotChanges(history, snapshot) : truncationChanges(history, state.history)),
     received: isSnapshot ? subtractLog(sent, history.log) : sent,
   };

@@ -74,11 +74,10 @@ function snapshot(why: SyncReason, zxid: bigint): SyncPlan {
 function proposalsFrom(log: TransactionLog, zxid: bigint, maxCommittedLog: bigint, processed: bigint): SyncPlan {
   const proposals = logAfter(log, zxid);
   const last = proposals.length > 0 ? lastZxidOf(proposals) : zxid;
-  const known = containsZxid(log, zxid);
-  if (known || counterOf(zxid) === 0) {
-    const why = !known ? "new-epoch" : proposals.length > 0 ? "behind" : "same";
-    return { mode: "DIFF", why, zxid: maxCommittedLog, proposals, last };
+  if (containsZxid(log, zxid)) {
+    return { mode: "DIFF", why: proposals.length > 0 ? "behind" : "same", zxid: maxCommittedLog, proposals, last };
   }
+  if (counterOf(zxid) === 0) return { mode: "DIFF", why: "new-epoch", zxid: maxCommittedLog, proposals, last };
   const next = proposals[0]?.first ?? zxid;
   if (epochOf(next) !== epochOf(zxid)) return snapshot("other-epoch", processed);
   return { mode: "TRUNC", why: "diverged", zxid: lastZxidOf(logUpTo(log, zxid)), proposals, last };

@@ -108,13 +108,13 @@ export function findQuorumFaqEntry(
   counts: readonly QuorumCounts[],
   words: readonly Token[],
 ): FaqEntry | undefined {
-  const id = entry && ("question" in entry ? entry.question : "myth" in entry ? entry.myth : "");
   const isAsked =
     withoutNumerals(words).some((word) => canMean(word, quorumMeanings)) &&
     !words.some((word) => canMean(word, ["who", "why", "howLong"]));
-  if (entry ? !quorumEntryIds.includes(id ?? "") : !isAsked) return undefined;
+  if (entry ? !isQuorumEntry(entry) : !isAsked) return undefined;
   if (counts.every(({ servers }) => servers <= 2)) return { myth: "two-at-least" };
-  return entry && id !== "two-at-least" ? entry : { question: "service" };
+  const isAboutTwoServers = entry && "myth" in entry && entry.myth === "two-at-least";
+  return entry && !isAboutTwoServers ? entry : { question: "service" };
 }
 
 /** For a question without an exact match: the best partial match, or else the glossary terms in it. */
@@ -184,4 +184,9 @@ function termsAmong(means: ReadonlySet<string>): string[] {
 
 function canMean({ meanings: means }: Token, meanings: readonly string[]): boolean {
   return meanings.some((one) => means.has(one));
+}
+
+function isQuorumEntry(entry: FaqEntry): boolean {
+  if ("question" in entry) return quorumEntryIds.includes(entry.question);
+  return "myth" in entry && quorumEntryIds.includes(entry.myth);
 }
