@@ -75,8 +75,9 @@ export interface PossiblyConfirmedWrites {
    * - `quorum`: a quorum of servers had the writes.
    * - `observer`: an observer had them, and observers receive only committed writes.
    * - `members`: the servers without data may be new members, and a majority of the old members had the writes.
+   * - `empty-disk`: a voter had no data, or a disk was wiped.
    */
-  readonly why: "quorum" | "observer" | "members";
+  readonly why: "quorum" | "observer" | "members" | "empty-disk";
   readonly empty: readonly number[];
   /** No disk was wiped. A real ensemble gets into such a state only through a ZooKeeper bug. */
   readonly isOddStart: boolean;
@@ -91,9 +92,29 @@ function doubtText({ why, empty, isOddStart }: PossiblyConfirmedWrites, count: n
     case "quorum":
       return `A quorum had ${theWrites}, so clients may have been told that ${they} succeeded.${isOddStart ? " Note that the scenario starts in a state that a real ensemble can reach only through a bug such as ZOOKEEPER-4643." : ""}`;
     case "members":
-      return `Clients may have been told that ${theWrites} succeeded. ${shortServers(empty)} had no data, and may have joined the ensemble later. Among the other servers, a quorum had ${theWrites}.`;
+    case "empty-disk": {
+      const told = `Clients may have been told that ${theWrites} succeeded.`;
+      if (empty.length === 0) return told;
+      return `${told} ${shortServers(empty)} had no data at first, and may be new or have lost ${pluralForm(empty, "its disk", "their disks")}.`;
+    }
   }
 }
+
+/** The lost writes that clients were told had succeeded, and those for which they may have been told so. */
+export interface LostWriteCounts {
+  readonly acknowledged: number;
+  readonly possibly: number;
+}
+
+function lostWritesText({ acknowledged, possibly }: LostWriteCounts): string {
+  const areLost = (count: number, noun: string) => `${plural(count, noun)} ${pluralForm(count, "is", "are")} lost`;
+  if (acknowledged === 0) return `${areLost(possibly, "write")} that may have been acknowledged`;
+  const more = possibly === 0 ? "" : `, and ${possibly} more that may have been acknowledged`;
+  return `${areLost(acknowledged, "acknowledged write")}${more}`;
+}
+
+const leftoverText = (left: readonly number[]) =>
+  left.length === 0 ? "" : ` A leftover copy remains only on ${shortServers(left)}.`;
 
 const write = ({ text, count }: WriteList) => `write${pluralForm(count, "", "s")} ${text}`;
 
@@ -255,6 +276,8 @@ export const texts = {
     last: (leader: number) => `S${leader} leads in the end`,
     "without-majority": (leader: number) => `S${leader} is LEADING, but no majority follows it`,
   },
+  lostWrites: lostWritesText,
+  clauses: (first: string, second: string) => `${first}; ${second}`,
   severalLeaders: (sids: readonly number[]) => `${shortServers(sids)} are LEADING at the same time`,
   noLeaderOutcome: {
     none: "there is no leader",
@@ -372,6 +395,11 @@ export const texts = {
       ? `${deletes}. ${doubtText(doubt, written.count)}`
       : `${deletes}: no other server ever had ${them(written.count)}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
+  copyDeleted: (written: WriteList, sids: readonly number[], keptBy: readonly number[]) => {
+    const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}.`;
+    if (keptBy.length === 0) return deletes;
+    return `${deletes} In the end, ${shortServers(keptBy)} ${pluralForm(keptBy, "has", "have")} ${them(written.count)}.`;
+  },
   staysInTree: (written: WriteList, sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}. But the last snapshot still contains ${write(written)}, so clients that read from ${shortServers(sids)} keep seeing ${them(written.count)} (ZOOKEEPER-1549).`,
   /** The server fails the epoch check in QuorumPeer.loadDataBase. */
@@ -379,15 +407,24 @@ export const texts = {
     `S${sid} does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid ${zxid}). It exits at once and does not vote.`,
   comesBack: (written: WriteList, leader: number, sids: readonly number[]) =>
     `Uncommitted ${write(written)} ${pluralForm(written.count, "comes", "come")} back. S${leader} still has ${pluralForm(written.count, "the write", "the writes")} in memory, and includes ${them(written.count)} in the snapshot that it sends to ${shortServers(sids)}.`,
-  lost: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
+  lost: (
+    written: WriteList,
+    sids: readonly number[],
+    doubt: PossiblyConfirmedWrites | undefined,
+    left: readonly number[],
+  ) => {
     const lost = `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost`;
     const had = `${shortServers(sids)} had ${them(written.count)}`;
     return doubt
-      ? `${lost}, although ${had}. ${doubtText(doubt, written.count)}`
+      ? `${lost}, although ${had}.${leftoverText(left)} ${doubtText(doubt, written.count)}`
       : `${lost}: only ${had}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
   },
-  undone: (written: WriteList, leader: number, left: readonly number[]) =>
-    `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${left.length > 0 ? ` A leftover copy remains only on ${shortServers(left)}.` : ""} S${leader} lacked ${pluralForm(written.count, "the write", "the writes")} but won, because S${leader} had a higher epoch, which counts more than the zxid. This loss can happen if a server saves a new epoch and crashes before it saves the data. The bug is ZOOKEEPER-4643, in releases up to 3.8.4 and 3.9.1.`,
+  undone: (written: WriteList, leader: number, left: readonly number[], byEpoch: boolean) => {
+    const lost = `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded.${leftoverText(left)}`;
+    const lacked = `${lost} S${leader} lacked ${pluralForm(written.count, "the write", "the writes")}`;
+    if (!byEpoch) return `${lacked} but became the leader.`;
+    return `${lacked} but won, because S${leader} had a higher epoch, which counts more than the zxid. This loss can happen if a server saves a new epoch and crashes before it saves the data. The bug is ZOOKEEPER-4643, in releases up to 3.8.4 and 3.9.1.`;
+  },
   survived: (written: WriteList, leader: number, sids: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} not lost: ${shortServers(sids)} had already logged ${them(written.count)}, and the new leader S${leader} is one of these servers.`,
   open: (written: WriteList, sids: readonly number[]) =>

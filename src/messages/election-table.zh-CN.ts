@@ -1,5 +1,5 @@
 import type { StepAction } from "../trace/format/events.ts";
-import type { ElectionTableMessages, PassedOverReason } from "./election-table.en.ts";
+import type { ElectionTableMessages, LostWriteCounts, PassedOverReason } from "./election-table.en.ts";
 import { formatSpan } from "./format-numbers.ts";
 import { serverLabel } from "./format-server-lists.ts";
 import { duration, explainUnknownQuorum, list, servers } from "./grammar.zh-CN.ts";
@@ -58,9 +58,18 @@ function doubtText({ why, empty, isOddStart }: NonNullable<Parameters<ElectionTa
     case "quorum":
       return `过半服务器都有，所以可能已向客户端确认过。${isOddStart ? "除非遇到 ZOOKEEPER-4643 这类缺陷，真实的集群不会出现本场景的初始状态。" : ""}`;
     case "members":
-      return `这些写入可能已向客户端确认过：${servers(empty)} 没有数据，也许是新加入的成员，而其余服务器中有过半保存了这些写入。`;
+    case "empty-disk":
+      if (empty.length === 0) return "这些写入可能已向客户端确认过。";
+      return `这些写入可能已向客户端确认过：${servers(empty)} 起初没有数据，也许是新成员，也许换过磁盘。`;
   }
 }
+
+function lostWritesText({ acknowledged, possibly }: LostWriteCounts): string {
+  if (acknowledged === 0) return `丢失了 ${possibly} 次可能已确认的写入`;
+  return `丢失了 ${acknowledged} 次已确认的写入${possibly === 0 ? "" : `，以及 ${possibly} 次可能已确认的写入`}`;
+}
+
+const leftoverText = (left: readonly number[]) => (left.length === 0 ? "" : `只有 ${servers(left)} 还留着。`);
 
 const staysLeader = "只有 Leader 宕机或失去过半支持，才会重新选举。";
 
@@ -169,6 +178,8 @@ export const texts: ElectionTableMessages = {
     last: (leader) => `最后的 Leader 是 S${leader}`,
     "without-majority": (leader) => `S${leader} 处于 LEADING 状态，但跟随它的服务器没有过半`,
   },
+  lostWrites: lostWritesText,
+  clauses: (first, second) => `${first}；${second}`,
   severalLeaders: (sids) => `${servers(sids)} 同时处于 LEADING 状态`,
   noLeaderOutcome: {
     none: "没有 Leader",
@@ -259,16 +270,21 @@ export const texts: ElectionTableMessages = {
     doubt
       ? `${servers(sids)} 删除 zxid 为 ${text} 的事务。${doubtText(doubt)}`
       : `${servers(sids)} 删除 zxid 为 ${text} 的事务：其他服务器都没有这${count > 1 ? "些" : "个"}事务，也从未向客户端确认过。`,
+  copyDeleted: ({ text }, sids, keptBy) =>
+    `${servers(sids)} 删除 zxid 为 ${text} 的事务。${keptBy.length === 0 ? "" : `最终 ${servers(keptBy)} 有这些数据。`}`,
   staysInTree: ({ text }, sids) =>
     `${servers(sids)} 把 zxid 为 ${text} 的事务从日志中截掉，但最近的快照里仍有这些数据，所以从 ${servers(sids)} 读取的客户端会一直看到（ZOOKEEPER-1549）。`,
   cannotStart: (sid, zxid) =>
     `S${sid} 无法启动：currentEpoch 文件里的 epoch 小于它最后一个事务（zxid ${zxid}）的 epoch。它会立即退出，不参加投票。`,
   comesBack: ({ text }, leader, sids) =>
     `zxid 为 ${text} 的事务从未提交，却又出现了：S${leader} 的数据里还留着，并以快照发给 ${servers(sids)}。`,
-  lost: ({ text }, sids, doubt) =>
-    `zxid 为 ${text} 的事务丢失${doubt ? `，尽管 ${servers(sids)} 保存过。${doubtText(doubt)}` : `：只有 ${servers(sids)} 有，也从未向客户端确认过。`}`,
-  undone: ({ text }, leader, left) =>
-    `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：S${leader} 缺少这些数据，但 epoch 更大，而选举先比 epoch，所以仍然当选。在 3.8.4、3.9.1 及以前的版本中，服务器保存了 epoch、还没保存数据就崩溃，可能导致这种情况（ZOOKEEPER-4643）。${left.length > 0 ? `只有 ${servers(left)} 还留着。` : ""}`,
+  lost: ({ text }, sids, doubt, left) =>
+    `zxid 为 ${text} 的事务丢失${doubt ? `，尽管 ${servers(sids)} 保存过。${leftoverText(left)}${doubtText(doubt)}` : `：只有 ${servers(sids)} 有，也从未向客户端确认过。`}`,
+  undone: ({ text }, leader, left, byEpoch) => {
+    const lost = `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：S${leader} 缺少这些数据`;
+    if (!byEpoch) return `${lost}，却成了 Leader。${leftoverText(left)}`;
+    return `${lost}，但 epoch 更大，而选举先比 epoch，所以仍然当选。在 3.8.4、3.9.1 及以前的版本中，服务器保存了 epoch、还没保存数据就崩溃，可能导致这种情况（ZOOKEEPER-4643）。${leftoverText(left)}`;
+  },
   survived: ({ text }, leader, sids) =>
     `zxid 为 ${text} 的事务没有丢失：此前 ${servers(sids)} 都已记录，当选的 S${leader} 就是其中之一。`,
   open: ({ text }, sids) => `zxid 为 ${text} 的事务尚未提交：只有 ${servers(sids)} 有，也没有向客户端确认。`,

@@ -29,6 +29,8 @@ export function describeStuck({ sids, obstacle }: Stuck): string {
       return `${stays}: ${they} cannot reach the leader, S${obstacle.leader}.`;
     case "unconfirmed":
       return `${stays}: a quorum of other servers must confirm that S${obstacle.leader} leads, and ${they} can reach too few.`;
+    case "ahead":
+      return `${stays}: ${they} ${pluralForm(sids, "has", "have")} accepted a higher epoch than the leader, S${obstacle.leader}, so ${they} cannot follow it.`;
     case "not-joined":
       return `${stays}: ${they} ${pluralForm(sids, "has", "have")} not joined the leader, S${obstacle.leader}, yet.`;
     case "too-few": {

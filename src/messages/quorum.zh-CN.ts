@@ -21,6 +21,8 @@ export function describeStuck({ sids, obstacle }: Stuck): string {
       return `${stays}连不上 Leader S${obstacle.leader}。`;
     case "unconfirmed":
       return `${stays}须有过半的其他服务器确认 S${obstacle.leader} 是 Leader，而能连上的服务器不够。`;
+    case "ahead":
+      return `${stays}已接受的 epoch 比 Leader S${obstacle.leader} 的更大，所以无法跟随。`;
     case "not-joined":
       return `${stays}还没有加入 Leader S${obstacle.leader}。`;
     case "too-few":

@@ -1,5 +1,5 @@
 import { type GroupSupport, groupSupportOf, isQuorum, type Support, supportOf } from "../cluster/quorum.ts";
-import type { Header, ServerState, StepAction } from "../format/events.ts";
+import type { Header, ServerState, StateEvent, StepAction } from "../format/events.ts";
 import { groupBy, sidsOf } from "../lists.ts";
 import { parseSidList } from "./leadership-tracker.ts";
 import { NetworkSplit } from "./reachability.ts";
@@ -10,9 +10,10 @@ export type Obstacle =
    * A leader exists, so the server needs no votes:
    * - `unreachable`: a partition or a cut link separates the server from the leader.
    * - `unconfirmed`: the server hears too few voters. It joins only after a quorum of others has named the leader.
+   * - `ahead`: the server has accepted a higher epoch than the leader's, so it refuses to follow.
    * - `not-joined`: nothing keeps the server from joining, but it has not joined yet.
    */
-  | { readonly kind: "unreachable" | "unconfirmed" | "not-joined"; readonly leader: number }
+  | { readonly kind: "unreachable" | "unconfirmed" | "ahead" | "not-joined"; readonly leader: number }
   /**
    * The server cannot count a quorum. `support` counts the voters that are running (`too-few`), or those of them that
    * the server can hear (`side`). A paused server is not running.
@@ -33,6 +34,7 @@ export function findStuckServers(
   { source, cluster }: Header,
   actions: readonly StepAction[],
   states: ReadonlyMap<number, ServerState>,
+  ahead: readonly number[],
 ): Stuck[] {
   if (source === "log") return [];
   const network = actions.reduce((split, action) => split.after(action), NetworkSplit.atFirst(cluster));
@@ -57,6 +59,7 @@ export function findStuckServers(
       return isQuorum(heard.support) ? undefined : { kind: "side", ...heard };
     }
     if (!isConnected(sid, leader)) return { kind: "unreachable", leader };
+    if (ahead.includes(sid)) return { kind: "ahead", leader };
     const isConfirmed = isQuorum(countIf((other) => other !== sid && hears(sid, other)).support);
     return { kind: isConfirmed ? "not-joined" : "unconfirmed", leader };
   };
@@ -68,6 +71,12 @@ export function findStuckServers(
     sids: sidsOf(same),
     obstacle: same[0].obstacle,
   }));
+}
+
+/** Returns the servers whose last change of state came from being ahead of their leader. */
+export function findServersAhead(changes: readonly StateEvent[]): number[] {
+  const last = new Map(changes.map((event) => [event.sid, event]));
+  return sidsOf([...last.values()].filter(({ reason }) => reason === "leader-behind"));
 }
 
 export function isPaused(sid: number, actions: readonly StepAction[]): boolean {

@@ -53,10 +53,11 @@ export class Explainer {
     const { answer, others, unknown, expect } = this.#conclusion.finish(result, line);
     const { elections, seen } = this.#conclusion;
     const { cluster, source } = elections.header;
+    const transactions = this.#transactions.finish();
     const context: PartContext = {
       header: this.#header,
       eventIndex: this.#eventIndex,
-      transactions: this.#transactions,
+      transactions,
       sections: this.#rounds.close(result?.t),
       seen,
       elections,
@@ -73,7 +74,7 @@ export class Explainer {
       answer,
       parts: context.sections.map((section, index) => buildPart(section, index, context)),
       others,
-      transactions: this.#transactions.fates(),
+      transactions: transactions.fates,
       unknown: [...unknown, ...condensed],
       ...(expect && { expect }),
     };

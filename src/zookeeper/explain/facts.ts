@@ -448,13 +448,12 @@ export interface LostFact extends Settled {
   readonly mayBeConfirmed?: PossibleConfirmation;
 }
 
-/**
- * Committed transactions that were lost in a leader change. The new leader lacked them, but won because it had a newer
- * epoch.
- */
+/** Committed transactions that were lost in a leader change, because the new leader lacked them. */
 export interface UndoneFact extends Settled {
   readonly kind: "undone";
   readonly range: ZxidRange;
+  /** True if the leader won against servers with a higher zxid, because it had a newer epoch. */
+  readonly byEpoch?: true;
 }
 
 /**
@@ -524,7 +523,7 @@ export type Fate = Readonly<{
   range: ZxidRange;
   /**
    * The sid of the new leader that kept or lost the transactions. If they are still uncommitted (`kind` is "open"),
-   * this is the leader that proposed them.
+   * this is the leader that proposed them. If every copy was wiped and no leader followed, this is the last leader.
    */
   leader: number;
   /**
@@ -534,10 +533,7 @@ export type Fate = Readonly<{
    * servers whose disks were wiped.
    */
   sids: readonly number[];
-  /**
-   * The servers that have already discarded their copy of a lost range of transactions. Empty unless `kind` is "lost"
-   * or "undone".
-   */
+  /** The servers that have already discarded their copy of a lost range of transactions. */
   dropped: readonly number[];
   /** If the transactions are lost: the servers that still have them. */
   left: readonly number[];
@@ -552,5 +548,7 @@ export type Fate = Readonly<{
    * The servers that removed the transactions from their log, but still have them in memory. Absent if there are none.
    */
   inTree?: readonly number[];
+  /** If `kind` is "undone": true if the leader won against servers with a higher zxid, because it had a newer epoch. */
+  byEpoch?: true;
   events: readonly number[];
 }>;

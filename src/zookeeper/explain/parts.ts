@@ -14,7 +14,7 @@ import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { observersOf } from "../timeline/history.ts";
 import { countBeforeLine, type EventIndex, lastBeforeLine } from "./event-index.ts";
 import type { Fact, JoinedFact, Part, ShortFact } from "./explanation.ts";
-import type { TransactionTracker } from "./transaction-tracker.ts";
+import type { TransactionReport } from "./transaction-tracker.ts";
 import { comparisonOf } from "./vote-comparison.ts";
 import { canWin } from "./why-leader-won.ts";
 import { buildLoggedFacts, buildPhaseFacts } from "./zab-phases.ts";
@@ -22,7 +22,7 @@ import { buildLoggedFacts, buildPhaseFacts } from "./zab-phases.ts";
 export interface PartContext {
   readonly header: Header;
   readonly eventIndex: EventIndex;
-  readonly transactions: TransactionTracker;
+  readonly transactions: TransactionReport;
   readonly sections: readonly Section[];
   readonly seen: ReadonlySet<number>;
   readonly elections: ElectionTracker;

@@ -10,11 +10,24 @@ import type {
 import { sortUnique } from "../../trace/lists.ts";
 import { counterOf } from "../../zxid.ts";
 import type { Batch } from "../rounds/batches.ts";
-import { buildInitialDisks, findPossibleConfirmation, findServersWithRange } from "../rounds/initial-zxids.ts";
-import type { ZxidSet } from "../rounds/zxid-set.ts";
+import { WriteLedger } from "../rounds/write-ledger.ts";
+import { findWriteOutcomes, type WriteOutcome } from "../rounds/write-outcomes.ts";
 import { HistoryTracker } from "../rounds/zxid-tracker.ts";
 import type { EventAtLine } from "../timeline/election-tracker.ts";
 import type { Fate, KeptFact, ZabFact } from "./facts.ts";
+import { mayBeAcknowledged, toLossFact, toLostFate } from "./lost-writes.ts";
+
+interface FactAtLine {
+  readonly line: number;
+  readonly fact: ZabFact;
+}
+
+export interface TransactionReport {
+  readonly facts: readonly FactAtLine[];
+  /** Covers the transactions that existed during a change of leader, and those still uncommitted at the end. */
+  readonly fates: readonly Fate[];
+  readonly outcomes: readonly WriteOutcome[];
+}
 
 /** The state of the writes when a leader was elected. */
 interface Term {
@@ -34,34 +47,30 @@ interface Quorum {
 
 /** Tracks which transactions survive each election. Real logs show no transactions, so this needs a simulation. */
 export class TransactionTracker {
-  readonly facts: { readonly line: number; readonly fact: ZabFact }[] = [];
+  readonly #facts: FactAtLine[] = [];
   readonly #history: HistoryTracker;
-  readonly #cluster: Header["cluster"];
-  readonly #initialDisks: ReadonlyMap<number, ZxidSet>;
-  readonly #isSimulation: boolean;
+  readonly #ledger: WriteLedger | undefined;
   readonly #terms = new Map<number, Term>();
   /** Each server's last synchronization. */
   readonly #lastSyncs = new Map<number, EventAtLine<PhaseEvent>>();
   readonly #written = new Map<string, Quorum>();
-  readonly #proposed = new WeakMap<object, number>();
   readonly #received: ZxidRange[] = [];
   #committed: Quorum | undefined = undefined;
 
   constructor(header: Header) {
     this.#history = new HistoryTracker(header);
-    this.#cluster = header.cluster;
-    this.#initialDisks = buildInitialDisks(header.cluster);
-    this.#isSimulation = header.source === "simulation";
+    this.#ledger = header.source === "simulation" ? new WriteLedger(header.cluster) : undefined;
   }
 
   add(event: TraceEvent, line: number): void {
     if (event.type === "send" || event.type === "receive") return;
     if (event.type === "vote") this.#voted(event, line);
-    if (!this.#isSimulation) {
+    if (!this.#ledger) {
       if (event.type === "phase") this.#noteSync(event, line);
       return;
     }
     this.#history.add(event);
+    this.#ledger.add(event, line);
     switch (event.type) {
       case "decide":
         this.#decided({ event, line });
@@ -71,7 +80,7 @@ export class TransactionTracker {
         const { decide } = this.#terms.get(sid) ?? {};
         const own = decide && { currentEpoch: decide.event.vote.peerEpoch, zxid: decide.event.vote.zxid };
         const events = [...(decide ? [decide.line] : []), line];
-        this.facts.push({ line, fact: { kind: "refused", sid, t, from, currentEpoch, zxid, own, events } });
+        this.#facts.push({ line, fact: { kind: "refused", sid, t, from, currentEpoch, zxid, own, events } });
         break;
       }
       case "epoch":
@@ -80,47 +89,42 @@ export class TransactionTracker {
       case "phase":
         this.#entered(event, line);
         break;
-      case "propose":
-        this.#proposed.set(event, line);
-        break;
       case "commit":
         this.#noteCommitted(event, line);
         break;
     }
   }
 
-  /** Covers the transactions that existed during a change of leader, and those still uncommitted at the end. */
-  fates(): Fate[] {
-    const batches = this.#history.batches();
-    const settled = this.facts.flatMap(({ fact }): Fate[] => {
-      if (fact.kind === "committed-lost") {
-        const { kind, range, sid, wiped, events } = fact;
-        return [{ kind, range, leader: sid, sids: wiped, dropped: [], left: [], events }];
-      }
-      if (fact.kind !== "survived" && fact.kind !== "lost" && fact.kind !== "undone") return [];
-      const { kind, range, sid, sids, events } = fact;
-      if (kind === "survived") return [{ kind, range, leader: sid, sids, dropped: [], left: [], events }];
-      const here = batches.filter(({ range: [first, last] }) => first >= range[0] && last <= range[1]);
-      const dropped = here.flatMap((batch) => batch.dropped.map((phase) => phase.sid));
-      const left = sortUnique(here.flatMap(({ servers }) => servers));
-      const inTree = sortUnique(here.flatMap((batch) => batch.inTree));
-      const where = { dropped: sortUnique(dropped), left, ...(inTree.length > 0 && { inTree }) };
-      if (kind === "undone") return [{ kind, range, leader: sid, sids, ...where, events }];
-      const had = sortUnique([...sids, ...dropped, ...left, ...this.#hadAtFirst(range)]);
-      const doubt = fact.mayBeConfirmed && { mayBeConfirmed: fact.mayBeConfirmed };
-      return [{ kind, range, leader: sid, sids, ...where, had, ...doubt, events }];
+  /** Whether a write is lost is known only at the end: a late ACK or a later leader can still commit it. */
+  finish(): TransactionReport {
+    const outcomes = this.#ledger ? findWriteOutcomes(this.#ledger) : [];
+    const losses = outcomes.flatMap((outcome) => {
+      const fate = outcome.isLost && toLostFate(outcome, this.#ledger?.leader);
+      return fate ? [{ outcome, fate: this.#withTrees(fate) }] : [];
     });
-    const open = batches.flatMap(({ range, proposed, servers, committed, lost }): Fate[] => {
-      if (!proposed || committed || lost || servers.length === 0) return [];
-      const events = [this.#proposed.get(proposed) ?? 0];
-      return [{ kind: "open", range, leader: proposed.sid, sids: servers, dropped: [], left: servers, events }];
-    });
-    return [...settled, ...open, ...this.#kept()];
+    const serious = losses.filter(({ outcome }) => mayBeAcknowledged(outcome));
+    const keptUntil = Math.min(...serious.map(({ outcome, fate }) => outcome.omission?.serving.line ?? lastLine(fate)));
+    const facts = [
+      ...this.#facts.filter(({ line, fact }) => fact.kind !== "kept" || line < keptUntil),
+      ...losses.flatMap(({ outcome, fate }) => toLossFact(fate, outcome) ?? []),
+    ].sort((a, b) => a.line - b.line);
+    const settled = [...facts.flatMap(({ fact }) => toSurvivedFate(fact)), ...losses.map(({ fate }) => fate)];
+    const fates = [
+      ...settled.sort((a, b) => lastLine(a) - lastLine(b)),
+      ...outcomes.flatMap(toOpenFate),
+      ...(serious.length === 0 ? this.#kept() : []),
+    ];
+    const reported = new Set(losses.map(({ outcome }) => outcome));
+    return { facts, fates, outcomes: outcomes.filter((one) => !one.isLost || reported.has(one)) };
+  }
+
+  #withTrees({ events, ...fate }: Fate): Fate {
+    const inTree = this.#history.findServersWithTree(fate.range);
+    return { ...fate, ...(inTree.length > 0 && { inTree }), events };
   }
 
   #kept(): Fate[] {
-    if (this.#history.committedLosses.length > 0) return [];
-    const last = this.facts.findLast(({ fact }) => fact.kind === "kept")?.fact;
+    const last = this.#facts.findLast(({ fact }) => fact.kind === "kept")?.fact;
     if (last?.kind !== "kept") return [];
     const { sid, sids, zxid, events } = last;
     return [{ kind: "kept", range: [0n, zxid], leader: sid, sids, dropped: [], left: [], events }];
@@ -132,7 +136,7 @@ export class TransactionTracker {
     const { mode, zxid: ends, leader: sender } = lastSync.event.detail;
     if (mode !== "SNAP" || ends !== zxid) return;
     const events = [lastSync.line, line];
-    this.facts.push({ line, fact: { kind: "snapshot-vote", sid, leader: sender, zxid, events } });
+    this.#facts.push({ line, fact: { kind: "snapshot-vote", sid, leader: sender, zxid, events } });
   }
 
   #decided(decide: EventAtLine<DecideEvent>): void {
@@ -169,30 +173,17 @@ export class TransactionTracker {
     if (phase !== "broadcast" || detail.leader !== sid) return;
     const term = this.#terms.get(sid);
     this.#terms.delete(sid);
-    const loss = this.#history.committedLosses.find((one) => one.event === event);
-    if (loss && loss.wiped.length > 0) {
-      const { range, wiped } = loss;
-      const events = [...(term ? [term.decide.line] : []), line];
-      this.facts.push({ line, fact: { kind: "committed-lost", sid, t: event.t, range, wiped, events } });
-      this.#committed = undefined;
-    }
+    const isUndone = this.#ledger?.omitsCommitted(event) === true;
+    if (isUndone) this.#committed = undefined;
     if (!term) return;
     const { decide, committed } = term;
-    if (loss && loss.wiped.length === 0) {
-      const { range } = loss;
-      this.#settle(event, line, decide, this.#hadAtFirst(range), (settled) => ({ kind: "undone", range, ...settled }));
-    }
-    const undone = loss ? [] : this.#history.batches((batch) => batch.lost === event && !!batch.committed);
-    for (const { range, committed: before } of undone) {
-      const sids = before?.type === "commit" ? before.servers : (committed?.sids ?? []);
-      this.#settle(event, line, decide, sids, (settled) => ({ kind: "undone", range, ...settled }));
-    }
-    if (undone.length > 0) this.#committed = undefined;
-    else if (committed && !loss && decide.event.supporters.length > 0) {
+    if (committed && !isUndone && decide.event.supporters.length > 0) {
       const { zxid, sids, lines } = committed;
       this.#settle(event, line, decide, sids, (settled) => ({
         kind: "kept",
-        ...{ zxid, ...settled, events: sortUnique([...lines, ...settled.events]) },
+        zxid,
+        ...settled,
+        events: sortUnique([...lines, ...settled.events]),
       }));
     }
     this.#settleOpen(term, event, line);
@@ -200,24 +191,14 @@ export class TransactionTracker {
 
   /** Called when the new leader starts serving. */
   #settleOpen({ decide, open, passedOn }: Term, event: PhaseEvent, line: number): void {
-    const now = this.#history.batches(({ committed, lost }) => committed === event || lost === event);
+    const now = this.#history.batches(({ committed }) => committed === event);
     for (const { range, servers } of open) {
-      const fate = now.find(({ range: [first, last] }) => first <= range[0] && last >= range[0]);
-      if (!fate) continue;
       // A surviving write is mentioned only if the trace shows a leader passing it on.
-      const shouldReport = fate.lost !== undefined || passedOn.includes(range);
-      const kind = fate.lost ? "lost" : "survived";
-      const doubt = fate.lost && !fate.proposed && findPossibleConfirmation(this.#cluster, this.#hadAtFirst(range));
-      const more = doubt && { mayBeConfirmed: doubt };
-      if (shouldReport) this.#settle(event, line, decide, servers, (settled) => ({ kind, range, ...settled, ...more }));
-      if (fate.lost || range[1] <= (this.#committed?.zxid ?? -1n)) continue;
+      if (!passedOn.includes(range) || !now.some((batch) => overlap(batch.range, [range[0], range[0]]))) continue;
+      this.#settle(event, line, decide, servers, (settled) => ({ kind: "survived", range, ...settled }));
       const written = this.#written.get(`${event.sid} ${event.detail.epoch}`);
-      if (written && shouldReport) this.#committed = { ...written, zxid: range[1] };
+      if (written && range[1] > (this.#committed?.zxid ?? -1n)) this.#committed = { ...written, zxid: range[1] };
     }
-  }
-
-  #hadAtFirst(range: ZxidRange): number[] {
-    return findServersWithRange(this.#initialDisks, range);
   }
 
   #settle(
@@ -229,8 +210,23 @@ export class TransactionTracker {
   ): void {
     const voters = [...supporters];
     const both = sids.filter((other) => voters.includes(other));
-    this.facts.push({ line, fact: make({ sid, t, sids, voters, both, events: [decided, line] }) });
+    this.#facts.push({ line, fact: make({ sid, t, sids, voters, both, events: [decided, line] }) });
   }
+}
+
+function toSurvivedFate(fact: ZabFact): Fate[] {
+  if (fact.kind !== "survived") return [];
+  const { kind, range, sid, sids, events } = fact;
+  return [{ kind, range, leader: sid, sids, dropped: [], left: [], events }];
+}
+
+function toOpenFate({ range, isLost, isCommitted, proposal, left }: WriteOutcome): Fate[] {
+  if (isLost || isCommitted || !proposal) return [];
+  return [{ kind: "open", range, leader: proposal.event.sid, sids: left, dropped: [], left, events: [proposal.line] }];
+}
+
+function lastLine({ events }: Fate): number {
+  return events.at(-1) ?? 0;
 }
 
 function overlap([first, last]: ZxidRange, [start, end]: ZxidRange): boolean {

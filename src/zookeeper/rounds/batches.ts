@@ -67,7 +67,10 @@ export class Batches {
 
   propose([first, last]: ZxidRange, proposed: ProposeEvent | undefined, lost: PhaseEvent | undefined): void {
     const entry = { first, last, proposed, committed: undefined, lost, dropped: [] };
-    this.#entries.splice(this.#indexAfter(first), 0, entry);
+    // A quorum of empty disks uses an old epoch again. The new transactions then take the place of the lost ones.
+    const reused = this.#within([first, last]);
+    for (const old of reused) this.#open.delete(old);
+    this.#entries.splice(this.#indexAfter(first - 1n), reused.length, entry);
     if (!lost) this.#open.add(entry);
     this.#changed.add(entry);
   }
@@ -94,7 +97,7 @@ export class Batches {
     return entries.length > 0;
   }
 
-  /** A new leader starts serving. That commits what it has, and loses what it lacks of earlier epochs. */
+  /** A new leader starts serving. That commits what it has, and loses what it lacks of the epochs before `epoch`. */
   settle(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
     for (const entry of this.#open) {
       if (has([entry.first, entry.last])) this.#settle(entry, event, undefined);

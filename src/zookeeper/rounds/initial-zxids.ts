@@ -75,8 +75,9 @@ export function findInitialCommitPoint(
  * - `observer`: an observer had the write, and observers receive only committed writes.
  * - `members`: a quorum of the servers that have any data had the write. The empty servers may have been added to the
  *   ensemble after the commit.
+ * - `empty-disk`: a voter had no data, or a disk was wiped. The disks then do not prove that no quorum had the write.
  */
-export type PossibleConfirmation = "quorum" | "observer" | "members";
+export type PossibleConfirmation = "quorum" | "observer" | "members" | "empty-disk";
 
 /**
  * Checks whether a write may have been committed before the trace began. Returns the evidence, such as "quorum" if a
@@ -87,13 +88,16 @@ export type PossibleConfirmation = "quorum" | "observer" | "members";
 export function findPossibleConfirmation(
   cluster: TraceCluster,
   sidsWithWrite: readonly number[],
+  hasWipe: boolean,
 ): PossibleConfirmation | undefined {
   if (cluster.committed !== undefined) return undefined;
   const { servers } = cluster;
   if (servers.some(({ sid, role }) => role === "observer" && sidsWithWrite.includes(sid))) return "observer";
   if (isQuorum(supportOf(cluster, sidsWithWrite))) return "quorum";
   const withData = { ...cluster, servers: servers.filter(({ zxid }) => zxid > 0n) };
-  return cluster.leader == null && isQuorum(supportOf(withData, sidsWithWrite)) ? "members" : undefined;
+  if (cluster.leader == null && isQuorum(supportOf(withData, sidsWithWrite))) return "members";
+  const hasEmptyVoter = servers.some(({ role, zxid }) => role === "participant" && zxid === 0n);
+  return hasEmptyVoter || hasWipe ? "empty-disk" : undefined;
 }
 
 export function findServersWithRange(disks: ReadonlyMap<number, ZxidSet>, part: ZxidRange): number[] {

@@ -17,7 +17,7 @@ import type {
   Vote,
   VoteEvent,
 } from "../../trace/format/events.ts";
-import { findStuckServers, type Stuck } from "../../trace/trackers/stuck-servers.ts";
+import { findServersAhead, findStuckServers, type Stuck } from "../../trace/trackers/stuck-servers.ts";
 import type { Batch } from "./batches.ts";
 import type { LogPosition } from "./zxid-tracker.ts";
 
@@ -124,6 +124,7 @@ export const simultaneousCrashMs = 1000;
 
 export function findStuckAfter(section: Section, sections: readonly Section[], header: Header): Stuck[] {
   if (section.proposals.length === 0) return [];
-  const actions = sections.slice(0, sections.indexOf(section) + 1).flatMap(({ step }) => (step ? [step.action] : []));
-  return findStuckServers(header, actions, section.states);
+  const soFar = sections.slice(0, sections.indexOf(section) + 1);
+  const actions = soFar.flatMap(({ step }) => (step ? [step.action] : []));
+  return findStuckServers(header, actions, section.states, findServersAhead(soFar.flatMap(({ looking }) => looking)));
 }

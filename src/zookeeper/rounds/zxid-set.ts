@@ -27,6 +27,28 @@ export class ZxidSet {
     this.#ranges.splice(from, found.length, [start < first ? start : first, end > last ? end : last]);
   }
 
+  addAll(ranges: readonly ZxidRange[]): this {
+    for (const range of ranges) this.add(range);
+    return this;
+  }
+
+  /** Returns a copy that has only the zxids in these ranges. */
+  within(ranges: readonly ZxidRange[]): ZxidSet {
+    const copy = new ZxidSet();
+    for (const [first, last] of ranges) {
+      for (const [start, end] of this.#overlapping(first, last).found)
+        copy.add([start > first ? start : first, end < last ? end : last]);
+    }
+    return copy;
+  }
+
+  without(ranges: readonly ZxidRange[]): ZxidSet {
+    const copy = new ZxidSet();
+    copy.#ranges = [...this.#ranges];
+    for (const range of ranges) copy.remove(range);
+    return copy;
+  }
+
   remove([first, last]: ZxidRange): void {
     const { from, found } = this.#overlapping(first, last);
     const [start = first] = found[0] ?? [];

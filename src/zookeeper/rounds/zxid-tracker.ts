@@ -48,8 +48,9 @@ export class HistoryTracker {
   readonly #batches: Batches;
   /** For each learner that is still synchronizing, the event that says what the leader sends. */
   readonly #pending = new Map<number, PhaseEvent>();
-  /** The event in which the newest leader (by epoch) began to serve. */
+  /** The event in which the newest leader began to serve. */
   #latest: PhaseEvent | undefined = undefined;
+  readonly #electedSince = new Set<number>();
   /** The zxid up to which all transactions are committed. */
   #committedUpTo: bigint;
   readonly #committedAtFirst: bigint;
@@ -79,6 +80,9 @@ export class HistoryTracker {
         break;
       case "vote":
         this.#voted(event);
+        break;
+      case "decide":
+        if (event.leader === event.sid) this.#electedSince.add(event.sid);
         break;
       case "epoch":
         this.#wroteEpoch(event);
@@ -123,6 +127,11 @@ export class HistoryTracker {
       (range) => holders(this.#disks, range),
       (range) => holders(this.#trees, range),
     );
+  }
+
+  /** The servers that have the transactions only in their data tree. */
+  findServersWithTree(range: ZxidRange): number[] {
+    return holders(this.#trees, range);
   }
 
   #disk(sid: number): ZxidSet {
@@ -249,8 +258,12 @@ export class HistoryTracker {
     if (detail.leader !== sid) return;
     const disk = this.#disk(sid);
     this.#moveCommitPoint(event, disk);
-    this.#batches.settle(event, epoch, (range) => disk.has(range));
-    if (epoch >= (this.#latest?.detail.epoch ?? 0)) this.#latest = event;
+    // A leader that was elected after the last one began to serve is newer, even if wiped disks gave it a lower epoch.
+    const isNewest = this.#electedSince.has(sid) || epoch >= (this.#latest?.detail.epoch ?? 0);
+    this.#batches.settle(event, isNewest ? Number.POSITIVE_INFINITY : epoch, (range) => disk.has(range));
+    if (!isNewest) return;
+    this.#latest = event;
+    this.#electedSince.clear();
   }
 
   /** The new leader may lack committed transactions. See `committedLosses` for which of them are recorded. */

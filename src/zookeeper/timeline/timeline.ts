@@ -17,7 +17,7 @@ import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { type Outage, OutageTracker } from "../../trace/trackers/outages.ts";
 import { findSilentServers } from "../../trace/trackers/silent-servers.ts";
-import { findStuckServers, type Stuck } from "../../trace/trackers/stuck-servers.ts";
+import { findServersAhead, findStuckServers, type Stuck } from "../../trace/trackers/stuck-servers.ts";
 import { ElectionTracker } from "./election-tracker.ts";
 import { type ServerActivity, ServerHistories, votersOf } from "./history.ts";
 import { findFinalLeader, isElectionUnfinished, mayHaveQuorum } from "./outcome.ts";
@@ -114,7 +114,8 @@ export class Timeline {
     const states = new Map([...view.servers.at(moment)].map(([sid, { state }]) => [sid, state]));
     if (![...states.values()].includes("LOOKING")) return [];
     const actions = view.ofType("step", { from: 0, to: moment }).map(({ event }) => event.action);
-    return findStuckServers(view.trace.header, actions, states);
+    const changes = view.ofType("state", { from: 0, to: moment }).map(({ event }) => event);
+    return findStuckServers(view.trace.header, actions, states, findServersAhead(changes));
   }
 
   get terms(): readonly LeaderTerm[] {

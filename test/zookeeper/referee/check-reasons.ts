@@ -107,7 +107,14 @@ function isTooFew(claim: Obstacle, sids: readonly number[], now: Moment): boolea
 export const obstacleChecks: Record<Obstacle["kind"], (sid: number, claim: Obstacle, now: Moment) => boolean> = {
   unreachable: (sid, claim, now) => "leader" in claim && !now.areConnected(sid, claim.leader),
   unconfirmed: (sid, _, now) => !now.isQuorum(now.running.filter((other) => other !== sid && now.hears(sid, other))),
-  // Given time, such a server would join, unless messages are lost or the leader rejects it.
+  ahead: (sid, claim, { raw, line }) => {
+    const accepted = (of: number) => {
+      const { epoch = 0, acceptedEpoch = epoch } = raw.header.cluster.servers.find((one) => one.sid === of) ?? {};
+      return raw.last("epoch", of, line)?.epoch ?? acceptedEpoch;
+    };
+    return "leader" in claim && accepted(sid) > accepted(claim.leader);
+  },
+  // Given time, such a server would join, unless messages are lost.
   "not-joined": (sid, claim, now) => "leader" in claim && now.areConnected(sid, claim.leader),
   "too-few": (_, claim, now) => isTooFew(claim, now.running, now),
   side: (sid, claim, now) =>

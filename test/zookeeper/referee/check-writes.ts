@@ -1,8 +1,9 @@
 /** Checks the statements on writes against the raw trace events. */
-import type { ZxidRange } from "../../../src/trace/format/events.ts";
-import type { FateClaim, WriteStatement } from "../../../src/zookeeper/explain/short/statements.ts";
+import type { WriteStatement } from "../../../src/zookeeper/explain/short/statements.ts";
+import { isFateProven } from "./check-lost-writes.ts";
 import { type Conditions, haveSameServers } from "./conditions.ts";
 import type { Numbered, RawTrace } from "./raw-trace.ts";
+import { includes } from "./write-copies.ts";
 
 export function checkWrite(statement: WriteStatement, raw: RawTrace): Conditions {
   const { events } = statement;
@@ -73,11 +74,31 @@ export function checkWrite(statement: WriteStatement, raw: RawTrace): Conditions
       );
       return { ...checkCatchUps(statement, syncs, raw), "the number is right": Math.max(...counts) === statement.most };
     }
-    default: {
-      const each = statement.ranges.flat().map((zxid) => checkFate(statement, zxid, raw));
-      const names = Object.keys(each[0] ?? {});
-      return Object.fromEntries(names.map((name) => [name, each.every((conditions) => conditions[name])]));
+    case "survived": {
+      const { sids, leader, ranges } = statement;
+      const holders = (zxid: bigint, at: number) => raw.sids.filter((sid) => hasWrite(sid, zxid, at, raw));
+      const [serving] = raw.on("phase", [line]);
+      return {
+        "these servers had it at the election": ranges
+          .flat()
+          .every((zxid) => String(sids) === String(holders(zxid, events[0] ?? 1))),
+        "the leader is one of them": sids.includes(leader),
+        "the leader serves with it":
+          serving?.sid === leader && ranges.flat().every((zxid) => holders(zxid, line).includes(leader)),
+      };
     }
+    case "undone": {
+      const [decision] = raw.on("decide", events);
+      const rivals = raw.all("vote").filter(({ by, line: at }) => by === "initial" && at < (decision?.line ?? 0));
+      const isOutvoted = ({ vote }: Numbered<"vote">) =>
+        decision !== undefined && vote.zxid > decision.vote.zxid && vote.peerEpoch < decision.vote.peerEpoch;
+      return {
+        "the run proves it": isFateProven(statement, raw),
+        "the leader had a higher epoch": !statement.byEpoch || rivals.some(isOutvoted),
+      };
+    }
+    default:
+      return { "the run proves it": isFateProven(statement, raw) };
   }
 }
 
@@ -96,81 +117,10 @@ function checkCatchUps(
   };
 }
 
-function checkFate(statement: FateClaim & WriteStatement, zxid: bigint, raw: RawTrace): Conditions {
-  const { events } = statement;
-  const [line, end] = [events.at(-1) ?? 1, raw.lastLine];
-  const holders = (at: number) => raw.sids.filter((sid) => hasWrite(sid, zxid, at, raw));
-  const serving = raw
-    .on("phase", [line])
-    .find(({ sid, phase, detail }) => phase === "broadcast" && detail.leader === sid);
-  const isLeftOut = serving !== undefined && !hasWrite(serving.sid, zxid, line, raw);
-  const wasCommitted = (at: number) =>
-    raw.all("commit").some((one) => one.line <= at && covers(one, zxid)) ||
-    raw.all("phase").some((one) => {
-      const serves = one.phase === "broadcast" && one.detail.leader === one.sid;
-      return serves && one.line <= at && hasWrite(one.sid, zxid, one.line, raw);
-    });
-  const mayPredate = raw.isQuorum(holders(1), 1) || (raw.header.cluster.committed ?? -1n) >= zxid;
-  switch (statement.kind) {
-    case "lost":
-    case "deleted": {
-      const { kind, sids, doubt } = statement;
-      const drops = raw.on("phase", events).filter(({ detail }) => includes(detail.discarded, zxid));
-      return {
-        "exactly these servers had it": String(sids) === String(everHad(zxid, end, raw)),
-        "it is gone": kind === "lost" ? isLeftOut : haveSameServers(sids, drops) && holders(end).length === 0,
-        "no client was told that it succeeded":
-          doubt !== undefined || (!wasCommitted(end) && (!mayPredate || raw.header.cluster.committed !== undefined)),
-        "a quorum had it": doubt?.why !== "quorum" || mayPredate,
-        "an observer had it": doubt?.why !== "observer" || holders(1).some((sid) => raw.isObserver(sid)),
-      };
-    }
-    case "undone": {
-      const [decision] = raw.on("decide", events);
-      const epochOf = (sid: number) =>
-        raw.all("epoch", sid).findLast((one) => one.file === "currentEpoch" && one.line < (decision?.line ?? 0))
-          ?.epoch ?? raw.header.cluster.servers.find((one) => one.sid === sid)?.epoch;
-      return {
-        "it was committed": wasCommitted(line - 1) || mayPredate,
-        "this leader serves without it": isLeftOut && serving.sid === statement.leader,
-        "the leader had a higher epoch": holders(decision?.line ?? 1).some(
-          (sid) => (epochOf(sid) ?? 0) < (decision?.vote.peerEpoch ?? 0),
-        ),
-        "only these servers keep a copy":
-          statement.left.length === 0 ||
-          (String(statement.left) === String(holders(end)) && raw.stepAt(line) === raw.stepAt(end)),
-      };
-    }
-    case "survived":
-      return {
-        "these servers had it at the election": String(statement.sids) === String(holders(events[0] ?? 1)),
-        "the leader is one of them": statement.sids.includes(statement.leader),
-        "the leader serves with it": serving?.sid === statement.leader && !isLeftOut,
-      };
-    case "open":
-      return {
-        "exactly these servers have it": String(statement.sids) === String(holders(end)),
-        "it is not committed": !wasCommitted(end),
-      };
-    case "committed-lost": {
-      const hadBeforeWipe = (sid: number) =>
-        raw.all("step").some((one) => one.line < line && isWiped(sid, one) && hasWrite(sid, zxid, one.line - 1, raw));
-      return {
-        "it was committed": wasCommitted(line - 1) || mayPredate,
-        "the leader serves without it": isLeftOut,
-        "their disks were wiped": statement.sids.every(hadBeforeWipe),
-      };
-    }
-  }
-}
-
 const counterOf = (zxid: bigint) => zxid & 0xffff_ffffn;
 
 const covers = ({ zxid: last, count }: { zxid: bigint; count: number }, zxid: bigint) =>
   last - BigInt(count) < zxid && zxid <= last;
-
-const includes = (ranges: readonly ZxidRange[] | undefined, zxid: bigint) =>
-  ranges?.some(([first, last]) => first <= zxid && zxid <= last) === true;
 
 const isWiped = (sid: number, { action: { wipe } }: Numbered<"step">) => Array.isArray(wipe) && wipe.includes(sid);
 

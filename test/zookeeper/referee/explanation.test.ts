@@ -13,7 +13,7 @@ import { recorded, traceLogs } from "../replay/support/trace-logs.ts";
 import { checkCaptions } from "./check-captions.ts";
 import { captionsOf, explainLines, findExplanationFaults } from "./explanation.ts";
 import { listShortenedVersions, seeds, simulateScenario } from "./runs.ts";
-import { randomScenario } from "./scenarios.ts";
+import { randomDiskScenario, randomScenario } from "./scenarios.ts";
 
 function findFaults(name: string, lines: readonly TraceLine[]): string[] {
   const faults = [...findExplanationFaults(explainLines(lines)), ...checkCaptions(captionsOf(lines), lines)];
@@ -24,6 +24,13 @@ test("the explanations and captions of random runs are true", async () => {
   const faults: string[] = [];
   for (const seed of sample(seeds, 10))
     faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomScenario(seed))));
+  expect(faults).toEqual([]);
+}, 0);
+
+test("the explanations and captions of random runs with empty, wiped and diverged disks are true", async () => {
+  const faults: string[] = [];
+  for (const seed of sample(seeds, 10))
+    faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomDiskScenario(seed))));
   expect(faults).toEqual([]);
 }, 0);
 

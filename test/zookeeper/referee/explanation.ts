@@ -7,6 +7,7 @@ import { symbolsFor } from "../../../src/render/style.ts";
 import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import type { ZooKeeperView } from "../../../src/trace/trace-view.ts";
 import { ConclusionTracker } from "../../../src/zookeeper/explain/conclusion.ts";
+import { Explainer } from "../../../src/zookeeper/explain/explainer.ts";
 import { describeWhatHappened } from "../../../src/zookeeper/explain/short/main-events.ts";
 import { describeAnswer } from "../../../src/zookeeper/explain/short/who-leads.ts";
 import { groupLosses } from "../../../src/zookeeper/explain/why-others-lost.ts";
@@ -21,6 +22,7 @@ import {
 } from "../../../src/zookeeper/views/explain-short/render.ts";
 import { checkAnswer, checkText } from "./check-answer.ts";
 import type { Caption } from "./check-captions.ts";
+import { checkLostWrites } from "./check-lost-writes.ts";
 import { checkLosses } from "./check-reasons.ts";
 import { checkSteps } from "./check-steps.ts";
 import { checkPrintedPlaces, type Printed, readItems } from "./check-text.ts";
@@ -39,31 +41,41 @@ export function explainLines(lines: readonly TraceLine[]) {
   const words = { words: shortExplanationMessagesOf("en"), electionTable: electionTableMessagesOf("en") };
   const blocks = renderShortExplanation(view, conclusion, { ...words, step: undefined, unknown: [] });
   const entries = blocks.flatMap((block) => (block.kind === "entry" ? [{ ...block, label: block.label ?? "" }] : []));
+  const { table, page } = readNotes(view);
+  const explainer = new Explainer(raw.header, { condenses: true });
+  for (const [at, event] of lines.slice(1, -1).entries()) explainer.add(event as TraceEvent, at + 2);
   return {
     raw,
     answer: describeAnswer(conclusion.answer, timeline),
     steps: describeWhatHappened(timeline),
     losses: groupLosses(conclusion.others),
     text: blocks.map((block) => ("text" in block ? block.text : "")).join(" "),
-    printed: [...readItems(entries, raw), ...readNotes(view)],
+    printed: [...readItems(entries, raw), ...table, ...page],
+    fates: explainer.finish(raw.result, raw.lastLine).transactions,
+    views: {
+      explain: blocks.map((block) => ("text" in block ? block.text : "")),
+      "the table": table.map(({ text }) => text),
+      "the page": page.map(({ text }) => text),
+    },
   };
 }
 
 /** Returns the notes under the table, and the captions of the page. */
-function readNotes(view: ZooKeeperView): Printed[] {
+function readNotes(view: ZooKeeperView): { table: Printed[]; page: Printed[] } {
   const [words, signs] = [electionTableMessagesOf("en"), symbolsFor(false)];
   const notes = renderElectionTable(view, { words, signs, title: undefined }).flatMap((block) => {
     if (block.kind !== "line") return [];
     const [, step = view.steps.length, text = ""] = /^(?:Step (\d+): )?(.*)/.exec(block.text) ?? [];
     return [{ text, step: Number(step) }];
   });
-  const { scenes } = buildElectionAnimation(view, {
+  const { title, scenes } = buildElectionAnimation(view, {
     words,
     signs,
     messages: animationMessagesOf("en"),
     title: undefined,
   });
-  return [...notes, ...scenes.map(({ caption, moment }) => ({ text: caption, step: moment?.steps ?? 0 }))];
+  const captions = scenes.map(({ caption, moment }) => ({ text: caption, step: moment?.steps ?? 0 }));
+  return { table: notes, page: [{ text: title, step: 0 }, ...captions] };
 }
 
 export function captionsOf(lines: readonly TraceLine[]): Caption[] {
@@ -78,7 +90,8 @@ export function captionsOf(lines: readonly TraceLine[]): Caption[] {
   );
 }
 
-export function findExplanationFaults({ raw, answer, steps, losses, text, printed }: Explained): string[] {
+export function findExplanationFaults(explained: Explained): string[] {
+  const { raw, answer, steps, losses, text, printed } = explained;
   const leads = answer.find(({ kind }) => kind.startsWith("leads"))?.events ?? [];
   const decisions = raw.on("decide", [...losses.flatMap(({ events }) => events), ...leads]);
   const decided = decisions.find(({ sid, leader }) => sid === leader) ?? decisions.find(({ via }) => via === "quorum");
@@ -86,6 +99,7 @@ export function findExplanationFaults({ raw, answer, steps, losses, text, printe
     ...checkAnswer(answer, raw),
     ...checkSteps(steps, raw),
     ...checkLosses(losses, decided, raw),
+    ...checkLostWrites(explained, raw),
     ...checkText(text, raw),
     ...checkPrintedPlaces(printed, raw),
   ];

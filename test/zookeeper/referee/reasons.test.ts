@@ -103,6 +103,11 @@ const obstacles: Record<Obstacle["kind"], readonly [run: Run, text: string, wron
     "S1 stays LOOKING: a quorum of other servers must confirm that S3 leads, and it can reach too few.",
     "unreachable",
   ],
+  ahead: [
+    run({ servers: { 1: "4:9", 2: 0, 3: 0 }, steps: [{ start: [2, 3] }, { start: [1] }] }),
+    "S1 stays LOOKING: it has accepted a higher epoch than the leader, S3, so it cannot follow it.",
+    "unreachable",
+  ],
   "not-joined": [
     led(3, 3, { fail: [1] }, { restart: [1], for: 1 }),
     "S1 stays LOOKING: it has not joined the leader, S3, yet.",

@@ -124,3 +124,40 @@ function drawSteps(dice: Dice, sids: readonly number[], voters: number, leader: 
   while (steps.length < length) dice.pick(actions)();
   return steps;
 }
+
+/**
+ * Returns a scenario in which data is at risk: disks are empty, wiped or from different epochs, and the servers start in
+ * any order.
+ */
+export function randomDiskScenario(seed: number): object {
+  const dice = new Dice(seed);
+  const voters = dice.pick([3, 3, 3, 5]);
+  const sids = Array.from({ length: voters + dice.pick([0, 0, 1]) }, (_, at) => at + 1);
+  const zxids = dice.pick([["0"], ["0", "0", "1:5"], ["0", "1:3", "1:5", "2:2", "4:3"], ["1:3", "1:4", "1:5"]]);
+  const servers = sids.map((sid) => ({ sid, zxid: dice.pick(zxids), ...(sid > voters && { role: "observer" }) }));
+  const steps: object[] = [];
+  const started = new Set<number>();
+  let down = sids;
+  const start = (some: readonly number[]) => {
+    const [old, fresh] = [some.filter((sid) => started.has(sid)), some.filter((sid) => !started.has(sid))];
+    if (old.length > 0) steps.push({ restart: old });
+    if (fresh.length > 0) steps.push({ start: fresh });
+    for (const sid of some) started.add(sid);
+    down = down.filter((sid) => !some.includes(sid));
+  };
+  for (let rounds = 1 + dice.below(3); rounds > 0; rounds--) {
+    const late = dice.some(down);
+    start(down.filter((sid) => !late.includes(sid)));
+    if (dice.oneIn(2)) steps.push({ write: 1 + dice.below(3) });
+    if (!dice.oneIn(3)) start(late);
+    const up = sids.filter((sid) => !down.includes(sid));
+    if (rounds === 1 || up.length === 0) continue;
+    if (dice.oneIn(2)) steps.push({ write: dice.oneIn(2) ? 2 : { n: 2, reach: [] } });
+    const failed = dice.oneIn(2) ? up : dice.some(up);
+    steps.push({ fail: failed });
+    down = sids.filter((sid) => down.includes(sid) || failed.includes(sid));
+    if (!dice.oneIn(3)) steps.push({ wipe: dice.some(failed) });
+  }
+  if (started.size === 0) start(sids);
+  return { servers, steps };
+}

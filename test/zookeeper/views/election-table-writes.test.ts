@@ -32,7 +32,7 @@ test("a lost write that a quorum had is described as possibly confirmed", async 
 test("the election table notes that a lost write may have been committed before the ensemble grew", async () => {
   const text = await runSimulate("--servers 5 --zxid 1:3,1:3,1:2,0,0 --start 3,4,5,1,2");
   expect(text).toContain(
-    "Clients may have been told that the write succeeded. S4 and S5 had no data, and may have joined the ensemble later. Among the other servers, a quorum had the write.",
+    "Clients may have been told that the write succeeded. S4 and S5 had no data at first, and may be new or have lost their disks.",
   );
 });
 
@@ -51,4 +51,43 @@ test("a server that has deleted a lost write is listed among those that had it",
 test("committed writes that a newer epoch overrides are reported as lost", async () => {
   const text = await runSimulate("--servers 5 --leader 1 --zxid 9,9,9,9,3 --epoch 1,1,1,1,2 --fail 1");
   expect(text).toContain("Writes 4 to 9 are lost, though clients were told that they succeeded");
+});
+
+async function runExplain(flags: string): Promise<string> {
+  const { out } = await run(["explain", ...flags.split(" ")]);
+  return out.replace(/\s+/g, " ");
+}
+
+// Real servers deleted every acknowledged znode in this case.
+const emptyQuorum = "--zxid 1:15,0,0 --start 2+3,1";
+
+test("every view reports the writes that a quorum of empty disks deletes, and begins with the loss", async () => {
+  const lost = "15 writes are lost that may have been acknowledged";
+  const table = await runSimulate(emptyQuorum);
+  expect(table).toMatch(new RegExp(`^S3 becomes and stays the leader; ${lost}`));
+  const explanation = await runExplain(emptyQuorum);
+  expect(explanation).toContain(`${lost}. What happened`);
+  const page = await runSimulate(`${emptyQuorum} -f html`);
+  for (const text of [table, explanation, page]) expect(text).toContain("S1 deletes writes 1 to 15.");
+  expect(JSON.parse(await runExplain(`${emptyQuorum} --json`)).transactions).toMatchObject([
+    { kind: "lost", range: ["0x100000001", "0x10000000f"], dropped: [1], left: [], mayBeConfirmed: "members" },
+  ]);
+});
+
+test("writes that an empty disk may once have had are not described as never confirmed", async () => {
+  const text = await runSimulate("--zxid 1:15,0,1:7 --start 2+3,1");
+  expect(text).toContain("S1 deletes writes 8 to 15. Clients may have been told that the writes succeeded.");
+  expect(text).not.toContain(unconfirmed);
+});
+
+test("writes are lost if their only server cannot join the leader", async () => {
+  const text = await runSimulate("--zxid 4:9,0,0 --start 2+3,1");
+  expect(text).toContain("9 writes are lost that may have been acknowledged");
+  expect(text).toContain("Writes 1 to 9 are lost");
+  expect(text).toContain("it has accepted a higher epoch than the leader, S3");
+});
+
+test("old writes are lost even if new writes get the same zxids", async () => {
+  const json = await runExplain("--zxid 1:2,0,0 --start 2+3 --write 5 --start 1 --json");
+  expect(JSON.parse(json).transactions).toMatchObject([{ kind: "lost", range: ["0x100000001", "0x100000002"] }]);
 });

@@ -105,6 +105,8 @@ export interface TwoLeadersClaim {
 
 export type WriteClaim =
   | FateClaim
+  /** Servers delete their copy. `keptBy` are the servers that have the writes at the end, if they are not lost. */
+  | ({ readonly kind: "copy-deleted"; readonly keptBy: readonly number[] } & WritesOn)
   /** The server's currentEpoch is lower than the epoch of its last zxid. */
   | { readonly kind: "cannot-start"; readonly sid: number; readonly zxid: bigint }
   /** No write has a zxid such as 2:0. The servers got it with a snapshot from `leader`. */
@@ -132,12 +134,17 @@ export type WriteClaim =
 /** The kinds are those of `Fate`. */
 export type FateClaim =
   /** `sids` are all servers that ever had the writes. "deleted" means that they all drop them in one step. */
-  | ({ readonly kind: "lost" | "deleted"; readonly doubt: PossiblyConfirmedWrites | undefined } & WritesOn)
+  | ({
+      readonly kind: "lost" | "deleted";
+      readonly doubt: PossiblyConfirmedWrites | undefined;
+      readonly left: readonly number[];
+    } & WritesOn)
   | {
       readonly kind: "undone";
       readonly ranges: readonly ZxidRange[];
       readonly leader: number;
       readonly left: readonly number[];
+      readonly byEpoch: boolean;
     }
   | ({ readonly kind: "survived"; readonly leader: number } & WritesOn)
   | ({ readonly kind: "open" | "committed-lost" } & WritesOn);

@@ -1,30 +1,51 @@
 /** The effect of a run on the servers' data. */
+import type { LostWriteCounts } from "../../../messages/election-table.en.ts";
 import type { PhaseEvent, TraceCluster, ZxidRange } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/leaderships.ts";
-import { groupBy, sidsOf } from "../../../trace/lists.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { epochOf, isEpochStart } from "../../../zxid.ts";
-import { toValidRanges } from "../../rounds/zxid-set.ts";
+import type { WriteOutcome } from "../../rounds/write-outcomes.ts";
+import { mergeRanges, toValidRanges } from "../../rounds/zxid-set.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import type { Fate } from "../facts.ts";
-import { TransactionTracker } from "../transaction-tracker.ts";
+import { mayBeAcknowledged } from "../lost-writes.ts";
+import { type TransactionReport, TransactionTracker } from "../transaction-tracker.ts";
 import { findLastWonElection } from "./how-elected.ts";
 import { type FateClaim, place, stepAt, type WriteStatement } from "./statements.ts";
 
 type Sync = Occurrence<PhaseEvent>;
 
+const reports = new WeakMap<ZooKeeperView, TransactionReport>();
+
+/** What happened to the writes. The report cites event indexes, not lines. */
+export function reportTransactions(view: ZooKeeperView): TransactionReport {
+  const known = reports.get(view);
+  if (known) return known;
+  const tracker = new TransactionTracker(view.trace.header);
+  for (const [index, event] of view.trace.events.entries()) tracker.add(event, index);
+  const report = tracker.finish();
+  reports.set(view, report);
+  return report;
+}
+
+/** Returns undefined if no write is lost that clients were told about, or may have been. */
+export function countAcknowledgedLosses(view: ZooKeeperView): LostWriteCounts | undefined {
+  const lost = reportTransactions(view).outcomes.filter(mayBeAcknowledged);
+  const count = (isCommitted: boolean) =>
+    countWrites(lost.filter((one) => one.isCommitted === isCommitted).map(({ range }) => range));
+  return lost.length === 0 ? undefined : { acknowledged: count(true), possibly: count(false) };
+}
+
 export function findWriteStatements(timeline: Timeline): WriteStatement[] {
   const { view } = timeline;
-  const tracker = new TransactionTracker(view.trace.header);
-  // The tracker's facts cite the numbers that it is given: here event indexes, not lines.
-  view.trace.events.forEach((event, index) => {
-    tracker.add(event, index);
-  });
+  const report = reportTransactions(view);
   const syncs = view.ofType("phase").filter(({ event }) => event.detail.leader !== event.sid);
   return [
     ...findFailedStarts(view),
-    ...findSnapshotZxids(tracker, view),
-    ...findFates(tracker.fates(), syncs, view),
+    ...findSnapshotZxids(report, view),
+    ...findFates(report, view),
+    ...findDeletions(report.outcomes, view),
     ...findWinnerAfterWrite(timeline),
     ...findWritesLeftInTree(syncs, view),
     ...findCatchUps(syncs, view),
@@ -38,7 +59,7 @@ function findFailedStarts(view: ZooKeeperView): WriteStatement[] {
 }
 
 /** Only the last such zxid is explained, at the last vote that has it. */
-function findSnapshotZxids({ facts }: TransactionTracker, view: ZooKeeperView): WriteStatement[] {
+function findSnapshotZxids({ facts }: TransactionReport, view: ZooKeeperView): WriteStatement[] {
   const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
   const last = votes.at(-1);
   if (!last) return [];
@@ -48,23 +69,45 @@ function findSnapshotZxids({ facts }: TransactionTracker, view: ZooKeeperView): 
   return [{ kind: "snapshot-zxid", sids: sidsOf(same), leader, zxid, ...place(view, last.events.slice(-1), proof) }];
 }
 
-function findFates(fates: readonly Fate[], syncs: readonly Sync[], view: ZooKeeperView): WriteStatement[] {
+function findFates({ fates, outcomes }: TransactionReport, view: ZooKeeperView): WriteStatement[] {
   const hasWrites = view.steps.some(({ step }) => step.action["write"] !== undefined);
   return fates.flatMap((fate): WriteStatement[] => {
-    const { kind, range, left, dropped, inTree, events } = fate;
+    const { kind, range, left, inTree, events } = fate;
     const when = place(view, kind === "open" ? [view.trace.events.length - 1] : events.slice(-1), events);
     if (kind === "kept") return fates.length === 1 && hasWrites ? [{ kind, ...when }] : [];
     const claim = toFateClaim(fate, view.trace.header.cluster);
-    // `left` is true at the end of the run, so it cannot be said at an earlier step.
-    if (claim.kind === "undone" && when.step < view.steps.length) return [{ ...claim, left: [], ...when }];
-    if (claim.kind !== "lost" || left.length > 0) return [{ ...claim, ...when }];
+    const outcome = outcomes.find((one) => one.range === range);
+    if (claim.kind === "lost" && outcome && isOneDeletion(outcome, view)) {
+      const indexes = outcome.deletions.map(({ line }) => line);
+      return [{ ...claim, kind: "deleted", ...place(view, indexes) }];
+    }
     // "stays-in-tree" tells this story.
-    if (inTree) return [];
-    const drops = syncs.filter(({ event }) =>
-      toValidRanges(event.detail.discarded).some(([first, last]) => first <= range[1] && range[0] <= last),
+    if (claim.kind === "lost" && !claim.doubt && inTree && left.length === 0) return [];
+    // `left` is true at the end of the run, so it cannot be said at an earlier step.
+    if ("left" in claim && when.step < view.steps.length) return [{ ...claim, left: [], ...when }];
+    return [{ ...claim, ...when }];
+  });
+}
+
+/** All servers that ever had the uncommitted writes delete them in one step, so one sentence says it all. */
+function isOneDeletion({ isLost, isCommitted, had, left, deletions }: WriteOutcome, view: ZooKeeperView): boolean {
+  if (!isLost || isCommitted || left.length > 0) return false;
+  const steps = new Set(deletions.map(({ line }) => stepAt(view, line)));
+  return steps.size === 1 && String(sortUnique(sidsOf(deletions))) === String(had);
+}
+
+function findDeletions(outcomes: readonly WriteOutcome[], view: ZooKeeperView): WriteStatement[] {
+  const copies = outcomes
+    .filter((outcome) => !isOneDeletion(outcome, view))
+    .flatMap(({ range, isLost, left, deletions }) =>
+      groupBy(deletions, ({ line }) => String(stepAt(view, line))).map((same) => {
+        return { range, keptBy: isLost ? [] : left, sids: sortUnique(sidsOf(same)), at: same.map(({ line }) => line) };
+      }),
     );
-    const isOneDeletion = String(dropped) === String(claim.sids) && groupByStep(drops, view, () => "").length === 1;
-    return [isOneDeletion ? { ...claim, kind: "deleted", ...placeSyncs(drops, view) } : { ...claim, ...when }];
+  return groupBy(copies, ({ at, keptBy }) => `${at} ${keptBy}`).map((same) => {
+    const [{ sids, keptBy, at }] = same;
+    const ranges = mergeRanges(same.map(({ range }) => range));
+    return { kind: "copy-deleted", sids, ranges, keptBy, ...place(view, at) };
   });
 }
 
@@ -72,11 +115,17 @@ function findFates(fates: readonly Fate[], syncs: readonly Sync[], view: ZooKeep
 export function toFateClaim(fate: Fate, { servers }: Pick<TraceCluster, "servers">): FateClaim {
   const { kind, range, leader, sids, left, had = sids, mayBeConfirmed: why } = fate;
   const ranges = [range];
-  if (kind === "undone") return { kind, ranges, leader, left };
+  if (kind === "undone") return { kind, ranges, leader, left, byEpoch: fate.byEpoch === true };
   if (kind === "survived") return { kind, ranges, leader, sids };
   if (kind === "open" || kind === "committed-lost") return { kind, ranges, sids };
   const empty = sidsOf(servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n));
-  return { kind: "lost", ranges, sids: had, doubt: why && { why, empty, isOddStart: had.length === sids.length } };
+  return {
+    kind: "lost",
+    ranges,
+    sids: had,
+    left,
+    doubt: why && { why, empty, isOddStart: had.length === sids.length },
+  };
 }
 
 function findWinnerAfterWrite(timeline: Timeline): WriteStatement[] {

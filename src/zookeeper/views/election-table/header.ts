@@ -6,13 +6,14 @@ import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { counterOf, epochOf, hexZxid } from "../../../zxid.ts";
+import { countAcknowledgedLosses } from "../../explain/short/writes.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import type { Wording } from "../notation.ts";
 import { describeZxidKey, formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
 import type { Chapter, Frame } from "./build-rows.ts";
 import { votesIn } from "./build-rows.ts";
 import { type Election, findElectedLeader, isJoinOnly } from "./elections.ts";
-import { findOutcomeStatement } from "./summary.ts";
+import { findOutcomeStatement, type OutcomeStatement } from "./summary.ts";
 
 /** The text has no full stop. */
 export function describeOutcome(
@@ -20,7 +21,12 @@ export function describeOutcome(
   chapters: readonly Chapter[],
   words: ElectionTableMessages,
 ): string {
-  const outcome = findOutcomeStatement(view, chapters);
+  const leader = describeLeader(findOutcomeStatement(view, chapters), words);
+  const lost = countAcknowledgedLosses(view);
+  return lost ? words.clauses(leader, words.lostWrites(lost)) : leader;
+}
+
+function describeLeader(outcome: OutcomeStatement, words: ElectionTableMessages): string {
   if (outcome.kind === "leader") return words.leaderOutcome[outcome.how](outcome.leader);
   return outcome.kind === "several-leaders" ? words.severalLeaders(outcome.sids) : words.noLeaderOutcome[outcome.kind];
 }

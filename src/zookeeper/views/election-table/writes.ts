@@ -39,11 +39,13 @@ export function describeRanges(
   const writes = listWrites(claim.ranges, words, format);
   switch (claim.kind) {
     case "lost":
-      return words.lost(writes, claim.sids, claim.doubt);
+      return words.lost(writes, claim.sids, claim.doubt, claim.left);
+    case "copy-deleted":
+      return words.copyDeleted(writes, claim.sids, claim.keptBy);
     case "deleted":
       return words.deleted(writes, claim.sids, claim.doubt);
     case "undone":
-      return words.undone(writes, claim.leader, claim.left);
+      return words.undone(writes, claim.leader, claim.left, claim.byEpoch);
     case "survived":
       return words.survived(writes, claim.leader, claim.sids);
     case "open":

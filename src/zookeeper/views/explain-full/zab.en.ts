@@ -144,6 +144,8 @@ export const zab = {
     `No committed transaction is lost. A quorum (${servers(electors.sids)}) had logged all transactions up to zxid ${zxid}. Any two quorums share a server, so at least one voter in the election had these transactions. Within one epoch, a voter never votes for older data. ${votersHad("these transactions", electors)}`,
   undone: (txns: ZxidListText, { leader, sids, both }: HoldersAndVoters) =>
     `${Transactions(txns)} ${was(txns)} logged by ${servers(sids)} and committed, but ${is(txns)} lost. S${leader} lacked ${theTransactions(txns)} but won, because S${leader} has a newer epoch, which counts more than the zxid.${both.length === 0 ? "" : ` Even ${servers(both)}, which had ${theTransactions(txns)}, voted for S${leader}.`} The cause is a known bug in ZooKeeper up to 3.8.4 and 3.9.1 (ZOOKEEPER-4643). A follower saves its new currentEpoch before it saves the leader's transactions. If the follower crashes in between, it has a new epoch but old data. Later releases save the transactions first.`,
+  leftOut: (txns: ZxidListText, { leader, sids }: HoldersAndVoters) =>
+    `${Transactions(txns)} ${was(txns)} committed, but ${is(txns)} lost. ${servers(sids)} had ${it(txns)}, but leader S${leader} starts without ${theTransactions(txns)}.`,
   keptAgain: (zxid: string, { leader, both }: HoldersAndVoters) =>
     `All committed transactions (up to zxid ${zxid}) are kept, because ${servers(both)} had them and voted for S${leader}.`,
   snapshotVotes: (sids: readonly number[], zxid: string, leader: number, epoch: number) =>

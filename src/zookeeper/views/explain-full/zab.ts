@@ -155,7 +155,8 @@ export function describeTransactions(
     return { text, kinds: ["lost"] };
   });
   const undone = factsOfKind(facts, "undone").map((fact): ExplanationEntry => {
-    return { text: zab.undone(describeZxidRange(fact.range, notation), electors(fact)), kinds: ["undone"] };
+    const describe = fact.byEpoch ? zab.undone : zab.leftOut;
+    return { text: describe(describeZxidRange(fact.range, notation), electors(fact)), kinds: ["undone"] };
   });
   const wasExplainedEarlier = before.some((part) => part.facts.some(({ kind }) => kind === "kept"));
   const kept = factsOfKind(facts, "kept").map((fact, at): ExplanationEntry => {
@@ -188,8 +189,8 @@ export function describeTransactionFates(
   language: Language,
 ): string {
   const notation = { split: servers.some(({ zxid }) => epochOf(zxid) > 0) };
-  const groups = groupBy(transactions, ({ kind, leader, sids, dropped, left, had, inTree, mayBeConfirmed }) =>
-    [kind, leader, sids, dropped.join(), left.join(), had?.join(), inTree?.join(), mayBeConfirmed].join(" "),
+  const groups = groupBy(transactions, ({ kind, leader, sids, dropped, left, had, inTree, mayBeConfirmed, byEpoch }) =>
+    [kind, leader, sids, dropped.join(), left.join(), had?.join(), inTree?.join(), mayBeConfirmed, byEpoch].join(" "),
   );
   const format = (zxid: bigint) => formatZxidInContext(zxid, notation);
   const texts = groups.map((group) => {
@@ -198,7 +199,7 @@ export function describeTransactionFates(
     if (kind === "kept") return zab.fates.kept(format(fate.range[1]));
     const ranges = mergeRanges(group.map(({ range }) => range));
     const claim =
-      kind === "lost" && inTree
+      kind === "lost" && inTree && !fate.mayBeConfirmed
         ? ({ kind: "stays-in-tree", leader, sids: inTree } as const)
         : toFateClaim(fate, { servers });
     return describeRanges({ ...claim, ranges }, electionTableMessagesOf(language), format);

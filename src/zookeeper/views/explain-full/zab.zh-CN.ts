@@ -91,6 +91,8 @@ export const zab: ExplainPhasesMessages = {
     `已提交的事务没有丢失：到 ${zxid} 为止的全部事务已写入 ${servers(sids)}，已过半，而任何两个过半的集合必有交集。投票选出 S${leader} 的服务器（${servers(voters)}）中，${both.length === voters.length ? "每台都" : `${servers(both)} `}有这些事务；epoch 相同时，缺少这些事务的服务器 zxid 更小，不可能胜出。`,
   undone: (what, { leader, sids, voters, both }) =>
     `${spaced(what)}已提交，写入了 ${servers(sids)} 的日志，却还是丢失了：S${leader} 没有${it(what)}，但它的 epoch 较新，而 epoch 先于 zxid 比较${both.length === 0 ? "" : `；投票的 ${servers(voters)} 中，${servers(both)} 有${it(what)}`}。服务器若在写入 currentEpoch 之后、写入该 epoch 的 Leader 发来的事务之前崩溃，就会显得比实际更新。3.8.4、3.9.1 及以前的版本按这个顺序写，之后的版本先写事务（ZOOKEEPER-4643）。`,
+  leftOut: (what, { leader, sids }) =>
+    `${spaced(what)}已经提交，却丢失了：${servers(sids)} 的日志里有，但 S${leader} 开始服务时没有${it(what)}。`,
   keptAgain: (zxid, { leader, both }) =>
     `已提交的事务（到 ${zxid} 为止）全部保留，因为 ${servers(both)} 有这些事务，并且投给了 S${leader}。`,
   snapshotVotes: (sids, zxid, leader, epoch) =>

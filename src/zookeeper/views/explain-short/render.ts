@@ -8,6 +8,7 @@ import { epochOf } from "../../../zxid.ts";
 import type { Conclusion } from "../../explain/conclusion.ts";
 import { describeWhatHappened, shortenEarlierSteps } from "../../explain/short/main-events.ts";
 import { type AnswerStatement, describeAnswer } from "../../explain/short/who-leads.ts";
+import { countAcknowledgedLosses } from "../../explain/short/writes.ts";
 import { groupLosses, type LossStatement } from "../../explain/why-others-lost.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import { buildChapters, votesIn } from "../election-table/build-rows.ts";
@@ -45,6 +46,8 @@ export function renderShortExplanation(
   const context = { words, electionTable, view, notation: chooseElectionTableNotation(view, rows) };
   const answer = describeAnswer(conclusion.answer, timeline);
   const headline = answer.filter(({ kind }) => kind !== "last-seen").map((one) => renderAnswerStatement(one, context));
+  const lost = countAcknowledgedLosses(view);
+  if (lost) headline.push(electionTable.ends(electionTable.lostWrites(lost)));
   const heading: Block[] =
     step === undefined ? [{ kind: "line", text: words.sentences(headline), tone: "strong" }] : [];
   const why = answer.find((one) => one.kind === "leader-unknown")?.why;
