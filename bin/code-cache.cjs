@@ -41,13 +41,26 @@ function userFolder({ create }) {
 /** The places for a cache, the preferred one first. The second is looked up only if the first does not do. */
 const places = [() => installed, userFolder];
 
+/**
+ * V8 does not check the content of a cache, and crashes on a damaged one. So a file holds its cache twice: for
+ * `simulate`, comparing the halves takes a quarter of the time of a checksum.
+ *
+ * @returns undefined if the file is damaged
+ */
+function readIntactCache(file) {
+  const bytes = fs.readFileSync(file);
+  const cache = bytes.subarray(0, Math.floor(bytes.length / 2));
+  return cache.equals(bytes.subarray(cache.length)) ? cache : undefined;
+}
+
 /** Yields the stored caches that may fit a bundle. */
 function* readCodeCaches(name, source) {
   for (const suffix of new Set([flagsSuffix, ""])) {
     for (const place of places) {
       try {
         const folder = place({ create: false });
-        if (folder) yield fs.readFileSync(path.join(folder, fileNameOf(name, source, suffix)));
+        const cache = folder && readIntactCache(path.join(folder, fileNameOf(name, source, suffix)));
+        if (cache) yield cache;
       } catch {
         // The cache is missing or unreadable.
       }
@@ -92,6 +105,7 @@ function writeCodeCache(name, source) {
       fs.writeFileSync(`${file}.${process.pid}`, "", { flag: "wx", mode: 0o644 });
       unfinished = `${file}.${process.pid}`;
       if (!warmUp(name, unfinished)) fs.writeFileSync(unfinished, compileCompletely(name, source));
+      fs.appendFileSync(unfinished, fs.readFileSync(unfinished));
       fs.renameSync(unfinished, file);
       return;
     } catch {

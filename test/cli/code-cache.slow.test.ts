@@ -54,6 +54,20 @@ test("a missing or truncated code cache does not change the output", () => {
   expect(run()).toBe(expected);
 });
 
+test.each([
+  ["a zeroed block", 4096, 8192],
+  ["a zeroed end", 65536, undefined],
+])("a code cache with %s does not change the output, and is replaced", (_, from, to) => {
+  const [file = ""] = caches();
+  const damaged = readFileSync(file).fill(0, from, to);
+  writeFileSync(file, damaged);
+  expect(run()).toBe(expected);
+  expect(readFileSync(file).equals(damaged)).toBe(false);
+  const { mtimeMs } = statSync(file);
+  expect(run()).toBe(expected);
+  expect(statSync(file).mtimeMs).toBe(mtimeMs);
+});
+
 test.each(["help", "scenarios"])("%s as the first command writes as complete a cache as the build", (first) => {
   const [built = ""] = caches();
   const { size } = statSync(built);
@@ -76,8 +90,8 @@ test("--version loads no bundle, and no command if it follows another option", (
 test("a command outside quick.cjs leaves a complete cache for its own bundle", () => {
   const rules = run(["rules", "epoch"]);
   const [cache = ""] = caches().filter((file) => /commands-[^/\\]*$/.test(file));
-  // A cache of only the functions that have run is less than twice as large as the source.
-  expect(statSync(cache).size).toBeGreaterThan(2.5 * statSync(join(folder, "dist/cli/commands.cjs")).size);
+  // A cache of only the functions that have run is less than twice as large as the source. A file has two copies.
+  expect(statSync(cache).size / 2).toBeGreaterThan(2.5 * statSync(join(folder, "dist/cli/commands.cjs")).size);
   expect(run(["rules", "epoch"])).toBe(rules);
 });
 
