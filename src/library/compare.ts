@@ -10,6 +10,7 @@ import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
 import { pathToLocation } from "../errors/field-path.ts";
 import { InputError } from "../errors/input-error.ts";
 import { serializeCluster } from "../scenario/normalize/to-json.ts";
+import { splitList } from "../text/split-list.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 import { createStyle } from "./style.ts";
@@ -50,7 +51,7 @@ export async function compare(scenario: Scenario, options: CompareOptions = {}):
 }
 
 function parseProtocols(protocols: string | readonly string[]): readonly string[] {
-  const names = [protocols].flat().flatMap((name) => String(name).split(","));
+  const names = [protocols].flat().flatMap((name) => splitList(String(name)));
   const unknown = names.filter((name) => !comparableProtocolNames.includes(name));
   if (names.length === 0) throw new InputError([{ path: "protocols", fault: ["emptyFile"] }]);
   if (unknown.length === 0) return names;

@@ -1,5 +1,6 @@
 import { InputError } from "../errors/input-error.ts";
 import { quote } from "../errors/quote-value.ts";
+import { splitList } from "../text/split-list.ts";
 import { groupBy } from "../trace/lists.ts";
 
 export interface Target {
@@ -23,13 +24,13 @@ export interface Target {
 
 export const defaultClientPort = 2181;
 
-/** Parses `zk1:2181,zk2/chroot`, or URLs separated by commas. @throws InputError with one problem per bad address */
+/** Parses `zk1:2181,zk2/chroot`, or a list of URLs. @throws InputError with one problem per bad address */
 export function parseTargets(argument: string, tls: boolean): Target[] {
   // A password in a URL can contain a comma, so split URLs only before `http://` or `https://`.
   const parts = argument
-    .split(/,\s*(?=https?:\/\/)/i)
-    .flatMap((part) => (/@|:\/\//.test(part) ? part : part.replace(/\/[^,]*$/, "").split(",")))
-    .map((part) => part.trim());
+    .trim()
+    .split(/(?:\s*,\s*|\s+)(?=https?:\/\/)/i)
+    .flatMap((part) => (/@|:\/\//.test(part) ? part : splitList(part.replace(/\/[^,\s]*$/, ""))));
   const targets = parts.map((part) => (/^https?:\/\//i.test(part) ? parseUrl(part) : parseHostPort(part, tls)));
   const malformed = parts.filter((_, index) => targets[index] === undefined);
   if (malformed.length === 0) return targets.filter((target) => target !== undefined);

@@ -1,6 +1,8 @@
 /** Answers `status --without`: does the ensemble keep serving if some servers stop now? */
+
 import { InputError } from "../errors/input-error.ts";
 import { quote, summarizeSids } from "../errors/quote-value.ts";
+import { splitList } from "../text/split-list.ts";
 import { parseTargets } from "./addresses.ts";
 import {
   areAbsentVotersDown,
@@ -23,7 +25,7 @@ export type ServerName = number | string;
 /** @throws InputError if a part is neither a sid nor an address */
 export function parseServerNames(text: string): ServerName[] {
   // A password in a URL can contain a comma.
-  const parts = text.includes("@") ? [text] : text.split(",").map((part) => part.trim());
+  const parts = text.includes("@") ? [text] : splitList(text);
   try {
     return parts.flatMap((part): ServerName[] =>
       /^\d{1,15}$/.test(part) ? [Number(part)] : parseTargets(part, false).map(({ address }) => address),

@@ -15,6 +15,7 @@ interface FakeEnvironment {
   files?: Record<string, string | Error>;
   directories?: string[];
   env?: Record<string, string>;
+  isWindows?: boolean;
   /** If set, standard output is a terminal of this width. */
   columns?: number;
   /** The height of the terminal. */
@@ -109,6 +110,7 @@ export function fakeIo(
     seed: () => 1,
     stdinIsPiped: world.stdin !== undefined && !world.isTyped,
     program: "zk-elect",
+    isWindows: world.isWindows ?? false,
     env,
     stdin: () => stdinChunksOf(world.stdin),
     read: (file) => splitIntoChunks(directories.includes(file) ? systemError("EISDIR", "read") : ran.files[file]),

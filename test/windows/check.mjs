@@ -1,9 +1,13 @@
 // Tests the current build with Node.js for Windows, in Wine's cmd.exe. Most tests expect what it prints on Linux.
+
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
+import { Worker } from "node:worker_threads";
+import { parse } from "yaml";
 import { drive, root, runOnConsole, runRedirected, setUp, tearDown, work } from "./wine.mjs";
 
 function runOnLinux(line) {
@@ -18,12 +22,24 @@ function assertShows(shown, expected) {
   assert.ok(part !== "" && all.includes(part), `expected:\n${expected}\nshown:\n${shown}`);
 }
 
+/** Answers as a recorded standalone server. It has its own thread, because the tests block theirs. */
+async function startRecordedServer() {
+  const worker = new Worker(new URL("recorded-server.mjs", import.meta.url));
+  const [port] = await once(worker, "message");
+  return { port, stop: () => worker.terminate() };
+}
+
+/** Reads one document, or one document per line. */
+const parseJson = (json) => JSON.parse(`[${json.trimEnd().replace(/(?<=^\{.*\})\n(?=\{)/gm, ",")}]`);
+
 describe("on Windows", () => {
   before(() => {
     setUp();
     cpSync(join(root, "fixtures/logs/unresolved-host"), join(work, "logs/prod"), { recursive: true });
     cpSync(join(root, "fixtures/logs/leader-crash"), join(work, "logs/日志"), { recursive: true });
     cpSync(join(root, "fixtures/scenarios/five-server-restart.yaml"), join(work, "my files/five.yaml"));
+    cpSync(join(root, "fixtures/logs/leader-crash"), join(work, "logs/crash/cluster"), { recursive: true });
+    writeFileSync(join(work, "run.ndjson"), runOnLinux("simulate --json").out);
     execFileSync("tar", ["czf", "logs/prod.tgz", "-C", "logs", "prod"], { cwd: work });
   });
   after(tearDown);
@@ -91,6 +107,42 @@ describe("on Windows", () => {
       assert.deepEqual(runRedirected(`zk-elect ${typed}`), expected);
     });
   }
+
+  for (const [line, read = parseJson] of [
+    ["simulate --json"],
+    ["explain --json"],
+    ["table run.ndjson --json"],
+    ["trace logs/crash"],
+    ["trace logs/crash --list --json"],
+    ["diagnose logs/prod --json"],
+    ["compare --protocols raft --json"],
+    ["check --json"],
+    ["learn 1 --json"],
+    ["quiz --json"],
+    ["rules epoch --json"],
+    ["scenarios --json"],
+    ["schema cluster"],
+    ["scenarios raft-pre-vote", parse],
+  ]) {
+    test(`redirected, ${line} prints the same values in ASCII`, () => {
+      const { out } = runRedirected(`zk-elect ${line} --lang zh-CN`);
+      assert.match(out, /^\p{ASCII}+$/u);
+      assert.deepEqual(read(out), read(runOnLinux(`${line} --lang zh-CN`).out));
+    });
+  }
+
+  test("redirected, status prints the same values in ASCII", async () => {
+    const server = await startRecordedServer();
+    try {
+      const line = `status 127.0.0.1:${server.port} --json --timeout 30000 --lang zh-CN`;
+      const { out } = runRedirected(`zk-elect ${line}`);
+      assert.match(out, /^\p{ASCII}+$/u);
+      assert.match(out, /standalone/);
+      assert.deepEqual(parseJson(out), parseJson(runOnLinux(line).out));
+    } finally {
+      await server.stop();
+    }
+  });
 
   test("a glob can start at the root of a drive", () => {
     const { out } = runRedirected("zk-elect diagnose C:\\w*k\\logs\\prod\\*.log --json");

@@ -5,6 +5,7 @@ import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
+import { splitList } from "../../text/split-list.ts";
 import { type CheckResult, type CheckSettings, checkElection } from "../../zookeeper/check/check-election.ts";
 import { checkMessagesOf, describeCoverage } from "../../zookeeper/check/report.ts";
 import { propertyNames, waitRules } from "../../zookeeper/check/result-types.ts";
@@ -29,7 +30,7 @@ type CheckOptions = Pick<ProtocolOptions, "set"> &
 
 export const checkCommand: CommandDefinition<string | undefined, CheckOptions> = {
   define: () => {
-    const addItems = (text: string, before: readonly string[] = []) => [...before, ...text.split(",")];
+    const addItems = (text: string, before: readonly string[] = []) => [...before, ...splitList(text)];
     const command = new Command("check")
       .argument("[scenario]")
       .addOption(choiceOption("wait", "<rule>", waitRules))
@@ -83,7 +84,7 @@ async function run(
     // Each shard of random walks prints one line, so that their results can be concatenated.
     const shownFormat = format === "json" && walks !== undefined ? "ndjson" : format;
     const text = formatCheck(result, cluster, shownFormat, () => resolveStyle(options, context));
-    await writeOutput(context.io, options.output, (output) => output.write(text));
+    await writeOutput(context.io, options, (output) => output.write(text));
   }
   if (result.violations.length > 0) return exitCode.negative;
   return result.complete ? exitCode.done : exitCode.undecided;
@@ -137,7 +138,7 @@ async function printCounterexample(result: CheckResult, options: CheckOptions, c
   }
   const { format, output: file, ascii, color } = options;
   const shown = { format, color, ...(file !== undefined && { output: file }), ...(ascii && { ascii }) };
-  await writeOutput(io, file, async (output) => {
+  await writeOutput(io, shown, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(undefined), shown, output, context);
     for (const line of [trace.header, ...trace.events, trace.result]) printer.line(line);
   });

@@ -33,6 +33,7 @@ import { quote } from "../../errors/quote-value.ts";
 import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { findScenarioNotices } from "../../scenario/warnings.ts";
+import { splitList } from "../../text/split-list.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, setOption, toScenarioFlags } from "../options/scenario-options.ts";
@@ -56,7 +57,7 @@ function addCompareOptions(command: Command): Command {
 }
 
 function parseProtocols(text: string): string[] {
-  const names = [...new Set(text.split(",").map(resolveProtocolName))];
+  const names = [...new Set(splitList(text).map(resolveProtocolName))];
   const faults = names
     .filter((name) => !comparableProtocolNames.includes(name))
     .map((name) => ({ path: "--protocols", fault: unknownNameErrorCode("protocol", name, comparableProtocolNames) }));
@@ -100,7 +101,7 @@ async function run(
   } finally {
     progress.clear();
   }
-  await writeOutput(io, options.output, (output) =>
+  await writeOutput(io, options, (output) =>
     output.write(formatComparison(comparison, systems, options.format, () => resolveStyle(options, context))),
   );
   return exitCode.done;

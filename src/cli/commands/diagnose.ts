@@ -6,6 +6,7 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError, summarizeErrors } from "../../errors/input-error.ts";
 import type { LogWarning } from "../../logs/records.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
+import { splitList } from "../../text/split-list.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
@@ -37,7 +38,7 @@ export const diagnoseCommand: CommandDefinition<readonly string[], Options> = {
 
 function parseKinds(text: string, before: readonly string[] = []): string[] {
   const known: readonly string[] = findingKinds;
-  const kinds = text.split(",").map((kind) => kind.trim());
+  const kinds = splitList(text);
   const [wrongOne] = kinds.filter((kind) => !known.includes(kind));
   if (wrongOne === undefined) return [...before, ...kinds];
   throw new InputError([{ path: "--ignore", fault: unknownNameErrorCode("finding", wrongOne, known) }]);
@@ -60,7 +61,7 @@ async function run(paths: readonly string[], options: Options, context: CommandC
       faults: readErrors,
     } = await diagnoseInputs(inputs, options.tz ?? 0, selection, notices);
     for (const error of summarizeErrors([...readErrors, ...unusableFileErrors])) notices.reportError(error);
-    await writeOutput(io, options.output, (output) =>
+    await writeOutput(io, options, (output) =>
       output.write(formatDiagnosis(diagnosis, options.format, () => resolveStyle(options, context))),
     );
     return readErrors.length > 0 ? exitCode.badInput : verdictCode[diagnosis.verdict.kind];

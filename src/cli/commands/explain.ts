@@ -74,7 +74,7 @@ async function run(inputs: readonly string[], options: ExplainOptions, context: 
   const resolved = await resolveSource(name, inputs.slice(1), flags, options, withLogNotices(context));
   if ("standalone" in resolved) {
     if (resolved.standalone.length === 0) return exitCode.badInput;
-    await writeOutput(io, options.output, (to) =>
+    await writeOutput(io, { ...options, format: "text" }, (to) =>
       to.write(`${formatStandaloneNotice(resolved.standalone, language)}\n`),
     );
     return exitCode.negative;
@@ -92,7 +92,7 @@ async function run(inputs: readonly string[], options: ExplainOptions, context: 
       ? await (await import("../terminal/explanation-page.ts")).renderExplanationPage(source, options, tools, context)
       : await explain(source, { ...options, format }, tools);
   if (followersAhead) notify({ ...followersAhead, kind: "followers-ahead" });
-  await writeOutput(io, options.output, (to) => to.write(text));
+  await writeOutput(io, options, (to) => to.write(text));
   if (format === "text" && !brief && whyNot === undefined && whatIf === undefined) {
     const picture = source.kind === "trace" ? "table" : "simulate";
     const ending = source.kind === "cluster" && outcome ? summarizeEnding(source.cluster.servers, outcome) : undefined;

@@ -60,7 +60,7 @@ async function run(scenario: string | undefined, options: LabOptions, context: C
     const plan = planLab(cluster);
     // Create a printer only to validate the output options before the servers start.
     await createTracePrinter(await loadProtocol(), options, { write: () => {} }, context);
-    new Output(context.io, options.output).abandon();
+    new Output(context.io, options).abandon();
     return await runOnServers(plan, options, context, notices);
   } catch (error) {
     notices.progress.end();
@@ -133,7 +133,7 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   else if (verdict.kind === "contradiction" && !(io.stdout.isTTY && isStdout(options.output))) {
     notices.printError(messages.contradiction);
   }
-  await writeOutput(io, options.output, async (output) => {
+  await writeOutput(io, options, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
     const isOmitted = isTable && intro !== "";
     if (!isOmitted) for (const line of lines) printer.line(line);

@@ -43,7 +43,7 @@ async function run(n: string | undefined, options: Options, context: CommandCont
   if (isInteractive) await teach(number, options, context);
   else {
     const text = await formatLessons(number, options, context);
-    await writeOutput(io, options.output, (output) => output.write(text));
+    await writeOutput(io, options, (output) => output.write(text));
   }
   return exitCode.done;
 }

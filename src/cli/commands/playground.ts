@@ -35,7 +35,7 @@ async function run(scenario: string | undefined, options: Options, context: Comm
   const { io, language } = context;
   const page = await renderPage(scenario, options, context);
   const file = options.output ?? (await io.temporaryPath("playground.html"));
-  await writeOutput(io, file, (output) => output.write(page));
+  await writeOutput(io, { output: file, format: "html" }, (output) => output.write(page));
   if (file === "-") return exitCode.done;
   const path = io.realPath(file);
   io.stdout.write(`${path}\n`);

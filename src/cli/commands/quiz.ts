@@ -13,6 +13,7 @@ import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { QuizFormatter, type WhatIfQuestion } from "../../teaching/quiz/format.ts";
 import { createQuiz, generateRandomQuiz, type QuizQuestion } from "../../teaching/quiz/generate.ts";
+import { splitList } from "../../text/split-list.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
@@ -70,7 +71,7 @@ async function run(scenario: string | undefined, options: QuizOptions, context: 
   const asked = await (options.random ? quizOnRandomElections : quizOnOneElection)(scenario, options, context);
   if ("standalone" in asked) {
     const reason = asked.standalone.length > 0 ? formatStandaloneNotice(asked.standalone, language) : "";
-    await writeOutput(io, options.output, (output) => output.write(`${reason}\n`));
+    await writeOutput(io, { ...options, format: "text" }, (output) => output.write(`${reason}\n`));
     return exitCode.negative;
   }
   if (isInteractive && options.answers === undefined) {
@@ -82,7 +83,7 @@ async function run(scenario: string | undefined, options: QuizOptions, context: 
   const blocks = () => (given ? texts.marked(questions, given) : texts.sheet(questions, asked.whatIf));
   const { format } = options;
   const text = format === "json" ? texts.json(questions, asked.whatIf, given) : renderBlocks(blocks(), format, style);
-  await writeOutput(io, options.output, (output) => output.write(text));
+  await writeOutput(io, options, (output) => output.write(text));
   const isRight = !given || questions.every(({ answer }, at) => given[at] === answer);
   return isRight ? exitCode.done : exitCode.negative;
 }
@@ -145,13 +146,7 @@ function firstOf<Item>(items: Iterable<Item>, limit: number): Item[] {
 
 /** `-` skips a question. */
 function parseAnswers(text: string, questions: readonly QuizQuestion[]): (string | undefined)[] {
-  const answers =
-    text === ""
-      ? []
-      : text
-          .normalize("NFKC")
-          .split(",")
-          .map((answer) => answer.trim().toLowerCase());
+  const answers = text === "" ? [] : splitList(text.normalize("NFKC").toLowerCase());
   if (answers.length > questions.length) {
     throw new InputError([{ path: "--answers", fault: ["tooManyItems", questions.length, answers.length] }]);
   }

@@ -22,7 +22,7 @@ async function run(term: string | undefined, options: Options, context: CommandC
   const text = formatRules(subjectOf(term, options), options.format, context.language, () =>
     resolveStyle(options, context),
   );
-  await writeOutput(context.io, options.output, (output) => output.write(text));
+  await writeOutput(context.io, options, (output) => output.write(text));
   return exitCode.done;
 }
 

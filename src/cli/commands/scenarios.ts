@@ -39,7 +39,8 @@ export const scenariosCommand: CommandDefinition<string | undefined, Options> = 
 
 async function run(name: string | undefined, options: Options, { io, language }: CommandContext): Promise<number> {
   const text = await print(name, options, language);
-  await writeOutput(io, options.output, (output) => output.write(text));
+  const isYaml = options.format === "text" && name !== undefined && findMatchingScenarios(name).length === 1;
+  await writeOutput(io, isYaml ? { ...options, format: "yaml" } : options, (output) => output.write(text));
   return exitCode.done;
 }
 

@@ -25,7 +25,8 @@ export const schemaCommand: CommandDefinition<string | undefined, Options> = {
 async function run(name: string | undefined, options: Options, { io, language }: CommandContext): Promise<number> {
   const text =
     name === undefined ? await listSchemas(options, language) : json(await loadJsonSchema(parseSchemaName(name)));
-  await writeOutput(io, options.output, (output) => output.write(text));
+  const format = name === undefined && !options.json ? "text" : "json";
+  await writeOutput(io, { ...options, format }, (output) => output.write(text));
   return exitCode.done;
 }
 

@@ -48,7 +48,7 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
   const wantsPlay = options.play && options.format === "table";
   if (wantsPlay && !isOnTerminal) notify({ kind: "needs-terminal", option: "--play" });
   const isPlayed = wantsPlay && isOnTerminal;
-  const result = await writeOutput(io, options.output, async (output) => {
+  const result = await writeOutput(io, options, async (output) => {
     const electionTable: string[] = [];
     const bufferedOutput = { write: (text: string) => electionTable.push(text) };
     const printer = await createTracePrinter(

@@ -23,7 +23,7 @@ import {
   type TextOptions,
 } from "../options/output-options.ts";
 import { exitCode, verdictCode } from "../terminal/report-error.ts";
-import { writeOutput } from "../terminal/write-output.ts";
+import { mayBeRecoded, writeOutput } from "../terminal/write-output.ts";
 
 const formats = ["text", "json", "yaml"] as const;
 
@@ -101,7 +101,7 @@ async function run(servers: readonly string[], options: Options, context: Comman
     options.format === "json"
       ? `${JSON.stringify(status, undefined, 2)}\n`
       : renderStatus(status, resolveStyle(options, context));
-  await writeOutput(io, options.output, (output) => output.write(text));
+  await writeOutput(io, options, (output) => output.write(text));
   return exitCodeOf(status);
 }
 
@@ -147,7 +147,9 @@ async function printScenario(
   }
   // The YAML has these as comments, which nobody sees if it is piped to another command.
   for (const caveat of scenario.caveats) io.notes.write(`zk-elect: ${caveat}\n`);
-  await writeOutput(io, options.output, (output) => output.write(scenario.yaml));
+  // Nobody could read Chinese comments as escapes.
+  const { yaml } = (mayBeRecoded(io, options.output) && formatStatusScenario(result, "en")) || scenario;
+  await writeOutput(io, options, (output) => output.write(yaml));
   return verdictCode[verdict];
 }
 
@@ -159,7 +161,7 @@ async function printChanges(
 ): Promise<number> {
   const { io, language } = context;
   const style = resolveStyle(options, context);
-  await writeOutput(io, undefined, async (output) => {
+  await writeOutput(io, options, async (output) => {
     for await (const status of watchStatus(input, intervalMs, io)) {
       const isFirst = status.changes?.length === 0;
       if (options.format === "json") output.write(`${JSON.stringify(status)}\n`);

@@ -16,7 +16,7 @@ async function run(trace: string | undefined, options: TraceOutputOptions, conte
   if (trace === undefined && !io.stdinIsPiped) throw new InputError([{ fault: ["noTrace"] }]);
   const file = trace ?? "-";
   rejectScenarioName(file, io);
-  const result = await writeOutput(io, options.output, (output) =>
+  const result = await writeOutput(io, options, (output) =>
     readTraceFile(file, context, (protocol) => createTracePrinter(protocol, options, output, context)),
   );
   return expectationExitCode(result);

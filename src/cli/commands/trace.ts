@@ -98,9 +98,10 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
   if (logs.logged.size === 0) return exitCode.badInput;
   const print = options.replay ? printReplay : options.list ? printElectionList : printElectionTrace;
   const wanted = createElectionFilter(selection, tz);
+  const isText = (options.list || options.replay) && !options.isFormatExplicit;
   const code = await writeOutput(
     io,
-    options.output,
+    isText ? { ...options, format: "text" } : options,
     (output) => print({ logs, selection, wanted, options, output, notices }, context),
     () => notices.progress.end(),
   );

@@ -10,6 +10,7 @@ import { tableMessagesOf } from "../../messages/translations.ts";
 import { pictureFormats } from "../../render/print.ts";
 import type { Style } from "../../render/style.ts";
 import { normalizeSidList, toAsciiPunctuation } from "../../scenario/flags/parse-flags.ts";
+import { splitList } from "../../text/split-list.ts";
 import { langOption } from "./language-option.ts";
 import { resolveFormatName } from "./output-format.ts";
 
@@ -122,9 +123,8 @@ export function parseStep(text: string): number {
 }
 
 export function parseSids(text: string): number[] {
-  const plain = normalizeSidList(text);
-  const sids = /^\d{1,16}(,\d{1,16})*$/.test(plain) ? plain.split(",").map(Number) : [];
-  if (sids.length > 0 && sids.every(Number.isSafeInteger)) return sids;
+  const items = splitList(normalizeSidList(text));
+  if (items.every((item) => /^\d{1,16}$/.test(item) && Number.isSafeInteger(Number(item)))) return items.map(Number);
   throw optionValueError("server", ["sids", "1,4"], text);
 }
 

@@ -1,6 +1,7 @@
 import { fileError, outputError } from "../../app/files/file-errors.ts";
 import { ClosedPipeError, type Io, type OutputFile, type Terminal } from "../../app/files/io.ts";
 import { InputError } from "../../errors/input-error.ts";
+import { toAsciiJson, toAsciiYaml } from "../../text/ascii-escapes.ts";
 import { isStdout } from "../options/output-options.ts";
 
 /** In UTF-16 code units. */
@@ -8,21 +9,42 @@ const chunkSize = 1 << 16;
 /** In UTF-16 code units. Longer output is written directly, without a pager. */
 const maxPagedSize = 1 << 20;
 
+export interface Destination {
+  /** The file of `--output`. */
+  readonly output?: string | undefined;
+  /** The format of the text that is written. */
+  readonly format: string;
+}
+
+const asciiEncoders: Readonly<Record<string, (text: string) => string>> = {
+  json: toAsciiJson,
+  ndjson: toAsciiJson,
+  document: toAsciiJson,
+  yaml: toAsciiYaml,
+};
+
+/** PowerShell decodes piped and redirected output with the system's code page, such as GBK, which damages UTF-8. */
+export function mayBeRecoded(io: Io, file: string | undefined): boolean {
+  return io.isWindows === true && isStdout(file) && !io.stdout.isTTY;
+}
+
 /** A command's buffered output: standard output, or a file that appears only when it is complete. */
 export class Output {
   readonly #write: (text: string) => void;
   readonly #file: OutputFile | undefined;
   readonly #name: string | undefined;
+  readonly #toAscii: ((text: string) => string) | undefined;
   #buffer = "";
   /** Undefined if paging is off, or if output has already started. */
   #terminal: Terminal | undefined;
 
   /** @param beforeWrite called before each write to standard output, for example to erase a progress line */
-  constructor(io: Io, file: string | undefined, beforeWrite: () => void = () => undefined) {
+  constructor(io: Io, { output: file, format }: Destination, beforeWrite: () => void = () => undefined) {
     const isPaged = io.stdout.rows !== undefined && io.env["ZK_ELECT_PAGER"] !== "";
     this.#terminal = isStdout(file) && isPaged ? io.stdout : undefined;
     this.#name = isStdout(file) ? undefined : file;
     this.#file = isStdout(file) ? undefined : this.#guard(() => io.create(file));
+    this.#toAscii = mayBeRecoded(io, file) ? asciiEncoders[format] : undefined;
     this.#write = (text) => {
       if (!this.#file) beforeWrite();
       (this.#file ?? io.stdout).write(text);
@@ -30,7 +52,7 @@ export class Output {
   }
 
   write(text: string): void {
-    this.#buffer += text;
+    this.#buffer += this.#toAscii?.(text) ?? text;
     if (this.#buffer.length < (this.#terminal ? maxPagedSize : chunkSize)) return;
     this.flush();
   }
@@ -71,11 +93,11 @@ export class Output {
 /** An output file is kept only if the action succeeds. */
 export async function writeOutput<T>(
   io: Io,
-  file: string | undefined,
+  destination: Destination,
   action: (output: Output) => T | Promise<T>,
   beforeWrite?: () => void,
 ): Promise<T> {
-  const output = new Output(io, file, beforeWrite);
+  const output = new Output(io, destination, beforeWrite);
   let result: T;
   try {
     result = await action(output);

@@ -154,7 +154,8 @@ function normalizeFlagValue(name: string, written: string): string {
     .replace(/^\[(.*)\]$/, "$1")
     .trim()
     .replace(/\s*([,+/])\s*/g, "$1")
-    .replace(/(?<=\d)\s*-\s*(?=\d)/g, "-");
+    // In zxids, a dash between spaces is an item of the list: `9 - 7` is `9,-,7`.
+    .replace(name === "zxid" ? /(?<=\d)(?:\s+-|-\s+)(?=\d)/g : /(?<=\d)\s*-\s*(?=\d)/g, "-");
   // Votes pasted from an article, such as `(1,8) (2,9)`, lack commas.
   if (name === "zxid") {
     const apart = text.replace(/(?<=[)>⟩])\s*(?=[(<⟨])/g, ",");

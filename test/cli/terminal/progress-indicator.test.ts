@@ -9,7 +9,7 @@ test("the first output erases the progress line, and later updates do not bring 
   const io = { ...plain, notes: { ...plain.stderr, isTTY: true }, elapsedMs: () => 5000 };
   const progress = new ProgressLine(io);
   progress.update(() => "reading: 1 MB");
-  const output = new Output(io, undefined, () => progress.end());
+  const output = new Output(io, { format: "text" }, () => progress.end());
   output.write("a short line\n");
   expect(ran.err).toBe("\rzk-elect: reading: 1 MB\u001b[K");
   output.flush();
