@@ -50,6 +50,10 @@ export function formatCheck(result: CheckResult, cluster: Cluster, format: strin
     return `${JSON.stringify(document, undefined, format === "json" ? 2 : 0)}\n`;
   }
   const resolvedStyle = style();
-  const scenario = { hasSeveralSteps: cluster.steps.length > 1, hasNetworkSettings: hasOwnConditions(cluster.network) };
+  const scenario = {
+    hasSeveralSteps: cluster.steps.length > 1,
+    hasNetworkSettings: hasOwnConditions(cluster.network),
+    wipesDisk: cluster.steps.some(({ action }) => action.kind === "wipe"),
+  };
   return renderBlocks(renderCheckReport(result, scenario, resolvedStyle, format === "markdown"), format, resolvedStyle);
 }

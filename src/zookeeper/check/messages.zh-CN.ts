@@ -35,6 +35,9 @@ export const texts: CheckMessages = {
   walked: (walks, seed) => `搜索不完整：随机运行 ${formatThousands(walks)} 次，种子为 ${seed}。`,
   bounds: (bounds) => `检查范围：${describeDelays(bounds)}，${describeFaults(bounds)}。`,
   scope: "只检查一次选举的投票过程，不包括之后的数据同步。",
+  knownBehaviour:
+    "这是投票阶段的已知现象。当选的服务器要等过半的服务器接受它的 epoch，才能提交事务。本次搜索不包括这一阶段，可参见 simulate two-elected。",
+  wipedDisk: "磁盘被清空的服务器不记得自己接受过哪些 epoch，所以之后的数据同步未必能保证安全。",
   ignoresNetwork: "这次选举不使用场景中的延迟和丢包率，只以上述范围为准。",
   ignoresOption: (option, step) =>
     `注意：${option} 对 check 搜索的这次选举不起作用${step > 1 ? `，只影响第 ${step} 步之前的步骤` : ""}`,

@@ -21,6 +21,7 @@ export interface ScenarioTraits {
   readonly hasSeveralSteps: boolean;
   /** True if the scenario sets a latency or a loss rate, which the check ignores. */
   readonly hasNetworkSettings: boolean;
+  readonly wipesDisk: boolean;
 }
 
 export function renderCheckReport(
@@ -29,39 +30,69 @@ export function renderCheckReport(
   style: Style,
   isMarkdown: boolean,
 ): Block[] {
-  const { complete, violations, voters, walks, winners } = result;
   const { language } = style.messages;
-  const [words, { sentences }] = [checkMessagesOf(language), electionTableMessagesOf(language)];
-  const isViolated = (name: PropertyName) => violations.some(({ property }) => property === name);
-  const verdictOf = (name: PropertyName) =>
-    words.verdicts[isViolated(name) ? "violated" : complete ? "holds" : "unknown"];
-  const width = Math.max(...result.properties.map((name) => widthOf(words.properties[name])));
-  const nameWidth = Math.max(...result.properties.map((name) => name.length));
-  const step = scenario.hasSeveralSteps ? result.step : undefined;
-  const headline =
-    complete && winners.length === 0
-      ? words.noWinner(voters, step)
-      : sentences([words.election(voters, step), words.winners(winners, complete)]);
-  const network = scenario.hasNetworkSettings ? [words.ignoresNetwork] : [];
-  const worst = violations.at(-1);
-  const footer = [
-    ...(isViolated("best-vote") ? [words.risksData] : []),
-    ...(worst ? [words.traceHint(worst.property)] : []),
-    ...(!worst && complete && result.bounds.slow !== undefined ? [words.slowHint] : []),
-    ...(!worst && !complete && walks === undefined ? [words.incompleteHint] : []),
-  ];
+  const messages = checkMessagesOf(language);
+  const { sentences } = electionTableMessagesOf(language);
+  const network = scenario.hasNetworkSettings ? [messages.ignoresNetwork] : [];
+  const toLine = (text: string): Block => ({ kind: "line", text });
   return [
-    { kind: "line", text: headline, tone: "strong" },
-    { kind: "line", text: sentences([describeCoverage(result, style), ...network]) },
-    { kind: "line", text: words.scope },
-    ...result.properties.map((name): Block => {
-      const meaning = words.properties[name] + " ".repeat(width - widthOf(words.properties[name]));
-      const text = `${name.padEnd(nameWidth)}  ${meaning}  ${verdictOf(name)}`;
-      return { kind: "line", text, ...(isViolated(name) && { tone: "bad" }) };
-    }),
+    { kind: "line", text: describeWinners(result, scenario, style), tone: "strong" },
+    toLine(sentences([describeCoverage(result, style), ...network])),
+    ...(isKnownBehaviour(result, scenario) ? [] : [toLine(messages.scope)]),
+    ...renderVerdicts(result, messages),
+    ...describeMeaning(result, scenario, messages).map(toLine),
+    ...suggestNextSteps(result, messages).map(toLine),
     ...renderViolations(result, style, isMarkdown),
-    ...footer.map((text): Block => ({ kind: "line", text })),
   ];
+}
+
+function isViolated({ violations }: CheckResult, name: PropertyName): boolean {
+  return violations.some(({ property }) => property === name);
+}
+
+function hasRivalLeaders(result: CheckResult): boolean {
+  return isViolated(result, "agreement") || isViolated(result, "one-leader");
+}
+
+/** The next phase stops a second leader, but it does not bring back what a leader lacks or a server has lost. */
+function isKnownBehaviour(result: CheckResult, { wipesDisk }: ScenarioTraits): boolean {
+  return hasRivalLeaders(result) && !isViolated(result, "best-vote") && !wipesDisk;
+}
+
+function describeWinners(result: CheckResult, scenario: ScenarioTraits, { messages: { language } }: Style): string {
+  const { complete, voters, winners } = result;
+  const messages = checkMessagesOf(language);
+  const step = scenario.hasSeveralSteps ? result.step : undefined;
+  if (complete && winners.length === 0) return messages.noWinner(voters, step);
+  return electionTableMessagesOf(language).sentences([
+    messages.election(voters, step),
+    messages.winners(winners, complete),
+  ]);
+}
+
+function renderVerdicts(result: CheckResult, { properties, verdicts }: en.CheckMessages): Block[] {
+  const width = Math.max(...result.properties.map((name) => widthOf(properties[name])));
+  const nameWidth = Math.max(...result.properties.map((name) => name.length));
+  return result.properties.map((name) => {
+    const label = `${name.padEnd(nameWidth)}  ${properties[name]}${" ".repeat(width - widthOf(properties[name]))}`;
+    if (isViolated(result, name)) return { kind: "line", text: `${label}  ${verdicts.violated}`, tone: "bad" };
+    return { kind: "line", text: `${label}  ${result.complete ? verdicts.holds : verdicts.unknown}` };
+  });
+}
+
+function describeMeaning(result: CheckResult, scenario: ScenarioTraits, messages: en.CheckMessages): string[] {
+  if (isKnownBehaviour(result, scenario)) return [messages.knownBehaviour];
+  const warnings: string[] = [];
+  if (hasRivalLeaders(result) && scenario.wipesDisk) warnings.push(messages.wipedDisk);
+  if (isViolated(result, "best-vote")) warnings.push(messages.risksData);
+  return warnings;
+}
+
+function suggestNextSteps({ violations, complete, bounds, walks }: CheckResult, messages: en.CheckMessages): string[] {
+  const worst = violations.at(-1);
+  if (worst) return [messages.traceHint(worst.property)];
+  if (complete) return bounds.slow === undefined ? [] : [messages.slowHint];
+  return walks === undefined ? [messages.incompleteHint] : [];
 }
 
 export function describeCoverage(result: CheckResult, { messages: { language } }: Style): string {
@@ -74,7 +105,7 @@ export function describeCoverage(result: CheckResult, { messages: { language } }
   ]);
 }
 
-/** Each violation gets an election table. One key follows them. */
+/** Each violation gets an election table. One key comes before them, which saves a blank line. */
 function renderViolations({ violations, walks }: CheckResult, style: Style, isMarkdown: boolean): Block[] {
   const last = violations.at(-1);
   if (!last) return [];
@@ -88,6 +119,7 @@ function renderViolations({ violations, walks }: CheckResult, style: Style, isMa
     words.marks(isMarkdown ? undefined : "*", options.signs.check),
   ]);
   return [
+    { kind: "line", text: key },
     ...violations.flatMap((violation): Block[] => [
       {
         kind: "subheading",
@@ -96,7 +128,6 @@ function renderViolations({ violations, walks }: CheckResult, style: Style, isMa
       },
       ...renderRun(violation, options),
     ]),
-    { kind: "line", text: key },
   ];
 }
 

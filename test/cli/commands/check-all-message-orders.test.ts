@@ -39,7 +39,7 @@ test.each([
   ["--states 50", 4, "Incomplete: the search stopped after 50 states"],
   ["--states 1000", 1, "Incomplete: the search stopped after 1,000 states"],
   ["--walks 50 --wait own --seed 7", 4, "Incomplete: the search tried only 50 random message orders (seed 7)."],
-  ["", 1, "This covers one election's vote, and not the synchronization after it."],
+  ["--wait own", 0, "This covers one election's vote, and not the synchronization after it."],
   ["", 1, "agreement fails in 4 steps: Votes for S3 from S2 and S3 reach S1 too late."],
   ["", 1, "one-leader fails in 9 steps: Votes for S3 from S1 and S3 reach S2 too late. S1 S2 S3"],
   ["", 1, "(3, 0) is a vote for S3, whose zxid is 0. * marks a change, and ✔ a quorum."],
@@ -184,4 +184,28 @@ test.each([
 test("the library validates the options of check", () => {
   expect(() => check({ servers: 3 }, { property: [] })).toThrow(/^property: expected/);
   expect(() => check({ servers: 3 }, { walks: 1.5 })).toThrow(/^walks: expected an integer/);
+});
+
+describe("the sentence that a violation is known behaviour", () => {
+  test.each(["", "--property agreement", "--property one-leader"])("is in the report of check %s", async (flags) => {
+    const { code, out } = await runCheck(flags);
+    expect(code).toBe(1);
+    expect(joinLines(out)).toMatch(
+      /known behaviour of the vote.*cannot commit until a quorum accepts its epoch.*not searched.*simulate two-elected/,
+    );
+  });
+
+  test.each([
+    ["every property holds", "--wait own", /agreement .* holds/],
+    [
+      "a disk is wiped",
+      "--servers 3 --leader 3 --fail 1,2,3 --wipe 1,2,3 --restart 1,2,3",
+      /A wiped server has forgotten/,
+    ],
+  ])("is left out if %s", async (_, flags, expected) => {
+    const { out } = await runCheck(flags);
+    expect(out).toMatch(expected);
+    expect(out).toContain("not the synchronization after it");
+    expect(joinLines(out)).not.toMatch(/known behaviour|cannot commit/);
+  });
 });

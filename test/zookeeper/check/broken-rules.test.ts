@@ -54,3 +54,10 @@ test("the report of a leader with old data does not claim that no data is lost",
   expect(out.replace(/\s+/g, " ")).toContain("may lack committed writes");
   expect(out.replace(/\s+/g, " ")).not.toContain("lose no data");
 });
+
+test("two leaders are not called known behaviour if a leader also has old data", async () => {
+  broken.rule = "quorum";
+  const { out } = await run(["check", "--wait", "own"], { stdin: JSON.stringify({ ...isolated, until: "elected" }) });
+  expect(out.match(/VIOLATED/g)).toHaveLength(3);
+  expect(out).not.toContain("known behaviour");
+});
