@@ -31,6 +31,8 @@ export type ErrorCode = Readonly<
   | ["isKraft", command: string]
   /** The input is a custom resource of a Kubernetes operator. `command` prints the logs of its pods. */
   | ["isOperatorResource", operator: string, command: string]
+  /** The input is a resource of a Kubernetes operator that cannot be simulated. */
+  | ["otherOperator", apiVersion: string]
   /** A docker-compose file takes its server list from a variable that has no value. */
   | ["unfilledVariable", name: string]
   /** The input is a zoo.cfg template. `place` is its first unfilled placeholder. */

@@ -119,6 +119,8 @@ export const texts: ErrorMessages = {
     `this input configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: ${command}`,
   isOperatorResource: (operator, command) =>
     `this input is a resource of the ${operator} operator, which diagnose does not check; pass the logs of its pods instead: ${command} | zk-elect diagnose -`,
+  otherOperator: (apiVersion) =>
+    `expected a resource of the Strimzi or Pravega operator, found one of ${apiVersion}; pass the zoo.cfg of one of its pods, or use --servers instead of the file`,
   unfilledVariable: (name) =>
     `this input reads its server list from the variable ${name}, but no .env file in the same folder sets this variable; pass the output of docker compose config instead`,
   isTemplate: (place) =>

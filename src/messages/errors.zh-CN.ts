@@ -138,6 +138,8 @@ export const texts: ErrorMessages = {
     `是 KRaft 模式的 Kafka 配置，它使用 Raft 而不是 ZooKeeper；要查看 Raft 选举，请运行：${command}`,
   isOperatorResource: (operator, command) =>
     `是 ${operator} operator 的资源，diagnose 不检查这类文件；请改为提供其 Pod 的日志：${command} | zk-elect diagnose -`,
+  otherOperator: (apiVersion) =>
+    `应为 Strimzi 或 Pravega operator 的资源，实际是 ${apiVersion} 的资源；请改为提供其中一个 Pod 的 zoo.cfg，或不用文件，改用 --servers`,
   unfilledVariable: (name) =>
     `服务器列表来自变量 ${name}，同目录的 .env 没有设置它；请给出 docker compose config 的输出`,
   isTemplate: (place) =>

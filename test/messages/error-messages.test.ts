@@ -29,6 +29,7 @@ const problems: Samples<ErrorCode> = {
   isTemplate: ["isTemplate", "{{ host }}"],
   isKeeper: ["isKeeper", "zk-elect simulate --servers 3 --protocol raft"],
   isKraft: ["isKraft", "zk-elect simulate --servers 3 --protocol raft"],
+  otherOperator: ["otherOperator", '"zookeeper.stackable.tech/v1alpha1"'],
   isOperatorResource: ["isOperatorResource", "Pravega", "kubectl logs --prefix --tail=-1 -l app=zk"],
   isDescription: ["isDescription"],
   noDescription: ["noDescription", word],

@@ -1,14 +1,21 @@
 /** Recognizes the custom resources from which Kubernetes operators create ZooKeeper pods. */
 
 import { fieldsOf } from "../object-type-guards.ts";
-import { parseKubernetesObjects } from "./kubernetes.ts";
+import { type KubernetesObject, parseKubernetesObjects } from "./kubernetes.ts";
 
 /** `selector` matches a label that the operator gives to the pods of the resource `name`. */
 const operators = [
   { operator: "Strimzi", group: "kafka.strimzi.io", kind: "Kafka", selector: "strimzi.io/name=NAME-zookeeper" },
   { operator: "Pravega", group: "zookeeper.pravega.io", kind: "ZookeeperCluster", selector: "app=NAME" },
   { operator: "Confluent", group: "platform.confluent.io", kind: "Zookeeper", selector: "app=NAME" },
-];
+] as const;
+
+/** Returns undefined if the object is not a known operator's resource for ZooKeeper. Operators share kinds, but not groups. */
+export function identifyOperator({ apiVersion, kind, spec }: KubernetesObject["fields"]) {
+  // In KRaft mode, a `Kafka` resource has no ZooKeeper.
+  if (kind === "Kafka" && !("zookeeper" in fieldsOf(spec))) return undefined;
+  return operators.find((one) => one.kind === kind && String(apiVersion).startsWith(`${one.group}/`));
+}
 
 /**
  * Returns the operator of the first such resource, and the command that prints the logs of its pods. Returns undefined
@@ -19,10 +26,9 @@ export async function findOperatorResource(text: string): Promise<{ operator: st
   const objects = await parseKubernetesObjects(text);
   if (objects.some(({ fields }) => fields["kind"] === "StatefulSet")) return undefined;
   for (const { fields } of objects) {
-    const { apiVersion, kind, metadata, spec } = fields;
-    const found = operators.find((one) => one.kind === kind && String(apiVersion).startsWith(`${one.group}/`));
-    // In KRaft mode, a `Kafka` resource has no ZooKeeper.
-    if (!found || (kind === "Kafka" && !("zookeeper" in fieldsOf(spec)))) continue;
+    const found = identifyOperator(fields);
+    if (!found) continue;
+    const { metadata } = fields;
     const [name = "NAME", namespace] = ["name", "namespace"].map((key) => validName(fieldsOf(metadata)[key]));
     const where = namespace === undefined ? "" : ` -n ${namespace}`;
     const selector = found.selector.replace("NAME", name);

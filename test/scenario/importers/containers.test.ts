@@ -200,6 +200,18 @@ test("the custom resources of the Strimzi and Pravega operators are read", async
   expect(await read(json(cluster))).toEqual(await read("servers: 5\nleader: 1"));
 });
 
+test.each([
+  ["zookeeper.stackable.tech/v1alpha1", "ZookeeperCluster", "servers: { roleGroups: { default: { replicas: 5 } } }"],
+  ["platform.confluent.io/v1beta1", "Zookeeper", "replicas: 5"],
+  ["kafka.example.com/v1", "Kafka", "zookeeper: { replicas: 5 }"],
+])("a resource of %s is refused, although a known operator has a similar kind", async (apiVersion, kind, spec) => {
+  expect(await problemsOf(`apiVersion: ${apiVersion}\nkind: ${kind}\nspec:\n  ${spec}\n`, "f")).toEqual([
+    expect.stringContaining(
+      `f:1: expected a resource of the Strimzi or Pravega operator, found one of "${apiVersion}"`,
+    ),
+  ]);
+});
+
 test("a deployment file without an ensemble gets a one-line error", async () => {
   expect(await problemsOf("services:\n  a:\n    image: zookeeper\n", "f")).toEqual([
     "f: no server.N line was found, so this is a standalone server, which has no election",

@@ -11,6 +11,7 @@ import {
   type KubernetesObject,
   parseKubernetesObjects,
 } from "../../../formats/containers/kubernetes.ts";
+import { identifyOperator } from "../../../formats/containers/operators.ts";
 import type { Property } from "../../../formats/java-properties.ts";
 import { fieldsOf } from "../../../formats/object-type-guards.ts";
 import { readYaml } from "../../../formats/yaml.ts";
@@ -80,10 +81,22 @@ async function readManifests(text: string, file: string): Promise<Description | 
     const merged = isNumbered ? matchPods(set, first.settings, file) : ensemble;
     return applyContainerState(merged, propertiesToDescription(first.settings, file), set?.order);
   }
+  if (!set) refuseOtherOperator(objects, file);
   if (typeof set?.replicas !== "number") return undefined;
   const place = { file, line: set.line, column: 1 };
   const data = { servers: set.replicas };
   return applyPodOrder(set.order, { data, faults: [], place: (path) => ({ ...place, ...pathToLocation(path) }) });
+}
+
+/** Each operator has its own fields for the number of servers, and its own start order. */
+function refuseOtherOperator(objects: readonly KubernetesObject[], file: string): void {
+  for (const { fields, lineOf } of objects) {
+    const { kind, apiVersion, spec } = fields;
+    if (!/^zookeeper/i.test(String(kind)) && !("zookeeper" in fieldsOf(spec))) continue;
+    throw new InputError([
+      { file, line: lineOf([], "apiVersion"), fault: ["otherOperator", quote(String(apiVersion))] },
+    ]);
+  }
 }
 
 function applyContainerState(
@@ -114,12 +127,12 @@ function podsOf({ fields, lineOf }: KubernetesObject): Pods | undefined {
     const { start } = fieldsOf(spec["ordinals"]);
     return { ...own, replicas: spec["replicas"], ...(typeof start === "number" && { start }), ...(order && { order }) };
   }
-  // The Strimzi operator uses a `Kafka` object. Pravega's uses `ZookeeperCluster`, whose servers join one by one.
-  if (kind === "Kafka" && "zookeeper" in spec) {
+  const operator = identifyOperator(fields)?.operator;
+  if (operator === "Strimzi") {
     const line = lineOf(["spec", "zookeeper"], "replicas");
     return { ...own, replicas: fieldsOf(spec["zookeeper"])["replicas"], line };
   }
-  return kind === "ZookeeperCluster" ? { ...own, replicas: spec["replicas"] ?? 3, order: "joining" } : undefined;
+  return operator === "Pravega" ? { ...own, replicas: spec["replicas"] ?? 3, order: "joining" } : undefined;
 }
 
 interface Pods {
