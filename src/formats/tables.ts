@@ -1,6 +1,6 @@
 import { positionAt } from "../text/line-and-column.ts";
 
-interface Separator {
+export interface Separator {
   readonly pattern: RegExp;
   /** It can also appear before the first cell, as `|` does in Markdown. */
   readonly isFrame: boolean;

@@ -273,3 +273,30 @@ test("names that do not match the id column get a note", async () => {
     "zk-elect: note: your servers A and B are called S3 and S1 here; if votes tie, the server with the highest number (sid) wins\n",
   );
 });
+
+describe("a row with an unusual cell is not read as a sentence", () => {
+  test.each([
+    ["sid;zxid;epoch;role\n1;8;2;participant\n2;1 20;2;observer\n", '3:3: zxid: .* found "1 20"'],
+    ["sid,zxid,role\n1,8,participant\n2,7 x,observer\n", '3:3: zxid: .* found "7 x"'],
+    ["sid zxid role\n1 8 participant\n2 8? observer\n", '3:3: zxid: .* found "8\\?"'],
+    ["sid,zxid,role\nzk1,8,participant\nzk2,lost,observer\n", '3:5: zxid: .* found "lost"'],
+    ["sid;zxid;epoch;role\n1;8;2;participant\n2;8;2 2;observer\n", '3:5: epoch: .* found "2 2"'],
+  ])("%j is blamed on that cell", async (table, error) => {
+    expect(await problemsOf(table, "f")).toEqual([expect.stringMatching(`^f:${error}`)]);
+  });
+
+  test("a space may separate thousands in any row", async () => {
+    const table = "sid;zxid;epoch;role\n1;1 208;2;participant\n2;1 208;2;participant\n3;1 300;2;observer\n";
+    expect(await read(table)).toEqual(await read(table.replaceAll(" ", "")));
+  });
+
+  test.each([
+    ["sid,zxid\n1,8\n2,8\n3,7\n", "S1, S2 crash."],
+    ["sid,zxid\n1,8\n2,8\n3,7\n", "S1, S2 crash"],
+    ["sid zxid role\n1 8 participant\n2 8 participant\n3 7 participant\n", "S4 is down"],
+  ])("below %j, %j is still a sentence", async (table, sentence) => {
+    expect((await readDescription(table + sentence, "f")).notices).toContainEqual(
+      expect.objectContaining({ kind: "read-as" }),
+    );
+  });
+});

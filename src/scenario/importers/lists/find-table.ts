@@ -7,7 +7,7 @@ import { matchColumnName, parseCellValue } from "../../parse-values/table-column
 import { findSidColumn, type Table, tableToDescription } from "./rows-to-servers.ts";
 
 /** Counts non-empty lines. Those above the header are titles. */
-const maxHeaderSearchLines = 20;
+export const maxHeaderSearchLines = 20;
 
 /**
  * Finds a table with one server per row or per column: CSV, cells from a spreadsheet, Markdown, or space-separated
@@ -80,7 +80,7 @@ function withoutComments(lines: readonly string[], from: number): readonly strin
   return below.map((line) => (isComment(line) ? "" : line));
 }
 
-function isHeader({ cells }: Row): boolean {
+export function isHeader({ cells }: Row): boolean {
   if (cells.length < 2 || !cells.every(({ text }) => /^(?:$|[(（]?\p{L}[^:={}[\]]*$)/u.test(text))) return false;
   const known = cells.flatMap(({ text }) => matchColumnName(text)?.column ?? []);
   return known.includes("sid") && known.length * 2 >= cells.length;

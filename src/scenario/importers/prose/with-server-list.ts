@@ -9,6 +9,7 @@ import { unknownZxid } from "../../model/defaults.ts";
 import type { Description } from "../../model/description.ts";
 import { findNotice, mergeNotices } from "../../model/description.ts";
 import { parseTupleHeading, votePattern } from "../../parse-values/vote-tuples.ts";
+import { blankTableRows } from "../lists/row-lines.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 import { findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
 import {
@@ -46,7 +47,7 @@ type ReadList = (list: string) => Description | undefined;
 export function readProseWithList(text: string, file: string, readList: ReadList): Description | undefined {
   const plain = text.normalize("NFKC");
   if (plain.length > maxProseLength || scenarioSyntax.test(plain)) return readList(text);
-  const sentences = dropOutcomes(splitProseFromList(plain));
+  const sentences = dropOutcomes(splitProseFromList(blankTableRows(plain)));
   const list = sentences.length > 0 ? readListWithout(sentences, plain, readList) : undefined;
   if (list) return applySentences(list, sentences, plain, file);
   try {
