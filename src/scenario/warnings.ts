@@ -135,13 +135,14 @@ type FailNotice =
   /** All servers fail, so they elect a leader first. That election makes their different zxids equal. */
   | { readonly kind: "fail-without-leader" };
 
-/** Returns a note on how `--fail` without `--leader` was read, if that matters for the result. */
+/** Returns a note on how `--fail` or a top-level `fail` was read without a leader, if that matters for the result. */
 function findFailWithoutLeader(
   { describesFailure, place }: Description,
   { servers, steps, until, protocol }: Cluster,
 ): FailNotice | undefined {
   const [start, fail] = steps.map(({ action }) => action);
-  if (!describesFailure || place(["steps", 0]).path !== "--fail" || start?.kind !== "start") return undefined;
+  const isFlagOrTopLevel = /^(?:--)?fail$/.test(place(["steps", 0, "fail"]).path ?? "");
+  if (!describesFailure || !isFlagOrTopLevel || start?.kind !== "start") return undefined;
   if (start.failed) return { kind: "already-failed", sids: start.failed, all: servers.map(({ sid }) => sid) };
   // With `until: elected`, followers never copy the leader's data.
   if (protocol || until === "elected" || fail?.kind !== "fail" || start.sids.length < servers.length) return undefined;

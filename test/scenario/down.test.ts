@@ -43,7 +43,7 @@ test.each([
 });
 
 test("--fail without a leader says that it works like --down, and how to elect a leader first", async () => {
-  expect((await simulate("--fail 3,5")).err).toMatch(/^[^\n]*--down 3,5[^\n]*--start 1\+2\+3\+4\+5\n$/);
+  expect((await simulate("--fail 3,5")).err).toMatch(/^[^\n]*--down 3,5[^\n]*--start 1\+2\+3\+4\+5 --fail 3,5\n$/);
 });
 
 test.each([

@@ -60,6 +60,15 @@ test.each([
   expect((await command(line)).err).toContain(note);
 });
 
+test("a file with a top-level fail gets the same note as the flags, and the note's advice works", async () => {
+  const { err } = await command("simulate top.json");
+  expect(err).toContain("the failure comes before any election");
+  expect(err).toBe((await command(`simulate ${article}`)).err);
+  const [advice] = /--start .*/.exec(err) ?? [];
+  expect((await traceOf(`top.json ${advice}`)).cluster.steps).toEqual(firstElection);
+  expect((await command("simulate top.json --leader 3")).err).toBe("");
+});
+
 test.each([
   ["explain", /^S2 leads.*S3 and S5 fail\.\n.*S1, S2 and S4 start/s],
   ["explain --full", /S3 and S5 fail\..*S3 {2}down\n/s],

@@ -70,7 +70,7 @@ export const texts = {
   failWithoutLeader:
     "note: no leader was given, so the servers elect one before --fail takes effect. After this first election, all servers have the same zxid. To skip the first election, name the initial leader with --leader",
   alreadyFailed: (sids: readonly number[], all: readonly number[]) =>
-    `note: no leader was given, so the failure comes before any election, as with --down ${sids.join(",")}. To elect a leader first, add --start ${all.join("+")}`,
+    `note: no leader was given, so the failure comes before any election, as with --down ${sids.join(",")}. To elect a leader first, use --start ${all.join("+")} --fail ${sids.join(",")}`,
   startsTogether: (sids: readonly number[]) =>
     `note: a single start step starts the servers together; to start them in turn, use one step per server or --start ${sids.join(",")}`,
   pods: {

@@ -53,7 +53,7 @@ export const texts: NoticeMessages = {
   failWithoutLeader:
     "注意：没有指定 Leader，所以在 --fail 生效之前会先选出一个，之后所有服务器的 zxid 都相同；要跳过这次选举，请用 --leader 指定初始 Leader",
   alreadyFailed: (sids, all) =>
-    `注意：没有指定 Leader，所以宕机发生在选举之前，相当于 --down ${sids.join(",")}；要先选出 Leader，请加上 --start ${all.join("+")}`,
+    `注意：没有指定 Leader，所以宕机发生在选举之前，相当于 --down ${sids.join(",")}；要先选出 Leader，请用 --start ${all.join("+")} --fail ${sids.join(",")}`,
   startsTogether: (sids) =>
     `注意：同一个 start 步骤中的服务器会同时启动；要依次启动，请每台写一个步骤，或用 --start ${sids.join(",")}`,
   pods: {
