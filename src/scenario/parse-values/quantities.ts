@@ -1,15 +1,13 @@
 import { parseCellValue } from "./table-column-names.ts";
 
 const fields = {
-  sid: "leader start fail restart pause resume wipe partition reach from to between",
+  sid: "leader from to via",
   ms: "for wait latency tickTime finalizeWait minNotificationInterval maxNotificationInterval",
   share: "loss",
   count: "seed initLimit syncLimit commitLogCount write n",
 } as const;
 
 type Kind = keyof typeof fields;
-
-const unconvertedFields: readonly string[] = ["command", "at"];
 
 const timeUnits: readonly (readonly [unit: RegExp, ms: number])[] = [
   [/^(?:ms|milliseconds?|毫秒)$/i, 1],
@@ -44,25 +42,4 @@ const kindsByField: ReadonlyMap<string, Kind> = new Map(
 export function parseNumberWithUnit(field: string, text: string): unknown {
   const kind = kindsByField.get(field);
   return kind ? readers[kind](text) : text;
-}
-
-/** Also converts nested values. It needs a `cache` because YAML aliases can repeat one object many times. */
-export function convertUnits(field: string, value: unknown, cache = new Map<string, Map<object, unknown>>()): unknown {
-  if (typeof value === "string") return parseNumberWithUnit(field, value);
-  if (typeof value !== "object" || value === null) return value;
-  const kind = kindsByField.get(field) ?? "";
-  const inField = cache.get(kind) ?? new Map<object, unknown>();
-  cache.set(kind, inField);
-  const known = inField.get(value);
-  if (known !== undefined) return known;
-  const plain = Array.isArray(value)
-    ? value.map((item) => convertUnits(field, item, cache))
-    : Object.fromEntries(
-        Object.entries(value).map(([key, item]) => [
-          key,
-          unconvertedFields.includes(key) ? item : convertUnits(key, item, cache),
-        ]),
-      );
-  inField.set(value, plain);
-  return plain;
 }

@@ -10,6 +10,7 @@ import {
   serversToDescription,
 } from "../../parse-values/server-fields.ts";
 import { ignoredColumnPattern, matchColumnName, parseCellValue } from "../../parse-values/table-column-names.ts";
+import { expandServers, parseServers } from "./field-values.ts";
 
 type Data = Readonly<Record<string, unknown>>;
 
@@ -24,7 +25,7 @@ interface Servers {
 }
 
 export function canonicalizeServers(data: Data): Servers {
-  const written = data["servers"];
+  const written = expandRanges(data["servers"]);
   const asWritten = (index: number, rest: Path) => [index, ...rest];
   if (written === undefined) return { pathOf: asWritten };
   const listed = Array.isArray(written)
@@ -52,6 +53,13 @@ export function canonicalizeServers(data: Data): Servers {
       return listed.pathOf(index, name === undefined ? [] : [name, ...rest]);
     },
   };
+}
+
+/** For `servers: 1-3` and `servers: [S1-S3, S5]`. Other names stay as written, for the note about renamed servers. */
+function expandRanges(servers: unknown): unknown {
+  const items: readonly unknown[] = Array.isArray(servers) ? servers : [servers];
+  const hasRange = items.some((item) => typeof item === "string" && item.includes("-") && parseServers(item)?.[1]);
+  return hasRange ? expandServers(items) : servers;
 }
 
 /** Needs `sid`, or an alias of it plus another server field, as in `{ myid: 1, zxid: 8 }`. */

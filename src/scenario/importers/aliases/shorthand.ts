@@ -4,9 +4,9 @@ import { parseStepFlag, type StepFlag, stepFlags } from "../../flags/parse-flags
 import { findEquivalentRelease } from "../../model/cluster.ts";
 import { type Description, mergeNotices } from "../../model/description.ts";
 import { hasTooManySteps } from "../../model/limits.ts";
-import { convertUnits } from "../../parse-values/quantities.ts";
 import { parseCellValue } from "../../parse-values/table-column-names.ts";
 import { translateChineseFields } from "./chinese-fields.ts";
+import { convertValue } from "./field-values.ts";
 import { canonicalizeServers, looksLikeServer } from "./server-shorthand.ts";
 
 type Data = Record<string, unknown>;
@@ -21,6 +21,19 @@ export function canonicalize(original: Description): Description {
   const others = canonicalizeAll({ ...original, data: { ...original.data, steps: [] } });
   return { ...others, data: { ...(others.data as Data), steps: original.data["steps"] } };
 }
+
+const convertedFields = [
+  "servers",
+  "members",
+  "leader",
+  "down",
+  "steps",
+  "network",
+  "timing",
+  "expect",
+  "commitLogCount",
+  "kafka-controller",
+];
 
 function canonicalizeAll(original: Description): Description {
   const description = translateChineseFields(original);
@@ -37,13 +50,12 @@ function canonicalizeAll(original: Description): Description {
     ...("steps" in data ? { steps } : setupSteps && { steps: setupSteps }),
     ...serverFields,
   };
-  for (const field of ["leader", "steps", "network", "timing", "expect", "commitLogCount"]) {
-    if (field in canonical) canonical[field] = convertUnits(field, canonical[field]);
+  for (const field of convertedFields) {
+    if (field in canonical) canonical[field] = convertValue(field, canonical[field]);
   }
   const before = "steps" in data ? buildSetupSteps(canonical["steps"], setupSteps) : [];
   if (before.length > 0) canonical["steps"] = [...before, ...(canonical["steps"] as readonly unknown[])];
   if (typeof canonical["epoch"] === "string") canonical["epoch"] = parseCellValue("epoch", canonical["epoch"]);
-  if ("members" in canonical) canonical["members"] = canonicalizeArgument("members", canonical["members"]);
   if ("release" in canonical) canonical["release"] = findEquivalentRelease(canonical["release"]);
   return {
     ...description,
