@@ -3,7 +3,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { run, runIn } from "../fake-io.ts";
+import { main } from "../../../src/cli/main.ts";
+import { fakeIo, run, runIn } from "../fake-io.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
 const output = mkdtempSync(join(tmpdir(), "zk-elect-trace-"));
@@ -78,7 +79,7 @@ describe("trace --list", () => {
         .map((line) => line[0]);
     };
     expect(await rows("--since", "09:53:40")).toEqual(["3", "4"]);
-    expect(await rows("--until", "2026-11-22T09:53:40")).toEqual(["1", "2"]);
+    expect(await rows("--until", "2026-11-22T09:53:40")).toEqual(["1", "2", "3", "4"]);
     expect(await rows("--since", "2026-11-22 09:53:38,000", "--until", "09:53:45")).toEqual(["2", "3"]);
     expect(await rows("--since", "2026-11-22T10:53:40+01:00")).toEqual(["3", "4"]);
     expect(await rows("--tz", "+01:00", "--since", "2026-11-22T08:53:40Z")).toEqual(["3", "4"]);
@@ -315,6 +316,19 @@ describe("a log that is still being written", () => {
   });
 
   test("has its elections listed one by one", async () => {
+    const ran = { code: -1, out: "", err: "", files: {} };
+    let listedAtPause = "";
+    async function* stdin() {
+      yield* [before, ""];
+      listedAtPause = ran.out;
+      yield after;
+    }
+    await main(["trace", "-", "--list"], fakeIo({ stdin: stdin() }, ran));
+    expect(listedAtPause.match(/^\d+/gm)).toEqual(["1"]);
+    expect(ran.out.match(/^\d+/gm)).toEqual(["1", "2"]);
+  });
+
+  test("has the same elections as a finished log", async () => {
     // Compare only the numbers, times and winners, because a LOOKING server may only be seen after the pause.
     const reportOf = (out: string) =>
       out.match(/^\d+|\d{4}-\d\d-\d\d \S+|S\d elected/gm)?.map((part) => part.replace(/ +/g, " "));

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../src/app/diagnose.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
 import { InputError } from "../../../src/errors/input-error.ts";
+import { hasElectionLine } from "../../logs/support/election-line.ts";
 import { sample } from "../../tiers.ts";
 import { findBadFixes } from "../support/check-fixes.ts";
 import { cutLogs, type Recording, readRecording, recordingNames, timesOf } from "./recording.ts";
@@ -103,7 +104,9 @@ async function falseClaimsOf(recording: Recording, { from, to, hasConfigs }: Cut
   const [fromMs = 0, toMs = 0] = [times[from], times[to]];
   const files = { ...cutLogs(recording, fromMs, toMs), ...(hasConfigs && recording.configs) };
   const diagnosis = await diagnoseFiles(files);
-  const claims = diagnosis ? [...findFalseClaims(diagnosis, recording, toMs), ...findBadFixes(diagnosis, files)] : [];
+  const claims: string[] = [];
+  if (diagnosis) claims.push(...findFalseClaims(diagnosis, recording, toMs), ...findBadFixes(diagnosis, files));
+  else if (hasElectionLine(files)) claims.push("the logs are rejected");
   return claims.map((claim) => `${recording.name} ${from} ${to} ${hasConfigs}: ${claim}`);
 }
 

@@ -56,6 +56,13 @@ describe("a follower that cannot connect to its leader", () => {
       ...more,
     );
 
+  test("is reported after two attempts, but not after one", async () => {
+    const lines = tries("java.net.ConnectException: Connection refused").split("\n");
+    const afterAttempts = (count: number) => runDiagnose({ "zk1.log": `${lines.slice(0, 2 * count).join("\n")}\n` });
+    expect(await afterAttempts(2)).toMatchObject([{ kind: "cannot-follow", count: 2 }]);
+    expect(await afterAttempts(1)).not.toContainEqual(expect.objectContaining({ kind: "cannot-follow" }));
+  });
+
   test("is reported even before it gives up", async () => {
     const refusal = await runDiagnose({ "zk1.log": tries("java.net.ConnectException: Connection refused") });
     expect(refusal).toMatchObject([{ kind: "cannot-follow", cause: "unreachable", sids: [1], count: 3 }]);

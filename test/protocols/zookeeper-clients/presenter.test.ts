@@ -60,6 +60,11 @@ test("a server mistakes the znode of its earlier session for its own, and that z
   expect(parts[1]?.map(({ kind }) => kind).slice(0, 5)).toEqual(["race", "own-znode", "gap", "expired", "herd"]);
 });
 
+test("a server that finds its own znode in every partition is reported once", async () => {
+  const { parts } = await simulateRace([{ fail: [1], for: 500 }, { restart: [1] }], 4);
+  expect(parts[1]?.filter(({ kind }) => kind === "own-znode")).toEqual([{ kind: "own-znode", sid: 1 }]);
+});
+
 test("the servers' differing views are reported after a leader change, but not when restarted servers find the existing leader", async () => {
   const { parts } = await simulateRace([{ fail: [2] }, { fail: [3] }, { restart: [2, 3] }, { fail: [1] }]);
   const kinds = parts.map((facts) => facts.map(({ kind }) => kind));

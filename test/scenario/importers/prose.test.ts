@@ -332,6 +332,10 @@ test.each([
   ["all servers but one start", "5 servers with zxids 9, 8, 8, 7, 7. All servers except server 1 start."],
   ["all servers but one start, in Chinese", "5台服务器的ZXID分别为9、8、8、7、7，除了服务器1都启动了。"],
   ["only followers are left", `${fiveWithLeader} Servers 4 and 5 are left.`],
+  [
+    "a crashed server is left",
+    "3 servers with zxids 6, 6, 5. Server 3 is the leader. Server 3 crashes. Servers 1 and 3 are left.",
+  ],
   ["newer data without zxids", "5 servers, leader 3. Server 3 crashes. Server 1 has newer data."],
   ["a zxid without a server", `${fiveWithLeader} Its zxid is 9.`],
 ])("a statement that flags cannot express is rejected: %s", async (_, text) => {
@@ -403,6 +407,14 @@ test.each([
   const repeated = (length: number) => unit.repeat(length / unit.length);
   expect(await problemsOf(repeated(30_000), "f")).toHaveLength(1);
   expect(await problemsOf(repeated(400_000), "f")).toEqual([expect.stringContaining("more than 100000 characters")]);
+});
+
+test.each([
+  ["Server 5 crashes. Server 3 is the leader. It crashes.", "--fail 5 --fail 3"],
+  ["Server 3 is the leader. Server 5 is an observer. It crashes.", "--fail 5"],
+])("a pronoun means the server that was last given a role: %s", async (sentences, steps) => {
+  const { err } = await run(["simulate", "-"], { stdin: `5 servers with zxids 6, 6, 6, 5, 5. ${sentences}` });
+  expect(err.match(/--fail \S+/g)?.join(" "), err).toBe(steps);
 });
 
 test("an overlong line next to a table is rejected", async () => {

@@ -3,6 +3,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { applyChanges } from "../../../src/app/protocols/parse-scenario.ts";
+import { InputError } from "../../../src/errors/input-error.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import { parseChanges } from "../../../src/scenario/what-if.ts";
 import {
@@ -81,6 +82,17 @@ test("two runs can differ only in their final leader", () => {
   expect(formatDivergence(findFirstDivergence(explanation, other))).toBe("leader 2 / 1");
 });
 
+/** A refused change does not count as a run, and fast-check fails if it has to skip too many. */
+function applyOrSkip(cluster: Cluster, change: string): Cluster {
+  const changes = parseChanges(change);
+  try {
+    return applyChanges(cluster, changes);
+  } catch (error) {
+    fc.pre(!(error instanceof InputError));
+    throw error;
+  }
+}
+
 test("a run does not differ from itself, and swapping two runs mirrors the result", property, () => {
   const changes = fc.constantFrom("zxid=9", "epoch=7", "role=observer", "down", "up");
   fc.assert(
@@ -88,18 +100,13 @@ test("a run does not differ from itself, and swapping two runs mirrors the resul
       const one = run(cluster).explanation;
       expect(findFirstDivergence(one, one)).toBe(null);
       const { sid } = cluster.servers[index % cluster.servers.length] ?? { sid: -1 };
-      let other = one;
-      try {
-        other = run(applyChanges(cluster, parseChanges(`${sid}.${change}`))).explanation;
-      } catch {
-        return;
-      }
+      const other = run(applyOrSkip(cluster, `${sid}.${change}`)).explanation;
       const [there, back] = [findFirstDivergence(one, other), findFirstDivergence(other, one)];
       expect(there?.kind).toBe(back?.kind);
       if (there?.kind !== "server" || back?.kind !== "server") return;
       const turned = { ...back, parts: [...back.parts].reverse(), deeds: [...back.deeds].reverse() };
       expect(turned).toEqual(there);
     }),
-    runs(100),
+    { ...runs(100), maxSkipsPerRun: 1 },
   );
 });

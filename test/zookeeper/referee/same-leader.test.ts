@@ -4,6 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { hasElectionLine } from "../../logs/support/election-line.ts";
 import { sample } from "../../tiers.ts";
 import { recorded } from "../replay/support/trace-logs.ts";
 import { type LogSet, listShortenedVersions } from "./runs.ts";
@@ -30,7 +31,8 @@ async function collectVerdicts({ logs, config }: LogSet): Promise<Record<string,
   const names = [...Object.keys(logs), ...(config ? ["--config", "zoo.cfg"] : [])];
   const trace = await run(["trace", ...names, "--json"], { files });
   // Some shortened logs contain nothing about an election, so there is nothing to compare.
-  if (trace.code === 2) return {};
+  if (trace.code === 2 && !hasElectionLine(logs)) return {};
+  expect(trace.code, trace.err).toBe(0);
   const show = async (...argv: string[]) => (await run([...argv, "-", "--lang", "en"], { stdin: trace.out })).out;
   const { answer } = JSON.parse(await show("explain", "--brief", "--json"));
   const { service: leadership } = JSON.parse((await run(["diagnose", ...Object.keys(files), "--json"], { files })).out);

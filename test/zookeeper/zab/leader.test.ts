@@ -155,6 +155,15 @@ describe("propose and tryToCommit", () => {
     expect(logText(leader.state.history.committedLog)).toBe("1:1-1:8 2:1-2:2");
   });
 
+  test("a follower that starts ahead of the leader gets no proposal", () => {
+    const followers = new Map([
+      [2, { zxid: z("1:8"), votes: true }],
+      [3, { zxid: z("1:9"), votes: true }],
+    ]);
+    const state = initialLeader(1, majority(3), disk("1:1-1:8"), 500, followers, undefined);
+    expect(new LeaderHarness({ state, effects: [] }).write(1)).toEqual(["proposed 1 1:9", "2: PROPOSAL 1:9"]);
+  });
+
   test("an acknowledgement covers all earlier proposals, and an older one changes nothing", () => {
     const leader = createLeader(5);
     for (const sid of [2, 3, 4]) leader.comes(sid, 1);

@@ -71,6 +71,21 @@ describe("in an ensemble that serves", () => {
     expect(await found(...since, ...broken)).toEqual([1, "warning unknown-error Meter"]);
   });
 
+  test("a lasting error is over after a restart, but not if it has the timestamp of the start", async () => {
+    const start = line(1, "INFO", "Starting quorum peer, myid=1");
+    const broken = (at: number) => line(at, "ERROR", "Cannot boot MetricsProvider org.example.Meter");
+    const kindsWith = async (...first: string[]) => {
+      const files = {
+        "zk1.log": `${[...first, line(1, "INFO", "LOOKING"), follows(1)].join("\n")}\n`,
+        "zk3.log": `${leads}\n`,
+      };
+      const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+      return JSON.parse(out).findings.map(({ kind }: { kind: string }) => kind);
+    };
+    expect(await kindsWith(start, broken(1))).toContain("unknown-error");
+    expect(await kindsWith(broken(0), start)).not.toContain("unknown-error");
+  });
+
   test("an unknown error is reported with its innermost cause", async () => {
     const deep = [
       "java.lang.RuntimeException: outer",

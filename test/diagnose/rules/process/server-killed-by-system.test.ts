@@ -94,6 +94,12 @@ test("an image for another CPU explains a crash", async () => {
   expect([code, out.includes("under emulation")]).toEqual([4, true]);
 });
 
+test("an image for another CPU does not explain a kill for lack of memory", async () => {
+  const warning =
+    "zoo1 The requested image's platform (linux/amd64) does not match the detected host platform (linux/arm64/v8)\n";
+  expect(await summariseFindings(`${describePodOutput("OOMKilled", "")}${warning}`)).toContain("memory [2] 12 :4");
+});
+
 test("an exit long ago is not reported", async () => {
   const log = logOf(2, [0, "LOOKING"]);
   expect(await summariseFindings(`${describePodOutput("Error", "").replace("12", "1")}\n${log}`)).toEqual([]);

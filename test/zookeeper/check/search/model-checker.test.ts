@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { createSeededRandom } from "../../../../src/simulation/seeded-random.ts";
 import { searchBreadthFirst } from "../../../../src/zookeeper/check/search/breadth-first.ts";
 import { IdOverflowError, IdTable, type Model } from "../../../../src/zookeeper/check/search/model.ts";
@@ -61,7 +61,10 @@ test("an id table refuses an id that does not fit in 16 bits", () => {
 });
 
 test("random walks are never complete, and continue with a new model when the ids run out", () => {
-  const { paths, ...counts } = walkRandomly(() => overflowingGrid(100), 20, createSeededRandom(1));
+  const createModel = vi.fn(() => overflowingGrid(100));
+  const { paths, ...counts } = walkRandomly(createModel, 20, createSeededRandom(1));
+  // The walks take 360 actions, and a model lasts for 100.
+  expect(createModel.mock.calls.length).toBeGreaterThan(3);
   expect(counts).toEqual({ edges: 20 * 18, depth: 18, complete: false });
   expect(paths.get(1)?.toSorted()).toEqual([0, 0, 1]);
 });
