@@ -26,6 +26,7 @@ const documents = [
   "README.md",
   "README.zh-CN.md",
   "CONTRIBUTING.md",
+  "fixtures/README.md",
   "test/recordings/README.md",
   ...readdirSync(join(root, "docs")).flatMap((name) => (name.endsWith(".md") ? [`docs/${name}`] : [])),
 ];
