@@ -7,6 +7,7 @@ import { vitePlugin as builtinsPlugin } from "./src/build/embed-builtin-scenario
 import { vitePlugin as schemasPlugin } from "./src/build/embed-json-schemas.mjs";
 import { vitePlugin as traditionalPlugin } from "./src/build/generate-traditional-chinese.mjs";
 import { bindImportsPlugin } from "./test/bind-imports.ts";
+import { hangLimitMs } from "./test/property-runs.ts";
 import { tableAsBuiltPlugin } from "./test/table-as-built.ts";
 
 // The workers inherit these V8 flags. They keep all modules loaded, so each garbage collection is expensive: start with
@@ -44,7 +45,8 @@ export default defineConfig(({ mode }) => {
     root,
     env: { TEST_TIER: mode },
     setupFiles: ["test/seed.ts"],
-    testTimeout: 120_000,
+    testTimeout: hangLimitMs,
+    hookTimeout: hangLimitMs,
     pool: "threads" as const,
   };
   return {

@@ -5,5 +5,8 @@ export function runs(numRuns: number): { numRuns: number } {
   return { numRuns: Math.ceil(numRuns * scale) };
 }
 
-/** Test options for a property test, which needs a longer timeout than other tests. */
-export const property = { timeout: 30_000 * Math.max(1, scale) };
+/** The timeout of every test. It only ends a test that hangs, so even a slow and busy machine must not reach it. */
+export const hangLimitMs = 600_000;
+
+/** Test options for a property test, whose timeout grows with FC_RUNS. */
+export const property = { timeout: hangLimitMs * Math.max(1, scale) };

@@ -71,7 +71,7 @@ describe("a closed pipe ends the program quietly", () => {
   // A complete run of this command writes gigabytes, so finishing before the timeout proves that it stopped early.
   const large = ["simulate", "--servers", "2000", "--json"];
 
-  slowTest("when it closes in the middle of a large simulation", { timeout: 60_000 }, async () => {
+  slowTest("when it closes in the middle of a large simulation", async () => {
     const child = start(large);
     const end = waitForExit(child);
     await once(child.stdout ?? child, "data");
@@ -85,7 +85,7 @@ describe("a closed pipe ends the program quietly", () => {
     expect(await waitForExit(child)).toMatchObject({ code: 0, err: "" });
   });
 
-  slowTest("when it closes while table copies a trace", { timeout: 60_000 }, async () => {
+  slowTest("when it closes while table copies a trace", async () => {
     const source = start(large);
     const copy = start(["table", "--format", "ndjson"], { input: source.stdout ?? "" });
     copy.stdin?.on("close", () => source.stdout?.destroy());

@@ -70,9 +70,6 @@ async function expectOutput(command: readonly string[], scenario: string, { lang
   expect(out).not.toBe("");
 }
 
-/** A longer test timeout, because large clusters take seconds on a busy machine. */
-const slowProperty = { timeout: 4 * property.timeout };
-
 const small = scenarios(fc.integer({ min: 1, max: 12 }), 5);
 const medium = scenarios(fc.integer({ min: 13, max: 60 }), 3);
 const large = scenarios(fc.constantFrom(101, 125, 151, 201, 301), 1);
@@ -84,7 +81,7 @@ for (const protocol of comparableProtocolNames) {
     { name: "101 to 301", scenario: large, choices: summaries, count: 1 },
   ];
   for (const { name, scenario, choices, count } of sample(sizes, 1)) {
-    test(`${protocol} simulates and explains scenarios of ${name} servers`, slowProperty, async () => {
+    test(`${protocol} simulates and explains scenarios of ${name} servers`, property, async () => {
       const holds = fc.asyncProperty(scenario, fc.constantFrom(...choices), terminals, (text, command, terminal) =>
         expectOutput([...command, "--protocol", protocol], text, terminal),
       );
@@ -93,7 +90,7 @@ for (const protocol of comparableProtocolNames) {
   }
 }
 
-test("compare accepts scenarios of 1 to 60 servers", slowProperty, async () => {
+test("compare accepts scenarios of 1 to 60 servers", property, async () => {
   const holds = fc.asyncProperty(fc.constantFrom(...comparisons), fc.oneof(small, medium), terminals, expectOutput);
   await fc.assert(holds, { ...sampleRuns(8), endOnFailure: true });
 });

@@ -13,6 +13,10 @@ async function runWithSimulatedLeaders(name: string): Promise<string[]> {
     const lines = lab.err.split(/\n */);
     const agrees = lines.filter(isAboutLeaders).every((line) => line.endsWith(", as in the simulation."));
     if (agrees || attempt === maxAttempts) return lines;
+    const leaders = lines.filter(isAboutLeaders).join("\n");
+    process.stderr.write(
+      `${name}: attempt ${attempt} of ${maxAttempts} had other leaders, so it is repeated:\n${leaders}\n`,
+    );
   }
 }
 

@@ -553,5 +553,5 @@ describe("less common archives", () => {
     const member = gzipSync(`${"x".repeat(1023)}\n`.repeat(1 << 13));
     const { code, err } = await diagnose("a.log.gz", Buffer.concat(Array(40).fill(member)));
     expect([code, err]).toEqual([2, expect.stringMatching(/unpacks to more than .*: gzip -dk \S*a\.log\.gz\n$/)]);
-  }, 60_000);
+  });
 });

@@ -40,5 +40,4 @@ test.runIf(existsSync("/proc/self/fd"))(
       err: expect.stringContaining("standard input is ignored, because no data arrived within 2 s"),
     });
   },
-  20_000,
 );

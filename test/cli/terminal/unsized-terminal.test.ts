@@ -2,10 +2,11 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { expect, test } from "vitest";
+import { hangLimitMs } from "../../property-runs.ts";
 
 const program = join(import.meta.dirname, "../../../bin/zk-elect.cjs");
 const script = (command: string) =>
-  spawnSync("script", ["-qec", command, "/dev/null"], { encoding: "utf8", timeout: 20_000, input: "" });
+  spawnSync("script", ["-qec", command, "/dev/null"], { encoding: "utf8", timeout: hangLimitMs, input: "" });
 const hasScript = process.platform === "linux" && script("true").status === 0;
 
 /** `script`, `docker exec -t` and some CI systems create terminals without a size. */

@@ -239,7 +239,7 @@ test("short server lists in separate code fences are compared", async () => {
   expect((await diagnoseIssue(post([1, 2, 3]))).told).toEqual([]);
 });
 
-test("a client log with very many blank lines is read", { timeout: 30_000 }, async () => {
+test("a client log with very many blank lines is read", async () => {
   const text = `kazoo.client WARNING socket connection broken\n${"\n".repeat(120_000)}kazoo.client WARNING retried\n`;
   expect((await run(["diagnose", "app.log"], { files: { "app.log": text } })).code).toBe(4);
 });

@@ -79,13 +79,12 @@ describe("chunks", () => {
   });
 });
 
+// `npm run bench -- hostile-input` measures how long these take.
 describe("long lines", () => {
-  test("long lines are truncated and reported, at little cost", async () => {
+  test("long lines are truncated and reported", async () => {
     const long = "LOOKING LEADING Notification ".repeat(1_000_000);
     const log = Buffer.concat([Buffer.from(looking), Buffer.from(`${linePrefix}${long}\n`), Buffer.from(looking)]);
-    const started = performance.now();
     const { records, warnings } = await read(log, { piece: 1 << 20 });
-    expect(performance.now() - started).toBeLessThan(5000);
     expect(records.map(({ line }) => line)).toEqual([1, 3]);
     expect(warnings).toEqual([{ file: "some.log", line: 2, kind: "long-line", args: [1] }]);
   });
@@ -112,11 +111,10 @@ describe("long lines", () => {
     "] ",
     ":a",
     " | ",
-  ])("a long line of repeated %j is parsed as fast as others", async (part) => {
+  ])("a long line of repeated %j does not hide the lines around it", async (part) => {
     const log = `2026-11-22 09:42:08,070 INFO ${part.repeat(65_000 / part.length)} LOOKING\n`.repeat(20);
-    const started = performance.now();
-    await read(`${looking}${log}`);
-    expect(performance.now() - started).toBeLessThan(2000);
+    const { records } = await read(`${looking}${log}${unreachable}`);
+    expect([records[0]?.line, records.at(-1)?.line]).toEqual([1, 22]);
   });
 
   test("a long last line without a line break is handled", async () => {

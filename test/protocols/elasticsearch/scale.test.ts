@@ -24,7 +24,7 @@ test("a node records an answer to its ping without reading the earlier answers",
   expect(reads).toBeLessThanOrEqual(300);
 });
 
-slowTest("301 nodes elect the lowest id after their master fails", { timeout: 60_000 }, async () => {
+slowTest("301 nodes elect the lowest id after their master fails", async () => {
   const argv = "explain --brief --servers 301 --leader 301 --fail 301 --protocol elasticsearch".split(" ");
   const { code, out } = await run(argv);
   expect(code).toBe(0);

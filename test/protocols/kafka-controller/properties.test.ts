@@ -77,26 +77,28 @@ const randomScenario = fc.record({
   uncleanElection: fc.boolean(),
 });
 
-test("epochs increase, fenced controllers change nothing, leaders are in sync, and no committed record is lost", {
-  timeout: 4 * property.timeout,
-}, () => {
-  fc.assert(
-    fc.property(randomScenario, ({ steps, leader, counts, seed, latency, uncleanElection }) => {
-      const begun = leader === null ? [scenarioStep({ kind: "start", sids }), ...steps] : steps;
-      const cluster = clusterOf(counts, begun, leader, seed, latency);
-      const trace = traceOf(cluster, { partitions: 3, uncleanElection });
-      expect(findViolations(trace, uncleanElection)).toEqual([]);
-      // Check that the explanation of any run can be formatted in every language.
-      for (const language of ["en", "zh-CN", "zh-TW"] as const) {
-        const words = presenter.words(language) as Record<string, (fact: unknown) => string>;
-        const reported = presenter.explain(trace);
-        const facts = [reported.answer.fact, ...reported.parts.flatMap((part) => part.told.map(({ fact }) => fact))];
-        for (const fact of facts) expect(words[fact.kind]?.(fact)).not.toMatch(/undefined|NaN|\[object|Infinity/);
-      }
-    }),
-    sampleRuns(200),
-  );
-});
+test(
+  "epochs increase, fenced controllers change nothing, leaders are in sync, and no committed record is lost",
+  property,
+  () => {
+    fc.assert(
+      fc.property(randomScenario, ({ steps, leader, counts, seed, latency, uncleanElection }) => {
+        const begun = leader === null ? [scenarioStep({ kind: "start", sids }), ...steps] : steps;
+        const cluster = clusterOf(counts, begun, leader, seed, latency);
+        const trace = traceOf(cluster, { partitions: 3, uncleanElection });
+        expect(findViolations(trace, uncleanElection)).toEqual([]);
+        // Check that the explanation of any run can be formatted in every language.
+        for (const language of ["en", "zh-CN", "zh-TW"] as const) {
+          const words = presenter.words(language) as Record<string, (fact: unknown) => string>;
+          const reported = presenter.explain(trace);
+          const facts = [reported.answer.fact, ...reported.parts.flatMap((part) => part.told.map(({ fact }) => fact))];
+          for (const fact of facts) expect(words[fact.kind]?.(fact)).not.toMatch(/undefined|NaN|\[object|Infinity/);
+        }
+      }),
+      sampleRuns(200),
+    );
+  },
+);
 
 describe("the invariant checker", () => {
   const steps = [scenarioStep({ kind: "write", count: 2 }), scenarioStep({ kind: "fail", sids: [1] })];

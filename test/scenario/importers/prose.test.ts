@@ -403,7 +403,7 @@ test.each([
   ["empty lines", "x\n\n\n"],
   ["Chinese without punctuation", "服务器"],
   ["questions", "Who leads? "],
-])("a very long text is rejected: %s", { timeout: 20_000 }, async (_, unit) => {
+])("a very long text is rejected: %s", async (_, unit) => {
   const repeated = (length: number) => unit.repeat(length / unit.length);
   expect(await problemsOf(repeated(30_000), "f")).toHaveLength(1);
   expect(await problemsOf(repeated(400_000), "f")).toEqual([expect.stringContaining("more than 100000 characters")]);

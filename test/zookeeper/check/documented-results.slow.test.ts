@@ -69,7 +69,7 @@ describe.skipIf(!hasTools)("two shards under GNU parallel", () => {
     expect(runRecipe("check")).toEqual({ walks: 4000, winners: expect.arrayContaining([4, 5]), shortest });
   });
 
-  test("combine to the result of one comparison with all the runs", { timeout: 120_000 }, async () => {
+  test("combine to the result of one comparison with all the runs", async () => {
     const whole = await runAndParseJson("compare five-server-restart --latency 1-20 --runs 200 --seed 1 --json");
     const combined = runRecipe("compare");
     expect(combined).toHaveLength(whole.rows.length);
