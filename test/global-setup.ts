@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { TestProject } from "vitest/node";
-import { isUpToDate, setUp } from "../src/build/checkout.mjs";
+import { buildIfChanged, isUpToDate } from "../src/build/checkout.mjs";
 
 const root = join(import.meta.dirname, "..");
 const testFolder = import.meta.dirname;
@@ -26,7 +26,7 @@ function readWithHelpers(testFiles: readonly string[]): string {
 /** Most tests import the source, and need no build. A test that needs one names the built file that it uses. */
 function buildFor(testFiles: readonly string[]): void {
   const sources = readWithHelpers(testFiles);
-  if (/dist\/(types|schemas\.json)/.test(sources)) setUp(root);
+  if (/dist\/(types|schemas\.json)/.test(sources)) buildIfChanged(root);
   else if (/dist\/|bin\/zk-elect|npm-start\.cjs/.test(sources) && !isUpToDate(root, "bundles")) {
     execFileSync(process.execPath, ["src/build/build-all.mjs"], { stdio: "inherit" });
   }

@@ -89,6 +89,19 @@ function runNpm(root, args) {
 }
 
 /**
+ * Builds everything, including the type declarations, if the source has changed.
+ *
+ * @param {string} root
+ * @param {typeof runNpm} npm
+ */
+export function buildIfChanged(root, npm = runNpm) {
+  if (isUpToDate(root, "build")) return;
+  const writeStamp = beginBuild(root, "build");
+  npm(root, ["run", "--silent", "build"]);
+  writeStamp();
+}
+
+/**
  * Installs the dependencies if any is missing, then builds if the source has changed.
  *
  * @param {string} root
@@ -96,8 +109,5 @@ function runNpm(root, args) {
  */
 export function setUp(root, npm = runNpm) {
   if (!isInstalled(root)) npm(root, ["ci", "--ignore-scripts", "--include=dev", "--global=false"]);
-  if (isUpToDate(root, "build")) return;
-  const writeStamp = beginBuild(root, "build");
-  npm(root, ["run", "--silent", "build"]);
-  writeStamp();
+  buildIfChanged(root, npm);
 }
