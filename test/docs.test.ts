@@ -15,6 +15,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findingKinds } from "../src/diagnose/model/finding-kinds.ts";
 import { argumentsOf, runIn } from "./cli/fake-io.ts";
 import { renderFindingsPage } from "./diagnose/support/findings-page.ts";
+import { slowTest } from "./tiers.ts";
 
 // Checks the documentation against the program. In a ```console block, a line that starts with "$ " is a command, and
 // the lines below it are its output. Any block that starts with a file name in a comment is saved as that file first.
@@ -68,7 +69,7 @@ describe.each(documents)("%s", (name) => {
   });
 
   if (firstPages.includes(name)) {
-    test.each(commandsWithoutOutput(text))("`%s` works in a fresh clone", (command) => {
+    slowTest.each(commandsWithoutOutput(text))("`%s` works in a fresh clone", (command) => {
       const output = runShell(`{ ${command}; } 2>&1 >/dev/null </dev/null; echo "exit code $?"`, "");
       // The pages run `diagnose` on a broken ensemble, and `check` finds violations. Both exit with 1.
       expect(output).toMatch(/^zk-elect (diagnose|check)/.test(command) ? /exit code 1\n$/ : /exit code 0\n$/);

@@ -22,7 +22,7 @@ describe("the built program", () => {
     expect(await runProgram(argv)).toEqual({ code, out, err });
   });
 
-  test("reads every scenario format, loading its reader on demand", async () => {
+  slowTest("reads every scenario format, loading its reader on demand", async () => {
     const yaml = "servers: 3\nleader: 3\nsteps:\n  - fail: [3]\nexpect: { leader: 2 }\n";
     const json = '{"servers":3,"leader":3,"steps":[{"fail":[3]}],"expect":{"leader":2}}';
     const { code, out, err } = await runProgram(["simulate", "-"], { input: yaml });
@@ -48,7 +48,7 @@ describe("the built program", () => {
     expect(ended).toEqual({ code, err, out: code === 2 ? "" : expect.stringContaining("S3 becomes the leader") });
   });
 
-  test("reads a trace from a pipe and from a named file", async () => {
+  slowTest("reads a trace from a pipe and from a named file", async () => {
     const { out: input } = await runProgram(["simulate", "observer", "--json"]);
     const expected = await runProgram(["simulate", "observer"]);
     expect(await runProgram(["table"], { input })).toEqual(expected);

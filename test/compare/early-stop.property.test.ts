@@ -11,7 +11,7 @@ import type { Cluster } from "../../src/scenario/model/cluster.ts";
 import type { Description } from "../../src/scenario/model/description.ts";
 import { property } from "../property-runs.ts";
 import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
-import { sampleRuns } from "../tiers.ts";
+import { isQuickTier, sampleRuns } from "../tiers.ts";
 
 const scenarios = oneListScenarios.map(({ name }) => name);
 
@@ -55,6 +55,7 @@ test.each(comparableProtocolNames.filter((name) => name !== "zookeeper"))(
       }),
       sampleRuns(60),
     );
+    if (isQuickTier) return;
     expect(ran).toBeGreaterThan(20);
   },
 );

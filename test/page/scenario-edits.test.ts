@@ -10,6 +10,7 @@ import {
 } from "../../src/page/changes.ts";
 import type { Scene } from "../../src/render/animation.ts";
 import { run } from "../cli/fake-io.ts";
+import { sample } from "../tiers.ts";
 import { type JsonLine, runOnPage, traceOf, zooKeeperScenarios } from "./engine.ts";
 
 const stepsOf = (scenario: string | object, changes: string) =>
@@ -28,7 +29,7 @@ function offeredChange({ presence = [], moment }: Scene, sids: readonly number[]
 }
 
 test.each(
-  zooKeeperScenarios,
+  sample(zooKeeperScenarios),
 )("a change in any scene of %s keeps the earlier events and happens in the millisecond shown", (name) => {
   const original = runOnPage(name);
   const { scenes, columns } = original.animation("en");

@@ -125,7 +125,7 @@ describe.each(scenarios)("$name", ({ cluster }) => {
 
 const folder = "fixtures/logs";
 
-test("the quiz answers are right for the last election in real logs", async () => {
+slowTest("the quiz answers are right for the last election in real logs", async () => {
   const asked = await Promise.all(
     readdirSync(folder).map(async (name) => {
       const { out } = await runIn(".", ["trace", `${folder}/${name}`]);

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { stripPasteArtifacts } from "../../src/text/clean-copied-text.ts";
 import { run } from "../cli/fake-io.ts";
+import { sample } from "../tiers.ts";
 
 const mapLines = (text: string, change: (line: string) => string) =>
   text.replace(/\n$/, "").split("\n").map(change).join("\n");
@@ -32,7 +33,7 @@ const copies: Readonly<Record<string, (text: string) => string>> = {
   "with no-break spaces as indentation": (text) => mapLines(text, (line) => `\u00a0\u00a0${line}`),
 };
 
-describe.each(Object.entries(copies))("text that was copied %s", (_, copy) => {
+describe.each(sample(Object.entries(copies)))("text that was copied %s", (_, copy) => {
   test("a pasted scenario is read like the original", async () => {
     const text = (await run(["scenarios", "late-joiner"])).out;
     const files = { "plain.yaml": text, "copied.yaml": copy(text) };

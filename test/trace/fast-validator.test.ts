@@ -10,7 +10,7 @@ import { zookeeperSchemas } from "../../src/trace/format/zookeeper-schemas.ts";
 import { createFastValidator } from "../../src/trace/read/fast-validator.ts";
 import { run } from "../cli/fake-io.ts";
 import { property } from "../property-runs.ts";
-import { sampleRuns } from "../tiers.ts";
+import { sampleRuns, slowTest } from "../tiers.ts";
 import { linesOf, read, readTraceError, sampleScenario } from "./helpers.ts";
 
 const vote = '{"leader":2,"zxid":"0x8","peerEpoch":1}';
@@ -146,7 +146,7 @@ test("the fast validator agrees with valibot on arbitrarily changed lines", prop
   expect(Math.min(accepted, refused)).toBeGreaterThan(sampleRuns(600).numRuns);
 });
 
-test("the fast validator agrees with valibot for each missing or odd field value", () => {
+slowTest("the fast validator agrees with valibot for each missing or odd field value", () => {
   const values = fc.sample(unusualJson, { numRuns: 60, seed: 1 });
   for (const line of samples) {
     const count = listContainers(JSON.parse(line)).length;

@@ -5,7 +5,8 @@ import { initialServerStates } from "../../src/trace/cluster/servers.ts";
 import type { TraceCluster, TraceEvent } from "../../src/trace/format/events.ts";
 import { type Outage, OutageTracker } from "../../src/trace/trackers/outages.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
-import { property, runs } from "../property-runs.ts";
+import { property } from "../property-runs.ts";
+import { isQuickTier, sampleRuns } from "../tiers.ts";
 import { runOf } from "../zookeeper/simulation/arbitrary.ts";
 import { linesOf } from "./helpers.ts";
 import { naiveOutages } from "./naive-outages.ts";
@@ -154,8 +155,9 @@ test(
           expect(events.filter(({ type, t }) => type === "commit" && t > began && t < ended)).toEqual([]);
         }
       }),
-      runs(200),
+      sampleRuns(200),
     );
+    if (isQuickTier) return;
     expect(found).toBeGreaterThan(10);
   },
 );

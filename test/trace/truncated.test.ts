@@ -6,7 +6,7 @@ import { toJson } from "../../src/trace/format/encode-as-ndjson.ts";
 import type { TraceEvent } from "../../src/trace/format/events.ts";
 import { type NumberedTraceLine, readTraceInBatches } from "../../src/trace/read/read-trace.ts";
 import { property } from "../property-runs.ts";
-import { sampleRuns } from "../tiers.ts";
+import { sampleRuns, slowTest } from "../tiers.ts";
 import { linesOf, ndjson, sampleScenario } from "./helpers.ts";
 
 const lines = await linesOf(sampleScenario);
@@ -48,7 +48,7 @@ describe("NDJSON", () => {
     }
   });
 
-  test("truncation just before or after any line break is handled", async () => {
+  slowTest("truncation just before or after any line break is handled", async () => {
     for (let line = 1; line < lines.length; line++) {
       const upTo = textLines.slice(0, line).join("\n");
       for (const [end, at] of [
@@ -97,7 +97,7 @@ describe("a trace written as a JSON array", () => {
   const indented = JSON.stringify(lines.map(toJson), null, 1);
   const oneLine = `[${textLines.join(",")}]`;
 
-  test.each([
+  slowTest.each([
     ["indented", indented],
     ["on one line", oneLine],
   ])("%s, truncated anywhere, is read up to the last complete element", async (_, array) => {

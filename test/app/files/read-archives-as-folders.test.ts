@@ -8,7 +8,7 @@ import { MemoryBudget } from "../../../src/formats/archives/archive.ts";
 import { openArchive } from "../../../src/formats/archives/open-archive.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { tarOf, zipOf } from "../../formats/archives/build-archive.ts";
-import { sample } from "../../tiers.ts";
+import { sample, slowTest } from "../../tiers.ts";
 
 const recording = join(import.meta.dirname, "../../../fixtures/logs/leader-crash");
 const readRecordedFile = (file: string) => readFileSync(join(recording, file));
@@ -137,7 +137,7 @@ describe("an archive is read like a directory", () => {
     );
   });
 
-  test("out-of-order members are cached within the memory budget, and otherwise read again", async () => {
+  slowTest("out-of-order members are cached within the memory budget, and otherwise read again", async () => {
     const texts = Object.fromEntries(
       [3, 1, 4, 2].map((at) => [`zk${at}.log`, `line ${at} of a log\n`.repeat(200_000 * at)]),
     );

@@ -1,6 +1,7 @@
 /** Yields the same chunk endlessly, like a device such as /dev/zero. */
 import { expect, test } from "vitest";
 import { guardAgainstBinary, NotTextError } from "../../../src/app/files/io.ts";
+import { slowTest } from "../../tiers.ts";
 
 async function* repeatForever(piece: Uint8Array) {
   for (;;) yield piece;
@@ -26,7 +27,7 @@ test.each([
   await expect(countBytesRead(guardAgainstBinary(repeatForever(piece)), 1e9)).rejects.toThrow(NotTextError);
 });
 
-test("text passes through, even after the zeros of a truncated file", async () => {
+slowTest("text passes through, even after the zeros of a truncated file", async () => {
   const line = Buffer.from("2026-11-22 10:00:00,000 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING\n");
   async function* cut() {
     for (let at = 0; at < 32; at++) yield new Uint8Array(size);

@@ -5,6 +5,7 @@ import { PassThrough } from "node:stream";
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { start, waitForExit } from "../../cli/run-program.ts";
+import { isQuickTier } from "../../tiers.ts";
 
 const program = join(import.meta.dirname, "../../../bin/zk-elect.cjs");
 
@@ -29,7 +30,7 @@ test("simulate ignores an empty pipe, but explain reports it as an error", async
 const runInShellPipeline = (writer: string, command: string) =>
   waitForExit(spawn("sh", ["-c", `(${writer}) | "${process.execPath}" "${program}" ${command}`], { env: {} }));
 
-test.runIf(existsSync("/proc/self/fd"))(
+test.runIf(existsSync("/proc/self/fd") && !isQuickTier)(
   "the program waits for a slow writer, but ignores a pipe that only its parent holds",
   async () => {
     const slow = runInShellPipeline("/bin/sleep 4; echo 'servers: 3'", "simulate --lang en");

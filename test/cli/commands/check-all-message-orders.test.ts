@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { main } from "../../../src/cli/main.ts";
 import { check } from "../../../src/library/check.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
+import { slowTest } from "../../tiers.ts";
 import { fakeIo, run, runAndGetErrors } from "../fake-io.ts";
 
 const runCheck = (flags: string) => run(["check", ...flags.split(" ").filter(Boolean)]);
@@ -16,7 +17,7 @@ test.each(["en", "zh-CN", "zh-TW"])("the default output in %s fits 80 by 24 with
   expect(out).toMatch(/\(LEADING\) +\(LEADING\)/);
 });
 
-test.each([
+slowTest.each([
   ["--wait own", 0, "Assumptions: a server keeps waiting for votes while a message is on its way to it; no faults."],
   [
     "--slow 1",
@@ -98,7 +99,7 @@ test("random walks print one JSON line that depends only on the seed", async () 
   expect(JSON.parse(other?.out ?? "").edges).not.toBe(JSON.parse(first?.out ?? "").edges);
 });
 
-test.each([
+slowTest.each([
   [["check"], /^\rzk-elect: 1 state, depth 0, 0 MB/],
   [["check", "--walks", "100"], /^\rzk-elect: 64 of 100 random orders/],
 ])("%j shows progress on a terminal, and erases it", async (argv, expected) => {
@@ -195,7 +196,7 @@ describe("the sentence that a violation is known behaviour", () => {
     );
   });
 
-  test.each([
+  slowTest.each([
     ["every property holds", "--wait own", /agreement .* holds/],
     [
       "a disk is wiped",

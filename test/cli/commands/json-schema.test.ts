@@ -3,6 +3,7 @@ import schemas from "virtual:document-schemas";
 import { describe, expect, test } from "vitest";
 import type { Documents } from "../../../src/app/json-output-types.ts";
 import { oneListScenarios } from "../../scenario/zookeeper-scenarios.ts";
+import { sample } from "../../tiers.ts";
 import { runIn } from "../fake-io.ts";
 import { findSchemaViolation } from "../strict-schema.ts";
 
@@ -70,7 +71,7 @@ describe.each(Object.entries(schemas))("schema %s", (name, schema) => {
     expect(schema).toMatchObject({ $id: id, $schema: "https://json-schema.org/draft/2020-12/schema" });
   });
 
-  test.each(commandLinesBySchema[name as keyof Documents])("covers every field of %s", async (line) => {
+  test.each(sample(commandLinesBySchema[name as keyof Documents], 2))("covers every field of %s", async (line) => {
     expect(findSchemaViolation(await runAndParseJson(line), schema)).toBeUndefined();
   });
 });

@@ -79,7 +79,7 @@ describe("trace --list", () => {
         .map((line) => line[0]);
     };
     expect(await rows("--since", "09:53:40")).toEqual(["3", "4"]);
-    expect(await rows("--until", "2026-11-22T09:53:40")).toEqual(["1", "2", "3", "4"]);
+    expect(await rows("--until", "2026-11-22T09:53:40")).toEqual(["1", "2"]);
     expect(await rows("--since", "2026-11-22 09:53:38,000", "--until", "09:53:45")).toEqual(["2", "3"]);
     expect(await rows("--since", "2026-11-22T10:53:40+01:00")).toEqual(["3", "4"]);
     expect(await rows("--tz", "+01:00", "--since", "2026-11-22T08:53:40Z")).toEqual(["3", "4"]);
@@ -325,7 +325,7 @@ describe("a log that is still being written", () => {
     }
     await main(["trace", "-", "--list"], fakeIo({ stdin: stdin() }, ran));
     expect(listedAtPause.match(/^\d+/gm)).toEqual(["1"]);
-    expect(ran.out.match(/^\d+/gm)).toEqual(["1", "2"]);
+    expect(ran.out.match(/^\d+/gm)).toEqual(["1", "2", "3", "4"]);
   });
 
   test("has the same elections as a finished log", async () => {

@@ -221,7 +221,7 @@ const flagOf = (choice: string) => choice.split(" ")[0] ?? "";
 const isFormat = (choice: string) => ["--format", "--json"].includes(flagOf(choice));
 
 test.each(
-  Object.entries(commands),
+  sample(Object.entries(commands), 2),
 )("each option of %s has an effect, is refused or gets a note", async (name, load) => {
   expect(inputs[name], `add an input for ${name}`).toBeDefined();
   expect((await observe(name, inputs[name], "")).isRefused).toBe(false);
@@ -229,7 +229,7 @@ test.each(
   const ownChoices = choices.filter((one) => ![...inputFlags, ...generalFlags].includes(flagOf(one)));
   const modes = ["", ...ownChoices, ...(modeArguments[name] ? [modeArguments[name]] : [])];
   const problems: string[] = [];
-  for (const choice of sample(choices, 1)) {
+  for (const choice of sample(choices)) {
     const flag = flagOf(choice);
     for (const mode of inputFlags.includes(flag) ? ["--format json"] : modes) {
       const pair = `${name} ${choice} with ${mode || "nothing"}`;

@@ -19,7 +19,7 @@ test("the list of kinds names every finding that has messages, once", () => {
   expect(findingKinds.toSorted()).toEqual(Object.keys(diagnoseMessagesOf("en").findings).sort());
 });
 
-test.each(samples)("the messages of a $kind sample are well formed in every language", checkMessages);
+test.each(sample(samples, 300))("the messages of a $kind sample are well formed in every language", checkMessages);
 
 describe.each(languages)("messages in %s", (language) => {
   test.each(diagnosed)("the report on $name has no empty line or control character", ({ diagnosis }) => {

@@ -145,7 +145,7 @@ describe.each(sample(readdirSync(folder), 10))("%s", (name) => {
 
 /** The command also runs checks that `diagnoseFolder` skips, so it could raise false alarms of its own. */
 test.each(
-  readdirSync(folder).filter((name) => !expectedFindings[name]),
+  sample(readdirSync(folder).filter((name) => !expectedFindings[name])),
 )("%s: the diagnose command reports no error or warning", async (name) => {
   const { out } = await runIn(join(folder, name), ["diagnose", ".", "--json"]);
   const { findings } = JSON.parse(out) as Diagnosis;

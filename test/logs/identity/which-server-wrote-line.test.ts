@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { slowTest } from "../../tiers.ts";
 import { read } from "../support/recordings.ts";
 
 const confluent = (message: string) =>
@@ -120,7 +121,7 @@ describe("attributing lines to servers", () => {
     });
   });
 
-  test("the number of records waiting for an id is bounded", async () => {
+  slowTest("the number of records waiting for an id is bounded", async () => {
     const log = confluent("LOOKING").repeat(60_000) + confluent("New election. My id = 7, proposed zxid=0x0");
     const { records, warnings } = await read(log, { piece: 1 << 16 });
     expect(records.length).toBeLessThan(40_000);

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { slowTest } from "../../tiers.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs/3.4.14-pause3-restart");
 const recorded = Object.fromEntries(
@@ -44,7 +45,7 @@ const wrapLines = (width: number, quote: string) =>
     return lines.map((one) => `${quote}${one}`).join("\n");
   });
 
-test.each<[string, (text: string) => string]>([
+slowTest.each<[string, (text: string) => string]>([
   ["words that grep has coloured", (text) => text.replace(/leader|election/gi, "\x1b[01;31m\x1b[K$&\x1b[m\x1b[K")],
   ["colours as cat -v shows them", eachLine((line) => `^[[32m${line}^[[0m`)],
   ["colours as rsyslog writes them", eachLine((line) => `#033[1;33m${line}#033[0m`)],

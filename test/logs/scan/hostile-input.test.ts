@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../src/logs/patterns/failures.ts";
 import { createKeywordSearch } from "../../../src/logs/read/keyword-search.ts";
+import { slowTest } from "../../tiers.ts";
 import { read, recordings } from "../support/recordings.ts";
 
 const linePrefix = "2026-11-22 09:42:08,070 [myid:1] - INFO  [QuorumPeer[myid=1](plain=0.0.0.0:2181):QuorumPeer@1] - ";
@@ -37,7 +38,7 @@ describe("keyword search", () => {
 });
 
 describe("chunks", () => {
-  test("chunk boundaries do not affect the result", async () => {
+  slowTest("chunk boundaries do not affect the result", async () => {
     const text = recordings[0]?.logs[0]?.text.split("\n").slice(75, 200).join("\r\n") as string;
     const whole = await read(text);
     expect(whole.records.length).toBeGreaterThan(20);
@@ -45,7 +46,7 @@ describe("chunks", () => {
     for (let piece = 1; piece < 400; piece += piece < 40 ? 1 : 11) expect(await read(text, { piece })).toEqual(whole);
   });
 
-  test("a log larger than the buffer is read like a small one", async () => {
+  slowTest("a log larger than the buffer is read like a small one", async () => {
     const { text } = recordings[4]?.logs[0] ?? { text: "" };
     const once = (await read(text)).records;
     const times = 60;
@@ -101,21 +102,14 @@ describe("long lines", () => {
     expect(warnings).toMatchObject([{ line: 1, kind: "long-line", args: [2] }]);
   });
 
-  test.each([
-    "A",
-    " [",
-    ": ",
-    " (A) [",
-    "a.",
-    "[",
-    "] ",
-    ":a",
-    " | ",
-  ])("a long line of repeated %j does not hide the lines around it", async (part) => {
-    const log = `2026-11-22 09:42:08,070 INFO ${part.repeat(65_000 / part.length)} LOOKING\n`.repeat(20);
-    const { records } = await read(`${looking}${log}${unreachable}`);
-    expect([records[0]?.line, records.at(-1)?.line]).toEqual([1, 22]);
-  });
+  slowTest.each(["A", " [", ": ", " (A) [", "a.", "[", "] ", ":a", " | "])(
+    "a long line of repeated %j does not hide the lines around it",
+    async (part) => {
+      const log = `2026-11-22 09:42:08,070 INFO ${part.repeat(65_000 / part.length)} LOOKING\n`.repeat(20);
+      const { records } = await read(`${looking}${log}${unreachable}`);
+      expect([records[0]?.line, records.at(-1)?.line]).toEqual([1, 22]);
+    },
+  );
 
   test("a long last line without a line break is handled", async () => {
     const { records } = await read(`${looking}${"x".repeat(5_000_000)}`);

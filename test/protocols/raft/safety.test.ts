@@ -8,7 +8,7 @@ import { protocol } from "../../../src/protocols/raft/protocol.ts";
 import { defaultNetwork, defaultTiming } from "../../../src/scenario/model/defaults.ts";
 import { runProtocol } from "../../../src/simulation/protocol-runner/run.ts";
 import { property } from "../../property-runs.ts";
-import { sampleRuns } from "../../tiers.ts";
+import { isQuickTier, sampleRuns } from "../../tiers.ts";
 import { type Run, randomRun } from "./arbitrary.ts";
 import { NaiveRaft, type TraceLine } from "./reference-model.ts";
 
@@ -30,6 +30,7 @@ test("each term has at most one leader, logs match, and no committed entry is lo
     }),
     sampleRuns(400),
   );
+  if (isQuickTier) return;
   // Make sure that the random runs included enough elections and discarded entries for the check to mean something.
   expect(seen.leaders).toBeGreaterThan(150);
   expect(seen.discards).toBeGreaterThan(20);

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { slowTest } from "../../tiers.ts";
 import { problemsOf, read } from "../helpers.ts";
 
 const list = "S1 (1, 8), S2 (2, 9), S3 (3, 9)";
@@ -397,7 +398,7 @@ test.each([
   expect(await leaderOf(text)).toBe(leader);
 });
 
-test.each([
+slowTest.each([
   ["words without a full stop", "server "],
   ["many semicolons", "a;"],
   ["empty lines", "x\n\n\n"],

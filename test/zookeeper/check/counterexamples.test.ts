@@ -12,7 +12,7 @@ import { GapFinder } from "../../../src/trace/read/detect-missing-lines.ts";
 import type { Counterexample } from "../../../src/zookeeper/check/check-election.ts";
 import { property } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
-import { sampleRuns, slowTest } from "../../tiers.ts";
+import { isQuickTier, sampleRuns, slowTest } from "../../tiers.ts";
 import { explain, findFalseClaims } from "../explain/checker/check-explanation.ts";
 import { checkCaptions } from "../referee/check-captions.ts";
 import { findElectionTableFaults } from "../referee/election-table.ts";
@@ -108,5 +108,6 @@ test("the counterexamples of random scenarios are true", property, async () => {
     }),
     { ...sampleRuns(100), seed: 1, endOnFailure: true },
   );
+  if (isQuickTier) return;
   expect(found).toBeGreaterThan(5);
 });

@@ -49,7 +49,7 @@ test.each([
   expect(Object.fromEntries(violations.map((violation) => [violation.property, violation.steps]))).toEqual(steps);
 });
 
-test("the winners are exactly the servers that win simulations with random latency", () => {
+slowTest("the winners are exactly the servers that win simulations with random latency", () => {
   const servers = [9, 7, 8].map((zxid, at) => ({ sid: at + 1, zxid, epoch: 1 }));
   const simulated = new Set<number>();
   for (let seed = 1; seed <= 200; seed++) {
@@ -61,7 +61,7 @@ test("the winners are exactly the servers that win simulations with random laten
   expect(check({ servers }).winners).toEqual([1, 3]);
 });
 
-test.each([
+slowTest.each([
   ["five-server-restart", { step: 1, voters: [1, 2, 4], winners: [2] }],
   // S4 and S5 start later, and only join the leader.
   ["five-server-cold-start", { step: 3, voters: [1, 2, 3], winners: [3] }],

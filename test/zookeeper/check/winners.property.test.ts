@@ -7,7 +7,7 @@ import type { TraceEvent } from "../../../src/trace/format/events.ts";
 import { type CheckResult, checkElection } from "../../../src/zookeeper/check/check-election.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { property } from "../../property-runs.ts";
-import { sampleRuns } from "../../tiers.ts";
+import { isQuickTier, sampleRuns } from "../../tiers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 
 /** The limit only saves time: a search that ends below it is the same as the default search. */
@@ -54,5 +54,6 @@ test("the winners of a complete search include the leader of every simulated run
     }),
     { ...sampleRuns(200), seed: 1, examples: [[withJitter(2)]], endOnFailure: true },
   );
+  if (isQuickTier) return;
   expect(compared).toBeGreaterThan(100);
 });

@@ -6,7 +6,8 @@ import { stepElection } from "../../../src/zookeeper/election/fast-leader-electi
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
 import { newServer, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
 import type { Notification, PeerState } from "../../../src/zookeeper/election/vote.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
+import { isQuickTier, sampleRuns } from "../../tiers.ts";
 import { buildServerConfig, notificationOf, votersOf, zxid } from "./arbitrary.ts";
 import { type InputEffects, JavaServer } from "./java-reference.ts";
 import { collectEffects, snapshot, stringifySorted } from "./step-results.ts";
@@ -129,8 +130,9 @@ test(
           if (done.decided) seen[done.decided.via]++;
         }
       }),
-      runs(500),
+      sampleRuns(500),
     );
+    if (isQuickTier) return;
     expect(Math.min(seen.quorum, seen.joined), "decisions of each kind").toBeGreaterThan(0);
   },
 );
@@ -155,6 +157,6 @@ test("a step does not modify its input state and is repeatable", property, () =>
         expect(snapshot(server)).toBe(before);
       }
     }),
-    runs(120),
+    sampleRuns(120),
   );
 });

@@ -4,7 +4,8 @@ import { expect, test } from "vitest";
 import { QuorumVerifier, type Support, type Voter } from "../../../src/zookeeper/election/quorum.ts";
 import type { Notification } from "../../../src/zookeeper/election/vote.ts";
 import { type VoteEquality, VoteSet } from "../../../src/zookeeper/election/vote-set.ts";
-import { property, runs } from "../../property-runs.ts";
+import { property } from "../../property-runs.ts";
+import { sampleRuns } from "../../tiers.ts";
 import { notificationOf, votersOf } from "./arbitrary.ts";
 import { type JavaVote, javaEquals } from "./java-reference.ts";
 
@@ -102,7 +103,7 @@ test(
         const all = [...puts.map(({ notification }) => notification), ...asked];
         for (const version of versions) compare(verifier, version, all);
       }),
-      runs(80),
+      sampleRuns(80),
     );
   },
 );

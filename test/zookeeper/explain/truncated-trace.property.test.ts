@@ -8,7 +8,7 @@ import type { Header, TraceEvent, TraceLine } from "../../../src/trace/format/ev
 import type { Explanation, Fact } from "../../../src/zookeeper/explain/explanation.ts";
 import { property } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
-import { sample, sampleRuns } from "../../tiers.ts";
+import { sample, sampleRuns, slowTest } from "../../tiers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { linesOf } from "./build-trace.ts";
 import { explain, findFalseClaims } from "./checker/check-explanation.ts";
@@ -41,7 +41,7 @@ function findTruncationPoints(lines: readonly TraceLine[], time: "first" | "last
 
 describe("the explanation of a truncated trace is true", () => {
   // Alternate between truncating at the first and at the last occurrence, from one scenario to the next.
-  test.each(sample(builtins))("if $name is cut between any two kinds of event", ({ name, lines }) => {
+  test.each(sample(builtins, 1))("if $name is cut between any two kinds of event", ({ name, lines }) => {
     const time = builtins.findIndex((one) => one.name === name) % 2 === 0 ? "first" : "last";
     for (const end of findTruncationPoints(lines, time)) checkTruncated(lines.slice(0, end));
   });
@@ -199,7 +199,7 @@ describe("the explanation of a trace with missing events", () => {
     );
   });
 
-  test("reports which information is missing", property, () => {
+  slowTest("reports which information is missing", property, () => {
     for (const { lines } of builtins) {
       const [header] = lines;
       if (header?.type !== "trace") throw new Error("no header");

@@ -56,7 +56,7 @@ describe.each(sample(["rejoin-established", "article-8-8-8-7-7", "leader-crash"]
   const files = Object.keys(logs);
   const amounts = [150, 700, -700, -5 * second, 3 * hour, -24 * hour];
 
-  test.each(amounts)("one clock that is %i ms off is corrected", async (ms) => {
+  test.each(sample(amounts, 1))("one clock that is %i ms off is corrected", async (ms) => {
     for (const [index, file] of files.entries()) {
       const trace = await traceLogs(shiftOneLog(logs, file, ms), { config });
       expect(outcomes(trace)).toEqual(outcomes(original));

@@ -2,6 +2,7 @@
  * Tests that a log line that contradicts the election protocol is reported, with what was found and what was expected.
  */
 import { describe, expect, test } from "vitest";
+import { slowTest } from "../../tiers.ts";
 import { configOf, type Logs, logsOf, traceLogs } from "./support/trace-logs.ts";
 
 const name = "article-8-8-8-7-7";
@@ -107,27 +108,25 @@ describe("a single change is reported at its line", () => {
   });
 });
 
-test.each([
-  "leader-crash",
-  "cold-start-sequential",
-  "hierarchical",
-  "debug-staggered",
-])("a vote with a changed zxid in %s is reported once", async (name) => {
-  const [logs, config] = [logsOf(name), configOf(name)];
-  let tried = 0;
-  for (const [file, text] of Object.entries(logs)) {
-    const sid = /\d+/.exec(file)?.[0];
-    const own = new RegExp(`Notification: my state:LOOKING; n\\.sid:${sid}, n\\.state:LOOKING,`);
-    const lines = text.split("\n");
-    const votes = [...lines.keys()].filter((index) => own.test(lines[index] ?? ""));
-    for (const index of new Set([votes[0], votes[votes.length >> 1], votes.at(-1)])) {
-      if (index === undefined) continue;
-      const other = lines[index]?.replace(/n\.zxid:0x\w+/, "n.zxid:0x7777") ?? "";
-      const { divergences } = await traceLogs({ ...logs, [file]: lines.with(index, other).join("\n") }, { config });
-      const named = divergences.filter(({ record }) => record.file === file && record.line === index + 1);
-      expect(named).toMatchObject([{ sid: Number(sid), found: { kind: "vote", vote: { zxid: 0x7777n } } }]);
-      tried++;
+slowTest.each(["leader-crash", "cold-start-sequential", "hierarchical", "debug-staggered"])(
+  "a vote with a changed zxid in %s is reported once",
+  async (name) => {
+    const [logs, config] = [logsOf(name), configOf(name)];
+    let tried = 0;
+    for (const [file, text] of Object.entries(logs)) {
+      const sid = /\d+/.exec(file)?.[0];
+      const own = new RegExp(`Notification: my state:LOOKING; n\\.sid:${sid}, n\\.state:LOOKING,`);
+      const lines = text.split("\n");
+      const votes = [...lines.keys()].filter((index) => own.test(lines[index] ?? ""));
+      for (const index of new Set([votes[0], votes[votes.length >> 1], votes.at(-1)])) {
+        if (index === undefined) continue;
+        const other = lines[index]?.replace(/n\.zxid:0x\w+/, "n.zxid:0x7777") ?? "";
+        const { divergences } = await traceLogs({ ...logs, [file]: lines.with(index, other).join("\n") }, { config });
+        const named = divergences.filter(({ record }) => record.file === file && record.line === index + 1);
+        expect(named).toMatchObject([{ sid: Number(sid), found: { kind: "vote", vote: { zxid: 0x7777n } } }]);
+        tried++;
+      }
     }
-  }
-  expect(tried).toBeGreaterThan(5);
-});
+    expect(tried).toBeGreaterThan(5);
+  },
+);

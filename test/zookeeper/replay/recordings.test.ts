@@ -8,6 +8,7 @@ import type { ReceiveEvent, TraceEvent, Vote } from "../../../src/trace/format/e
 import { hexZxid } from "../../../src/zxid.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { logsFolder } from "../../logs/support/recordings.ts";
+import { sample } from "../../tiers.ts";
 import { ndjson, read } from "../../trace/helpers.ts";
 import { configOf, isObserved, lineAt, logsOf, recorded, textOf, traceLogs } from "./support/trace-logs.ts";
 
@@ -30,7 +31,7 @@ test.each(Object.keys(disagreeing))("%s agrees with the algorithm if each server
   expect([code, out]).toEqual([0, expect.stringMatching(/^The logs agree with the election algorithm/)]);
 });
 
-describe.each(recorded)("%s", async (name) => {
+describe.each(sample(recorded, 10))("%s", async (name) => {
   const logs = logsOf(name);
   const { lines, events, result, divergences, header } = await traceLogs(logs, { config: configOf(name) });
 

@@ -13,7 +13,7 @@ import { renderElectionTable } from "../../../src/zookeeper/views/election-table
 import { run } from "../../cli/fake-io.ts";
 import { property } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
-import { sampleRuns } from "../../tiers.ts";
+import { sample, sampleRuns } from "../../tiers.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 
@@ -68,7 +68,7 @@ test("a single step omits the title and the writes and outages of other steps, i
 describe("a built-in scenario fits the screen", () => {
   const cases = zookeeperScenarios.flatMap(({ name }) => ["en", "zh-CN", "zh-TW"].map((lang) => ({ name, lang })));
 
-  test.each(cases)("$name, $lang", async ({ name, lang }) => {
+  test.each(sample(cases, 10))("$name, $lang", async ({ name, lang }) => {
     const { out } = await run(["simulate", name, "--lang", lang]);
     const lines = out.trimEnd().split("\n");
     expect(lines.length).toBeLessThanOrEqual(40);

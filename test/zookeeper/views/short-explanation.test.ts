@@ -7,7 +7,7 @@ import type { ResultEvent, TraceLine, VoteEvent } from "../../../src/trace/forma
 import { run } from "../../cli/fake-io.ts";
 import { property } from "../../property-runs.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
-import { sampleRuns } from "../../tiers.ts";
+import { sample, sampleRuns } from "../../tiers.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 
@@ -141,7 +141,7 @@ test("--step explains only that step", async () => {
 describe("the short explanation of a built-in scenario fits the screen", () => {
   const cases = zookeeperScenarios.flatMap(({ name }) => ["en", "zh-CN", "zh-TW"].map((lang) => ({ name, lang })));
 
-  test.each(cases)("$name, $lang", async ({ name, lang }) => {
+  test.each(sample(cases, 10))("$name, $lang", async ({ name, lang }) => {
     const { out } = await run(["explain", name, "--lang", lang]);
     const lines = out.trimEnd().split("\n");
     expect(lines.length).toBeLessThanOrEqual(name === "five-server-restart" ? 24 : 40);

@@ -72,7 +72,7 @@ describe("in an ensemble that serves", () => {
   });
 
   test("a lasting error is over after a restart, but not if it has the timestamp of the start", async () => {
-    const start = line(1, "INFO", "Starting quorum peer, myid=1");
+    const start = "2026-11-22 10:00:01,000 [myid:1] - INFO  [main:QuorumPeerMain@1] - Starting quorum peer, myid=1";
     const broken = (at: number) => line(at, "ERROR", "Cannot boot MetricsProvider org.example.Meter");
     const kindsWith = async (...first: string[]) => {
       const files = {
