@@ -55,8 +55,8 @@ export async function* readTarMembers<Taken>(
         await bytes.skip(end - bytes.at);
         yield { name, from, length: bytes.at - from, taken, isTruncated: bytes.at < end };
       } else await bytes.skip(length);
-      if (bytes.at < end) return false;
       await bytes.skip(padding(length));
+      if (bytes.at < end + padding(length)) return false;
     }
   } finally {
     await bytes.close();
