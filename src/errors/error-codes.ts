@@ -58,6 +58,20 @@ export type ErrorCode = Readonly<
   | ["notWritten", reason: MessagePart]
   | ["cannotWrite", reason: MessagePart]
 
+  // Data directories
+  | ["noDataDirectory"]
+  | ["noMyid"]
+  | ["sameMyid", sid: number, other: string]
+  /** The configurations next to the data directories list different members. */
+  | ["configsDiffer"]
+  /** A folder has only transaction logs, and no dataDir clearly belongs to it. */
+  | ["unpairedLogs"]
+  /** `command` prints the reason. */
+  | ["cannotStart", sid: number, command: string]
+  | ["abstains", sid: number]
+  | ["noDisk", sid: number]
+  | ["notMember", sid: number, members: SidSummary]
+
   // The syntax of JSON, YAML and tables
   | ["badJson", expected: MessagePart, found: MessagePart]
   | ["badJsonText"]
@@ -132,6 +146,8 @@ export type ErrorCode = Readonly<
   | ["acceptedBehind", accepted: number, current: number]
   | ["noTransaction", zxid: string]
   | ["logDescends", zxid: string, before: string]
+  | ["logAndHistory"]
+  | ["rangeSpansEpochs", first: string, last: string]
   | ["logGap", expected: string, before: string, zxid: string]
   | ["epochBegins", epoch: number, expected: string, zxid: string]
   | ["otherThanLog", zxid: string, last: string]
@@ -407,6 +423,8 @@ export type MessagePart = Readonly<
   | ["partitionNames", example: string]
   | ["partitions", example: string]
   | ["zxidList", example: string]
+  | ["zxidRange", example: string]
+  | ["zxidRanges", example: string]
   | ["sidLists", example: string]
   | ["anySid"]
   | ["anySidOrNull"]

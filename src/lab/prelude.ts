@@ -35,8 +35,16 @@ export function checkInitialLeader(cluster: Cluster, leader: Server): LabProblem
   const canAllJoin = running.every(({ sid }) => formsQuorum(cluster.servers, sid, sidsOf(running)));
   if (!canAllJoin) return [{ path: "leader", kind: "leader-without-quorum" }];
   if (counterOf(leader.zxid) > maxWrites) return [{ path: "leader", kind: "large-counter", max: maxWrites }];
-  const findImpossibleField = ({ role, zxid, epoch, acceptedEpoch, log, snapshot }: Server): DataField | undefined => {
-    if (log !== undefined) return "log";
+  const findImpossibleField = ({
+    role,
+    zxid,
+    epoch,
+    acceptedEpoch,
+    log,
+    history,
+    snapshot,
+  }: Server): DataField | undefined => {
+    if (log !== undefined || history !== undefined) return "log";
     if (snapshot !== undefined) return "snapshot";
     if (epoch !== leader.epoch) return "epoch";
     if (acceptedEpoch !== epoch) return "acceptedEpoch";

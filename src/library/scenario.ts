@@ -21,6 +21,10 @@ export interface ServerDescription {
   readonly acceptedEpoch?: number;
   readonly log?: readonly ZxidText[];
   readonly snapshot?: ZxidText;
+  /** All transactions of the server, as ranges `[first, last]`. Use it instead of `log`. */
+  readonly history?: readonly (readonly ZxidText[])[];
+  /** The server's disk may have lost transactions. */
+  readonly damaged?: true;
   readonly electionEpoch?: number;
   readonly role?: "participant" | "observer";
   readonly weight?: number;

@@ -52,6 +52,8 @@ export const phrases: MessagePartCatalog = {
   partitionNames: (example) => `a list of partition names such as ${example}`,
   partitions: (example) => `a number of partitions, or a list such as ${example}`,
   zxidList: (example) => `a list of zxids such as ${example}`,
+  zxidRange: (example) => `a first and a last zxid such as ${example}`,
+  zxidRanges: (example) => `a list of zxid ranges such as ${example}`,
   sidLists: (example) => `a list of lists of server ids such as ${example}`,
   anySid: "a server id",
   anySidOrNull: "a server id or null",
@@ -128,6 +130,17 @@ export const texts: ErrorMessages = {
   isKeeper: (command) =>
     `this input configures ClickHouse Keeper, which supports ZooKeeper clients but elects its leader with Raft; to see a Raft election, run: ${command}`,
   isDescription: "this input is a scenario, not a log; use zk-elect explain to see which server it elects",
+  noDataDirectory: "this path has no ZooKeeper data; expected a folder with a myid file or a version-2 folder",
+  noMyid: "this data directory has no server id; expected a myid file with a number, next to version-2",
+  sameMyid: (sid, other) => `this is the data of S${sid}, and so is ${other}; expected one directory per server`,
+  configsDiffer: "another configuration lists other members than this one; name the members with --servers",
+  unpairedLogs:
+    "this folder has only transaction logs, and it is unclear whose they are; put each server's dataDir and dataLogDir into a folder of their own",
+  cannotStart: (sid, command) => `S${sid} cannot start with this data; to see why: ${command}`,
+  abstains: (sid) => `S${sid} has no data, and db.autocreate=false, so its vote is ignored; this cannot be simulated`,
+  noDisk: (sid) => `S${sid} cannot be started, because its data is unknown; pass its data directory too`,
+  notMember: (sid, members) =>
+    `this is the data of S${sid}, but the members are ${sidsText(members)}; leave it out, or list all members with --servers`,
   brokenArchive: "this input is a damaged or truncated compressed file; copy it again",
   isBoard:
     "this input is a printed election table, which cannot be read back; save a trace with zk-elect simulate --json instead",
@@ -226,6 +239,8 @@ export const texts: ErrorMessages = {
     `the accepted epoch (${accepted}) must not be less than the current epoch (${current}), because a server accepts an epoch before it uses that epoch`,
   noTransaction: (zxid) =>
     `zxid ${zxid} cannot be in a transaction log, because the transactions of each epoch are numbered from 1`,
+  logAndHistory: "the server also has a history; expected either log or history",
+  rangeSpansEpochs: (first, last) => `zxids ${first} and ${last} are in different epochs; expected one range per epoch`,
   logDescends: (zxid, before) =>
     `zxid ${zxid} is listed after zxid ${before}; expected the log's zxids in ascending order, without duplicates`,
   logGap: (expected, before, zxid) => `expected zxid ${expected} after zxid ${before}, found zxid ${zxid}`,

@@ -3,6 +3,7 @@ import { InputError } from "../errors/input-error.ts";
 import type { Language } from "../messages/languages.ts";
 import type { PictureFormat } from "../render/print.ts";
 import type { Style } from "../render/style.ts";
+import type { DiskSet } from "../scenario/disks/disk.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import type { Description } from "../scenario/model/description.ts";
 import type { Change } from "../scenario/model/what-if-change.ts";
@@ -15,7 +16,7 @@ export type ProtocolQueryOption = "rounds" | "phases" | "server" | "round" | "wh
 
 /** A cluster is simulated first. */
 export type Source =
-  | { readonly kind: "cluster"; readonly cluster: Cluster }
+  | { readonly kind: "cluster"; readonly cluster: Cluster; readonly disks?: DiskSet }
   | {
       readonly kind: "trace";
       /** The file or stream, for error messages. */
@@ -71,6 +72,8 @@ export interface ExplainResult {
   readonly text: string;
   /** False if the scenario has an expectation that was not met. */
   readonly met: boolean;
+  /** Set if the text describes data directories, so that they need no notes. */
+  readonly describesDisks?: true;
   /** Set only when `explain` simulated a ZooKeeper scenario and printed its short format. */
   readonly outcome?: Pick<AnyResult, "leader" | "servers">;
   /** Set if `--what-if` or `--why-not` gives a state that cannot happen in a real ensemble. */

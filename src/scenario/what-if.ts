@@ -131,7 +131,7 @@ function changeServer(server: Server, changes: readonly Change[]): Server {
 }
 
 function updateDependentFields(changed: Server, before: Server): Server {
-  const { log, snapshot, ...others } = changed;
+  const { log, history, snapshot, ...others } = changed;
   const acceptedEpoch =
     before.acceptedEpoch === before.epoch ? changed.epoch : Math.max(before.acceptedEpoch, changed.epoch);
   return { ...(changed.zxid === before.zxid ? changed : others), acceptedEpoch };

@@ -149,6 +149,10 @@ function createArchiveIo(archives: Archives, io: Io): Partial<Io> {
       if (outermost === undefined) return io.realPath(path);
       return `${outermost === "-" ? "-" : io.realPath(outermost)}${plain.slice(outermost.length)}`;
     },
+    raw: (path) => {
+      const place = contentsAt(path);
+      return place?.inner ? place.archive.raw(place.inner, path) : io.raw(path);
+    },
     readBytes,
     stdinBytes: () => readBytes("-"),
     read: (path) => (locateInArchive(path) ? decodeStream(readBytes(path)) : io.read(path)),

@@ -21,10 +21,10 @@ export interface ResolvedSource {
 }
 
 /**
- * Opens a trace, logs or a scenario.
+ * Opens a trace, logs, data directories or a scenario.
  *
  * @param name undefined if the flags describe the cluster
- * @param others more log files
+ * @param others more log files or directories
  */
 export async function resolveSource(
   name: string | undefined,
@@ -42,11 +42,18 @@ export async function resolveSource(
   // Try a built-in scenario first, because loading the log readers is slow.
   const builtin = others.length === 0 ? builtinDescription(name) : undefined;
   if (builtin && context.io.find(name) === undefined) return cluster(builtin);
-  const { mountLogArchives } = await import("../logs/open-log-files.ts");
+  const { findDiskInputs, formatDisksCommand, meansDisks, openDisks } = await import("../disks/open-disks.ts");
+  const diskInputs = await findDiskInputs([name, ...others], context);
+  if (meansDisks(diskInputs, flags)) {
+    const { arguments: rerun, ...opened } = await openDisks(diskInputs, flags, options, context);
+    return { source: { kind: "cluster", ...opened }, arguments: rerun };
+  }
   const { detectLogFile, isDirectoryOrPattern, openLogsAsSource } = await import("../logs/to-trace.ts");
-  const { isLog, io } = await detectLogFile(name, await mountLogArchives([name, ...others], undefined, context));
+  const { isLog, io } = await detectLogFile(name, diskInputs.io);
   const openAsLogs = async (firstLogChunks?: AsyncIterable<Uint8Array>) => {
     checkFlags(flags, options);
+    const command = formatDisksCommand(diskInputs);
+    if (command !== undefined) context.createLogListener().notify({ kind: "disks-not-read", command });
     const all = [name, ...others];
     const found = await openLogsAsSource(all, { ...context, io }, firstLogChunks);
     return "standalone" in found

@@ -210,7 +210,7 @@ async function loadNamedConfig(config: string, zone: Zone, context: Context): Pr
 const maxMiB = 1;
 const maxLength = maxMiB << 20;
 
-function isRealConfigName(name: string): boolean {
+export function isRealConfigName(name: string): boolean {
   return isConfigFile(name) && !isSampleName(name);
 }
 
@@ -218,7 +218,7 @@ function isConfigFile(name: string): boolean {
   return /\.(?:cfg|dynamic)(?:\.[0-9a-f]+)?$/i.test(name);
 }
 
-async function readMemberLists(
+export async function readMemberLists(
   files: readonly string[],
   io: Io,
 ): Promise<{ file: string; config: ConfigFile; members: readonly ConfiguredMember[] }[]> {
@@ -234,6 +234,6 @@ async function readMemberLists(
   return found;
 }
 
-function membersKey(members: readonly ConfiguredMember[]): string {
+export function membersKey(members: readonly ConfiguredMember[]): string {
   return JSON.stringify(members.map(({ sid, role, weight, group }) => [sid, role, weight, group]));
 }

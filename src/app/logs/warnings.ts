@@ -13,6 +13,8 @@ export type LogNotice =
   | { readonly kind: "clock-skew"; readonly sid: number; readonly ms: number; readonly reference: number }
   | { readonly kind: "zero-weight"; readonly sids: readonly number[] }
   | { readonly kind: "members-inferred"; readonly sids: readonly number[] }
+  /** The folder of the logs also has data directories, which `command` reads. */
+  | { readonly kind: "disks-not-read"; readonly command: string }
   /** `elections` is the total number. */
   | { readonly kind: "last-election-only"; readonly elections: number };
 

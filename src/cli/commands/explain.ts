@@ -87,13 +87,16 @@ async function run(inputs: readonly string[], options: ExplainOptions, context: 
     argumentsFor: (cluster: Cluster) => scenarioArguments ?? clusterToArguments(cluster),
     reportTruncatedTrace: (line: number) => notify({ kind: "truncated-trace-rerun", line }),
   };
-  const { text, met, outcome, followersAhead } =
+  const { text, met, outcome, followersAhead, describesDisks } =
     format === "html"
       ? await (await import("../terminal/explanation-page.ts")).renderExplanationPage(source, options, tools, context)
       : await explain(source, { ...options, format }, tools);
+  if (source.kind === "cluster" && source.disks && !describesDisks) {
+    (await import("../terminal/disk-notes.ts")).printDiskNotes(source.cluster, source.disks, context);
+  }
   if (followersAhead) notify({ ...followersAhead, kind: "followers-ahead" });
   await writeOutput(io, options, (to) => to.write(text));
-  if (format === "text" && !brief && whyNot === undefined && whatIf === undefined) {
+  if (format === "text" && !describesDisks && !brief && whyNot === undefined && whatIf === undefined) {
     const picture = source.kind === "trace" ? "table" : "simulate";
     const ending = source.kind === "cluster" && outcome ? summarizeEnding(source.cluster.servers, outcome) : undefined;
     printExplainHints({ scenarioArguments, lang, output }, ending, { picture, full: options.full }, context);

@@ -1,9 +1,12 @@
 import { Command } from "commander";
+import type { Io } from "../../app/files/io.ts";
 import { defaultScenario, loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
 import { buildRerunArguments } from "../../app/input/to-command-line.ts";
 import { loadProtocol } from "../../app/protocols/load-protocol.ts";
 import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import { simulateTrace } from "../../app/simulate.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { isArchiveName } from "../../formats/archives/detect-binary-format.ts";
 import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
@@ -19,9 +22,9 @@ import { printSimulateHints, summarizeEnding } from "../terminal/hints.ts";
 import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
-export const simulateCommand: CommandDefinition<string | undefined, SimulateOptions> = {
+export const simulateCommand: CommandDefinition<readonly string[], SimulateOptions> = {
   define: () => {
-    const command = new Command("simulate").argument("[scenario]").option("--play");
+    const command = new Command("simulate").argument("[scenario...]").option("--play");
     return addTraceOutputOptions(addProtocolOptions(addScenarioOptions(command)), "ndjson");
   },
   run,
@@ -29,13 +32,33 @@ export const simulateCommand: CommandDefinition<string | undefined, SimulateOpti
 
 type SimulateOptions = TraceOutputOptions & ScenarioOptions & ProtocolOptions & { play?: true };
 
-async function run(scenario: string | undefined, options: SimulateOptions, context: CommandContext): Promise<number> {
+/** Several arguments can only be data directories. Their reader is loaded only if an argument can lead to one. */
+async function loadInput(inputs: readonly string[], options: SimulateOptions, context: CommandContext) {
+  const flags = toScenarioFlags(options);
+  if (inputs.some((input) => mayHoldDirectories(input, context.io))) {
+    const disks = await (await import("../terminal/disk-notes.ts")).loadDisks(inputs, flags, options, context);
+    if (disks) return { name: inputs[0], cluster: disks.cluster, words: disks.arguments };
+  }
+  if (inputs.length > 1) throw new InputError([{ fault: ["tooManyArguments", '"simulate"', 1, inputs.length] }]);
+  const name = await resolveInputName(inputs[0], flags, context);
+  const cluster = await loadCluster(name, flags, context, options);
+  return { name, cluster, words: buildRerunArguments(name, flags, options) };
+}
+
+function mayHoldDirectories(input: string, io: Io): boolean {
+  try {
+    return input.split(/[/\\]/).some(isArchiveName) || io.find(input) === "directory";
+  } catch {
+    // The error is reported when the file is read.
+    return false;
+  }
+}
+
+async function run(inputs: readonly string[], options: SimulateOptions, context: CommandContext): Promise<number> {
   const { io, language, notify } = context;
   const flags = toScenarioFlags(options);
-  const name = await resolveInputName(scenario, flags, context);
-  const cluster = await loadCluster(name, flags, context, options);
+  const { name, cluster, words } = await loadInput(inputs, options, context);
   const protocolService = await loadProtocol(cluster.protocol);
-  const words = buildRerunArguments(name, flags, options);
   const stepArguments = [
     ...(options.step === undefined ? [] : ["--step", String(options.step)]),
     ...(options.full ? ["--full"] : []),
@@ -64,7 +87,7 @@ async function run(scenario: string | undefined, options: SimulateOptions, conte
       await (await import("../terminal/row-by-row.ts")).stepThroughTable(electionTable.join(""), language, io);
     return last;
   });
-  const hasNoScenarioArguments = scenario === undefined && flagsToArgv(flags, options).length === 0;
+  const hasNoScenarioArguments = inputs.length === 0 && flagsToArgv(flags, options).length === 0;
   const { messages, rounds, server, phases, lang, output } = options;
   // A user who types only `simulate --server 3` probably wants three servers (`--servers 3`). The command shows server
   // 3 of the default example instead, so print a note.

@@ -105,6 +105,8 @@ function formatLogNotice(notice: LogNotice, messages: LogMessages): string {
       return messages.weightless(notice.sids);
     case "members-inferred":
       return messages.inferred(notice.sids);
+    case "disks-not-read":
+      return messages.disksNotRead(notice.command);
     case "last-election-only":
       return messages.last(notice.elections);
   }

@@ -11,6 +11,7 @@ export interface CommandHelp {
 
 const input = "a trace, server logs, a scenario file, a built-in scenario, or - for standard input";
 const scenario = "a scenario file (YAML, JSON, zoo.cfg), a built-in scenario, or - for standard input";
+const directories = "or the servers' data directories";
 
 export const texts = {
   /** The headings that Commander prints, and the groups of commands. */
@@ -106,7 +107,7 @@ export const texts = {
   commands: {
     simulate: {
       description: "simulate an election and show the votes, one column per server",
-      arguments: { scenario },
+      arguments: { scenario: `${scenario}; ${directories}` },
       options: {
         play: "show one row at a time; press Enter for the next",
         json: "print the trace (the same as --format ndjson)",
@@ -124,7 +125,7 @@ export const texts = {
     },
     explain: {
       description: "explain the result of an election",
-      arguments: { input },
+      arguments: { input: `${input}; ${directories}` },
       options: {
         "why-not": "explain why this server lost, and what would make it win",
         "what-if":
@@ -143,6 +144,7 @@ export const texts = {
         ['zk-elect explain five-server-restart --what-if "4.zxid=9"', ""],
         ["zk-elect simulate late-joiner --json | zk-elect explain --server 5", ""],
         ["zk-elect explain logs/", ""],
+        ["zk-elect explain zk1/data zk2/data zk3/data", "which has the newest data"],
       ],
     },
     playground: {

@@ -3,6 +3,7 @@ import type { HelpMessages } from "./help.en.ts";
 
 const input = "trace、真实服务器的日志、场景文件、内置场景的名称，或 -（标准输入）";
 const scenario = "场景文件（YAML、JSON、zoo.cfg）、内置场景的名称，或 -（标准输入）";
+const directories = "也可以是各服务器的数据目录";
 
 export const texts: HelpMessages = {
   titles: {
@@ -97,7 +98,7 @@ export const texts: HelpMessages = {
   commands: {
     simulate: {
       description: "模拟一次选举，画成一张表：每台服务器一列，时间自上而下",
-      arguments: { scenario },
+      arguments: { scenario: `${scenario}；${directories}` },
       options: { play: "一次显示一行，按 Enter 显示下一行", json: "输出 trace（等同于 --format ndjson）" },
       examples: [
         ["zk-elect simulate", "五台服务器，两台宕机"],
@@ -109,7 +110,7 @@ export const texts: HelpMessages = {
     },
     explain: {
       description: "用文字说明选举为什么是这个结果",
-      arguments: { input },
+      arguments: { input: `${input}；${directories}` },
       options: {
         "why-not": "说明这台服务器为什么落选，怎样才能当选",
         "what-if": '并列显示改动前后的结果，例如 "4.zxid=9"（S4 的 zxid 改为 9）或 "5.up"（S5 在线）',
@@ -127,6 +128,7 @@ export const texts: HelpMessages = {
         ['zk-elect explain five-server-restart --what-if "4.zxid=9"', ""],
         ["zk-elect simulate late-joiner --json | zk-elect explain --server 5", ""],
         ["zk-elect explain logs/", ""],
+        ["zk-elect explain zk1/data zk2/data zk3/data", "哪台的数据最新"],
       ],
     },
     playground: {

@@ -110,6 +110,25 @@ export class Archive {
     if (file && !file.fault) yield* bytesOf(file);
   }
 
+  /** Does not gunzip. Unlike `bytes`, reading throws unless it can deliver the file as it was packed. */
+  raw(path: string, displayPath: string): ByteSource {
+    const file = this.#files.get(path);
+    return {
+      length: file?.length,
+      async *part(from, to = Number.POSITIVE_INFINITY) {
+        if (file?.fault) throw new InputError([{ file: displayPath, fault: file.fault }]);
+        if (!file || file.isTruncated) throw new BrokenArchiveError();
+        let at = 0;
+        for await (const chunk of bytesOf(file)) {
+          if (at + chunk.length > from) yield chunk.subarray(Math.max(0, from - at), to - at);
+          at += chunk.length;
+          if (at >= to) return;
+        }
+        if (at !== file.length) throw new BrokenArchiveError();
+      },
+    };
+  }
+
   /** Decompresses gzip. For a truncated file, throws BrokenArchiveError after the readable part. */
   async *read(path: string, displayPath: string): AsyncGenerator<Uint8Array> {
     const file = this.#files.get(path);

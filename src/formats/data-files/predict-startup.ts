@@ -49,7 +49,7 @@ async function load(files: ServerFiles, remarks: Remark[]): Promise<Startup> {
   if (!snapshot && logs[0] && !files.trustsEmptySnapshot) throw new StartupFailure("no-snapshot", logs[0]);
   if (!snapshot && !logs[0] && files.distrustsEmptyDatabase) return { kind: "abstains" };
   const base = snapshot?.zxid ?? 0n;
-  if (snapshot && counterOf(base) > 0 && !logs[0]) remarks.push({ kind: "no-logs", file: snapshot.path });
+  if (snapshot && !logs[0]) remarks.push({ kind: "no-logs", file: snapshot.path });
   const runs = await replayLogs(logs, base, remarks);
   const zxid = runs.at(-1)?.last ?? base;
   const epochs = await loadEpochs(data, zxid, remarks);

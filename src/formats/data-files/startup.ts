@@ -68,3 +68,13 @@ export interface Abstention {
 }
 
 export type Startup = Voting | Refusal | Abstention;
+
+/** The first remark of each kind, except about a snapshot that a hole names already. */
+export function selectRemarks(startup: Startup): Remark[] {
+  if (startup.kind === "abstains") return [];
+  const holes = startup.kind === "votes" ? startup.holes : [];
+  const unsaid = startup.remarks.filter(
+    ({ kind, file }) => kind !== "skipped-snapshot" || holes.every((hole) => hole.file !== file),
+  );
+  return unsaid.filter((remark) => remark === unsaid.find(({ kind }) => kind === remark.kind));
+}

@@ -186,10 +186,10 @@ function withObservers(
   });
 }
 
-/** A new zxid drops `log` and `snapshot`, because they describe the old one. */
+/** A new zxid drops `log`, `history` and `snapshot`, because they describe the old one. */
 function withField(server: Data, field: "zxid" | "epoch", value: unknown): Data {
   if (field === "epoch") return { ...server, epoch: value };
-  const { log, snapshot, ...others } = server;
+  const { log, history, snapshot, ...others } = server;
   return { ...others, zxid: value };
 }
 

@@ -7,7 +7,7 @@ import { maxZxid } from "../../zxid.ts";
 import type { Description } from "../model/description.ts";
 import { inexactZxidErrorCode } from "../schema/cluster-schema.ts";
 
-const zxidFields: readonly unknown[] = ["zxid", "log", "snapshot", "committed"];
+const zxidFields: readonly unknown[] = ["zxid", "log", "history", "snapshot", "committed"];
 
 /** `{ servers: 5 }`, with unquoted keys, is left to the YAML parser unless the file name ends in `.json`. */
 export function isJson(text: string, file: string): boolean {

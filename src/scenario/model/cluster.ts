@@ -23,6 +23,13 @@ export interface Server {
   log?: bigint[];
   /** The last zxid included in the server's latest snapshot. If absent, all of its data is in the log. */
   snapshot?: bigint;
+  /**
+   * All transactions that the server has, including those in its snapshot, as ascending ranges `[first, last]`. It takes
+   * the place of `log`.
+   */
+  history?: [bigint, bigint][];
+  /** Set if the server's disk may have lost transactions. It then does not prove that a write had no quorum. */
+  damaged?: true;
   /** The server's election round (logical clock) when the scenario begins. Its first election is the next round. */
   electionEpoch: number;
   role: "participant" | "observer";

@@ -40,6 +40,8 @@ export const zookeeperOnlyFields: readonly IgnorableField[] = [
   "electionEpoch",
   "acceptedEpoch",
   "snapshot",
+  "history",
+  "damaged",
   "weight",
   "group",
   "committed",

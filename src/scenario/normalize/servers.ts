@@ -2,7 +2,7 @@ import type { MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { majorityOf } from "../../trace/cluster/quorum.ts";
-import { counterOf, epochOf, firstOfEpoch, hexZxid, parseZxid, readZxid, shortZxid } from "../../zxid.ts";
+import { counterOf, epochOf, firstOfEpoch, hexZxid, isEpochStart, parseZxid, readZxid, shortZxid } from "../../zxid.ts";
 import type { Cluster, Server } from "../model/cluster.ts";
 import { unknownZxid } from "../model/defaults.ts";
 import type { Report } from "../model/description.ts";
@@ -56,7 +56,7 @@ interface Defaults {
 
 function normalizeServer(data: ServerData, defaults: Defaults): Server {
   const weight = data.weight ?? (data.group === undefined ? undefined : defaults.weight);
-  const { log, zxid, snapshot } = diskOf(data);
+  const { log, history, zxid, snapshot } = diskOf(data);
   const epoch = data.epoch ?? defaults.epoch ?? Math.max(epochOf(zxid), defaults.minEpoch);
   return {
     sid: data.sid,
@@ -64,7 +64,9 @@ function normalizeServer(data: ServerData, defaults: Defaults): Server {
     epoch,
     acceptedEpoch: data.acceptedEpoch ?? epoch,
     ...(log && { log }),
+    ...(history && { history }),
     ...(snapshot !== undefined && { snapshot }),
+    ...(data.damaged && { damaged: true }),
     electionEpoch: data.electionEpoch ?? defaults.electionEpoch,
     role: data.role ?? "participant",
     ...(weight !== undefined && { weight }),
@@ -73,9 +75,16 @@ function normalizeServer(data: ServerData, defaults: Defaults): Server {
 }
 
 /** An empty log means that all data is in the snapshot. */
-function diskOf(data: ServerData): Pick<Server, "log" | "zxid" | "snapshot"> {
+function diskOf(data: ServerData): Pick<Server, "log" | "history" | "zxid" | "snapshot"> {
   const log = data.log?.map(readZxid);
   const snapshot = data.snapshot === undefined ? {} : { snapshot: readZxid(data.snapshot) };
+  if (data.history) {
+    const history = data.history.map(([first = 0, last = 0]): [bigint, bigint] => [readZxid(first), readZxid(last)]);
+    // A snapshot from the start of an epoch, such as 3:0, is newer than the last transaction.
+    const newest = history.at(-1)?.[1] ?? 0n;
+    const { snapshot: taken = 0n } = snapshot;
+    return { history, zxid: isEpochStart(taken) && taken > newest ? taken : newest, ...snapshot };
+  }
   const last = log?.at(-1);
   if (log && last !== undefined) return { log, zxid: last, ...snapshot };
   if (!log) return { zxid: readZxid(data.zxid ?? 0), ...snapshot };
@@ -120,8 +129,8 @@ function isVoter(server: ServerData): boolean {
 
 /** An unknown zxid (`-`) is assumed to be fully up to date. */
 function fillUnknownZxids(servers: readonly ServerData[], report: Report): ServerData[] {
-  const known = servers.flatMap(({ zxid, log }) => {
-    const last = parseZxid(log?.at(-1) ?? zxid ?? 0);
+  const known = servers.flatMap(({ zxid, log, history }) => {
+    const last = parseZxid(history?.at(-1)?.[1] ?? log?.at(-1) ?? zxid ?? 0);
     return typeof last === "bigint" ? [last] : [];
   });
   const highest = known.reduce((max, zxid) => (zxid > max ? zxid : max), 0n);
@@ -146,12 +155,14 @@ export function findAssumedZxids(
 
 /** `written` is the same server before defaults were applied. */
 function checkHistory(server: Server, written: ServerData, path: Path, report: Report): void {
-  const { zxid, epoch, acceptedEpoch, log, snapshot } = server;
+  const { zxid, epoch, acceptedEpoch, log, history, snapshot } = server;
   // A real server refuses to start if its acceptedEpoch is lower than its currentEpoch (QuorumPeer.loadDataBase).
   if (acceptedEpoch < epoch)
     report({ path: [...path, "acceptedEpoch"], fault: ["acceptedBehind", acceptedEpoch, epoch] });
   if (log) checkLog(log, [...path, "log"], report);
-  if (written.log && written.zxid !== undefined && readZxid(written.zxid) !== zxid) {
+  if (history) checkRanges(history, [...path, "history"], report);
+  if (history && written.log) report({ path: [...path, "log"], fault: ["logAndHistory"] });
+  if ((written.log || history) && written.zxid !== undefined && readZxid(written.zxid) !== zxid) {
     const fault = ["otherThanLog", shortZxid(readZxid(written.zxid)), shortZxid(zxid)] as const;
     report({ path: [...path, "zxid"], fault });
   }
@@ -175,6 +186,23 @@ function checkLog(log: readonly bigint[], path: Path, report: Report): void {
       }
     } else if (counterOf(zxid) !== 1) {
       report({ path: at, fault: ["epochBegins", epoch, shortZxid(firstOfEpoch(zxid)), shortZxid(zxid)] });
+    }
+  }
+}
+
+/** Transactions may be missing between the ranges, as on a damaged disk. */
+function checkRanges(history: NonNullable<Server["history"]>, path: Path, report: Report): void {
+  for (const [index, [first, last]] of history.entries()) {
+    const before = history[index - 1]?.[1] ?? 0n;
+    const at = [...path, index];
+    if (counterOf(first) === 0) {
+      report({ path: at, fault: ["noTransaction", shortZxid(first)] });
+    } else if (first <= before) {
+      report({ path: at, fault: ["logDescends", shortZxid(first), shortZxid(before)] });
+    } else if (last < first) {
+      report({ path: at, fault: ["logDescends", shortZxid(last), shortZxid(first)] });
+    } else if (epochOf(last) !== epochOf(first)) {
+      report({ path: at, fault: ["rangeSpansEpochs", shortZxid(first), shortZxid(last)] });
     }
   }
 }
@@ -216,7 +244,8 @@ export function checkCommitted(
 }
 
 /** Anything older than the log is assumed to be in a snapshot. */
-function hasTransaction({ zxid, log }: Server, committed: bigint): boolean {
+function hasTransaction({ zxid, log, history }: Server, committed: bigint): boolean {
+  if (history) return committed === 0n || history.some(([first, last]) => first <= committed && committed <= last);
   const first = log?.[0];
   return log === undefined || first === undefined || committed < first ? zxid >= committed : log.includes(committed);
 }

@@ -18,9 +18,10 @@ export interface CompactServer extends Omit<Server, "acceptedEpoch"> {
 }
 
 /** A server in JSON form. Its zxids are lower-case hexadecimal strings, `0x…`. */
-interface ServerJson extends Omit<CompactServer, "zxid" | "log" | "snapshot"> {
+interface ServerJson extends Omit<CompactServer, "zxid" | "log" | "history" | "snapshot"> {
   zxid: string;
   log?: string[];
+  history?: string[][];
   snapshot?: string;
 }
 
@@ -96,11 +97,12 @@ export function serializeCluster(cluster: Cluster): ClusterJson {
 
 /** Returns a deep copy of the server, without `acceptedEpoch` if that equals `epoch`. */
 export function omitServerDefaults(server: Server): CompactServer {
-  const { sid, zxid, epoch, electionEpoch, acceptedEpoch, log, snapshot, members, ...others } = server;
+  const { sid, zxid, epoch, electionEpoch, acceptedEpoch, log, history, snapshot, members, ...others } = server;
   return {
     ...{ sid, zxid, epoch, electionEpoch },
     ...(acceptedEpoch !== epoch && { acceptedEpoch }),
     ...(log && { log: [...log] }),
+    ...(history && { history: structuredClone(history) }),
     ...(snapshot !== undefined && { snapshot }),
     ...others,
     ...copyMembers(server),
@@ -108,11 +110,12 @@ export function omitServerDefaults(server: Server): CompactServer {
 }
 
 function serverJson(server: Server): ServerJson {
-  const { log, snapshot, ...others } = omitServerDefaults(server);
+  const { log, history, snapshot, ...others } = omitServerDefaults(server);
   return {
     ...others,
     zxid: hexZxid(server.zxid),
     ...(log && { log: log.map(hexZxid) }),
+    ...(history && { history: history.map((range) => range.map(hexZxid)) }),
     ...(snapshot !== undefined && { snapshot: hexZxid(snapshot) }),
   };
 }

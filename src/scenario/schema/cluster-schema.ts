@@ -71,6 +71,9 @@ const lastZxid = dualSchema(
   (input) => (input === unknownZxid ? v.literal(unknownZxid) : writtenZxid),
 );
 
+const rangeMessage = expectedMessage(["zxidRange", '["1:1", "1:8"]']);
+const zxidRange = v.pipe(v.array(zxid, rangeMessage), v.length(2, rangeMessage));
+
 const invalidRoleMessage = issueMessage(({ input }: { input: unknown }) => {
   const isKnown = typeof input !== "string" || parseStatusWords(input) !== undefined;
   return ["expected", isKnown ? ["either", "participant", "observer"] : ["oneOf", statusWords], describeValue(input)];
@@ -90,6 +93,14 @@ const server = objectSchema(
       "The zxids that the server has logged since its last snapshot. Default: the same history as the other servers, up to its own zxid",
     ),
     snapshot: optional(zxid, "The last zxid in the server's latest snapshot. Default: all its data is in the log"),
+    history: optional(
+      listSchema(zxidRange, ["zxidRanges", '[["1:1", "1:8"], ["2:1", "2:5"]]'], maxLogEntries, 0),
+      "All transactions that the server has, including those in its snapshot, as ranges [first, last]. Use it instead of log",
+    ),
+    damaged: optional(
+      v.literal(true, expectedMessage(["written", "true"])),
+      "The server's disk may have lost transactions, so it does not prove that a write had no quorum",
+    ),
     electionEpoch: optional(
       epoch,
       "The server's logical clock. Its first election uses this value plus one. Default: 0, or 1 if the server is running under an initial leader",

@@ -71,7 +71,7 @@ const maxNamesShown = 3;
 
 /** Lets an error say where a misplaced field belongs. */
 const nestedFields: Readonly<Record<string, readonly string[]>> = {
-  servers: ["sid", "zxid", "role", "weight", "group", "log", "snapshot", "electionEpoch", "acceptedEpoch"],
+  servers: ["sid", "zxid", "role", "weight", "group", "log", "history", "snapshot", "electionEpoch", "acceptedEpoch"],
   steps: ["start", "fail", "restart", "wipe", "pause", "resume", "partition", "cut", "heal", "write", "wait"],
   network: ["latency", "loss", "seed", "slow"],
   timing: ["tickTime", "initLimit", "syncLimit", "finalizeWait"],

@@ -102,6 +102,10 @@ export interface TraceServer {
   readonly log?: readonly bigint[];
   /** The last zxid in the server's latest snapshot. */
   readonly snapshot?: bigint;
+  /** All transactions of the server, if the scenario lists them as ranges. */
+  readonly history?: readonly ZxidRange[];
+  /** Set if the server's disk may have lost transactions. */
+  readonly damaged?: true;
   readonly role: "participant" | "observer";
   readonly weight?: number;
   readonly group?: number;

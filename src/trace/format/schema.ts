@@ -35,6 +35,8 @@ const header = v.looseObject({
           acceptedEpoch: v.optional(nonNegativeInteger("acceptedEpoch")),
           log: v.optional(v.array(zxid)),
           snapshot: v.optional(zxid),
+          history: v.optional(v.array(v.pipe(v.array(zxid), v.length(2)))),
+          damaged: v.optional(v.literal(true)),
           role: v.picklist(["participant", "observer"]),
           weight: v.optional(nonNegativeInteger("the server's weight in its group")),
           group: v.optional(nonNegativeInteger("the server's group in a hierarchical quorum")),

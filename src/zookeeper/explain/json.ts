@@ -1,11 +1,12 @@
 import { encodeDocument } from "../../trace/format/encode-as-ndjson.ts";
+import type { FirstQuorum } from "../disks/quorums.ts";
 import type { WhatIfData, WhyNotData } from "../what-if/results.ts";
 import type { Explanation, Fact, Part } from "./explanation.ts";
 import { type FactFilter, filterExplanation } from "./filter.ts";
 import { javaReferencesOf } from "./java-references.ts";
 
 interface JsonOptions extends FactFilter {
-  readonly source?: boolean;
+  readonly source?: boolean | undefined;
 }
 
 type Brief = Pick<Explanation, "answer" | "unknown">;
@@ -13,6 +14,11 @@ type Brief = Pick<Explanation, "answer" | "unknown">;
 interface Answered {
   readonly whyNot?: WhyNotData;
   readonly whatIf?: WhatIfData;
+  /**
+   * For data directories without steps: the result of each quorum that can be the first to start. The rest of the
+   * document describes a run in which all servers start together.
+   */
+  readonly quorums?: readonly FirstQuorum[];
 }
 
 interface Envelope {
@@ -45,12 +51,12 @@ export type ExplanationDocument = WholeDocument | BriefDocument;
 export function renderExplanationJson(
   explanation: Explanation | Brief,
   options: JsonOptions = {},
-  whatIfResults: Answered = {},
+  answers: Answered = {},
 ): string {
   const envelope: Envelope = { type: "explanation", version: 1, protocol: "zookeeper" };
   const document: ExplanationDocument =
     "parts" in explanation
-      ? { ...envelope, ...withSource(filterExplanation(explanation, options), options), ...whatIfResults }
+      ? { ...envelope, ...withSource(filterExplanation(explanation, options), options), ...answers }
       : { ...envelope, ...explanation };
   return encodeDocument(document);
 }

@@ -8,7 +8,8 @@ export function buildInitialDisks({ servers }: TraceCluster): Map<number, ZxidSe
   return new Map(servers.map((server) => [server.sid, initialDisk(server)]));
 }
 
-function initialDisk({ zxid, log, snapshot }: TraceServer): ZxidSet {
+function initialDisk({ zxid, log, history, snapshot }: TraceServer): ZxidSet {
+  if (history) return new ZxidSet(history);
   const [first] = log ?? [];
   if (log === undefined || first === undefined) return new ZxidSet([[0n, zxid]]);
   const shared = snapshot ?? first - 1n;
@@ -75,7 +76,8 @@ export function findInitialCommitPoint(
  * - `observer`: an observer had the write, and observers receive only committed writes.
  * - `members`: a quorum of the servers that have any data had the write. The empty servers may have been added to the
  *   ensemble after the commit.
- * - `empty-disk`: a voter had no data, or a disk was wiped. The disks then do not prove that no quorum had the write.
+ * - `empty-disk`: a voter had no data, or a disk was wiped or damaged. The disks then do not prove that no quorum had
+ *   the write.
  */
 export type PossibleConfirmation = "quorum" | "observer" | "members" | "empty-disk";
 
@@ -96,7 +98,7 @@ export function findPossibleConfirmation(
   if (isQuorum(supportOf(cluster, sidsWithWrite))) return "quorum";
   const withData = { ...cluster, servers: servers.filter(({ zxid }) => zxid > 0n) };
   if (cluster.leader == null && isQuorum(supportOf(withData, sidsWithWrite))) return "members";
-  const hasEmptyVoter = servers.some(({ role, zxid }) => role === "participant" && zxid === 0n);
+  const hasEmptyVoter = servers.some(({ role, zxid, damaged }) => role === "participant" && (zxid === 0n || damaged));
   return hasEmptyVoter || hasWipe ? "empty-disk" : undefined;
 }
 

@@ -17,12 +17,15 @@ export function emptyHistory(commitLogCount: number): History {
   return historyOf({ zxid: 0n, epoch: 0, acceptedEpoch: 0 }, emptyLog, commitLogCount);
 }
 
-type Disk = Pick<Server, "zxid" | "epoch" | "acceptedEpoch" | "snapshot"> & { readonly log?: readonly bigint[] };
+type Disk = Pick<Server, "zxid" | "epoch" | "acceptedEpoch" | "snapshot"> & {
+  readonly log?: readonly bigint[];
+  readonly history?: readonly (readonly [bigint, bigint])[];
+};
 
 function historyOf(server: Disk, common: TransactionLog, commitLogCount: number): History {
   const { zxid, epoch, acceptedEpoch } = server;
   const snapshot = server.snapshot ?? impliedSnapshot(server);
-  const log = server.log ? appendToLog(logUpTo(common, beforeLog(server)), runsOf(server.log)) : logUpTo(common, zxid);
+  const log = transactionsOf(server, common);
   // One log file begins with the oldest transaction. ZooKeeper starts another after the snapshot.
   const [newest] = logAfter(log, snapshot);
   const [oldest] = log;
@@ -40,6 +43,13 @@ function historyOf(server: Disk, common: TransactionLog, commitLogCount: number)
     committedLog: emptyLog,
   };
   return { ...loadDatabase(history, commitLogCount), zxid, processed: zxid };
+}
+
+function transactionsOf(server: Disk, common: TransactionLog): TransactionLog {
+  if (server.history)
+    return server.history.reduce((log, [first, last]) => appendToLog(log, [{ first, last }]), emptyLog);
+  if (server.log) return appendToLog(logUpTo(common, beforeLog(server)), runsOf(server.log));
+  return logUpTo(common, server.zxid);
 }
 
 /** For a scenario that gives no snapshot. */

@@ -23,13 +23,44 @@ export async function explain(source: Source, asked: ExplainOptions, tools: Expl
   const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
   if (options.whyNot !== undefined || options.whatIf !== undefined) return explainWithChanges(source, options, tools);
   if (options.brief) return explainBrief(source, options, tools);
+  if (isShort(options) && options.step === undefined && isDownEnsemble(source))
+    return explainDisks(source, options, tools);
   if (isShort(options)) return explainShort(source, options, tools);
   const explanation = await buildExplanation(source, { condenses: options.format !== "json" });
   checkStep(options.step, { steps: explanation.parts.filter(({ step }) => step) });
   checkServers(options.server ?? [], explanation.servers);
   const rounds = explanation.parts.flatMap(({ facts }) => facts.flatMap((fact) => roundOf(fact) ?? []));
   checkRounds(options.round, rounds, "--round");
-  return { text: await print(explanation, options, tools), met: explanation.expect?.met !== false };
+  const text =
+    options.format === "json"
+      ? await printJson(explanation, source, options)
+      : await print(explanation, options, tools);
+  return { text, met: explanation.expect?.met !== false };
+}
+
+type DownEnsemble = Required<Source & { readonly kind: "cluster" }>;
+
+function isDownEnsemble(source: Source): source is DownEnsemble {
+  return source.kind === "cluster" && source.disks?.isAsFound === true;
+}
+
+async function explainDisks(
+  { cluster, disks }: DownEnsemble,
+  { format }: ExplainOptions,
+  tools: ExplainTools,
+): Promise<ExplainResult> {
+  const { renderDisks } = await import("../disks/render.ts");
+  const style = tools.style();
+  const input = tools.argumentsFor(cluster);
+  const blocks = renderDisks(cluster, disks, typeof input === "string" ? undefined : input, style.messages.language);
+  return { text: renderBlocks(blocks, format, style), met: true, describesDisks: true };
+}
+
+async function printJson(explanation: Explanation, source: Source, options: ExplainOptions): Promise<string> {
+  if (!isDownEnsemble(source)) return renderExplanationJson(explanation, options);
+  const { adviseFirstQuorum } = await import("../disks/quorums.ts");
+  const { quorums } = adviseFirstQuorum(source.cluster, source.disks);
+  return renderExplanationJson(explanation, options, { quorums });
 }
 
 function isShort({ format, full, server, round, source }: ExplainOptions): boolean {
@@ -68,7 +99,6 @@ async function explainBrief(source: Source, options: ExplainOptions, { style }: 
 
 async function print(explanation: Explanation, options: ExplainOptions, { style }: ExplainTools): Promise<string> {
   const { format, server, round, step, source = false } = options;
-  if (format === "json") return renderExplanationJson(explanation, { server, round, step, source });
   const outputStyle = style();
   const { messages } = outputStyle;
   const words = explainMessagesOf(messages.language);

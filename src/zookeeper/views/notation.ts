@@ -80,7 +80,8 @@ function writesIn(view: ZooKeeperView): bigint[] {
     const { received, discarded, inTree } = event.detail;
     return [received, discarded, inTree].flatMap(toValidRanges);
   });
-  return [...view.trace.header.cluster.servers.map(({ zxid }) => zxid), ...[...written, ...moved].flat()];
+  const initial = view.trace.header.cluster.servers.flatMap(({ zxid, history = [] }) => [zxid, ...history.flat()]);
+  return [...initial, ...[...written, ...moved].flat()];
 }
 
 /** Explains the notation by the highest of `zxids`. Returns nothing if none has an epoch. */

@@ -48,7 +48,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '1:1: unknown field "sevrers"; did you mean servers?',
       '3:15: servers[0]: unknown field "zxidd"; did you mean zxid?',
       "4:5: servers[1].sid: no value was given for this field; expected a server id",
-      '4:16: servers[1]: unknown field "foo"; known: sid, zxid, epoch, acceptedEpoch, log, snapshot, electionEpoch, role, weight, group, members',
+      '4:16: servers[1]: unknown field "foo"; known: sid, zxid, epoch, acceptedEpoch, log, snapshot, history, damaged, electionEpoch, role, weight, group, members',
       '4:24: servers[1]: unknown field "rolle"; did you mean role?',
     ],
   },

@@ -118,7 +118,7 @@ export function toFateClaim(fate: Fate, { servers }: Pick<TraceCluster, "servers
   if (kind === "undone") return { kind, ranges, leader, left, byEpoch: fate.byEpoch === true };
   if (kind === "survived") return { kind, ranges, leader, sids };
   if (kind === "open" || kind === "committed-lost") return { kind, ranges, sids };
-  const empty = sidsOf(servers.filter(({ role, zxid }) => role === "participant" && zxid === 0n));
+  const empty = sidsOf(servers.filter(({ role, zxid, damaged }) => role === "participant" && zxid === 0n && !damaged));
   return {
     kind: "lost",
     ranges,

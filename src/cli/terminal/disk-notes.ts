@@ -1,0 +1,39 @@
+import { findDiskInputs, type OpenDisks, openDisks } from "../../app/disks/open-disks.ts";
+import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { describeFaults, describeMembers, describeRemarks, diskMessagesOf } from "../../messages/disks.ts";
+import type { DiskSet } from "../../scenario/disks/disk.ts";
+import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import type { CommandContext } from "../context.ts";
+import { withLogNotices } from "./print-log-warnings.ts";
+
+/** Returns undefined if `names` lead to no data directory. */
+export async function loadDisks(
+  names: readonly string[],
+  flags: ScenarioFlags,
+  options: ProtocolOptions,
+  commandContext: CommandContext,
+): Promise<OpenDisks | undefined> {
+  const context = withLogNotices(commandContext);
+  const inputs = await findDiskInputs(names, context);
+  if (inputs.directories.length + inputs.unpaired.length === 0) {
+    const [unreadable] = inputs.faults.filter(
+      ({ fault: [kind] }) => kind === "brokenArchive" || kind === "unpacksToMore",
+    );
+    if (unreadable) throw new InputError([unreadable]);
+    return undefined;
+  }
+  const opened = await openDisks(inputs, flags, options, context);
+  printDiskNotes(opened.cluster, opened.disks, context);
+  return opened;
+}
+
+/** A run looks sound even if a server has a hole in its data, so `--quiet` does not hide the faults. */
+export function printDiskNotes(cluster: Cluster, disks: DiskSet, { io, language }: CommandContext): void {
+  const messages = diskMessagesOf(language);
+  for (const text of describeFaults(cluster, disks, messages)) io.stderr.write(`zk-elect: ${text}\n`);
+  for (const text of [describeMembers(cluster, disks, messages), ...describeRemarks(disks, messages)]) {
+    io.notes.write(`zk-elect: ${text}\n`);
+  }
+}

@@ -1,0 +1,47 @@
+import { type Startup, selectRemarks } from "../formats/data-files/startup.ts";
+import type { DiskSet } from "../scenario/disks/disk.ts";
+import type { Cluster } from "../scenario/model/cluster.ts";
+import { traceHeader } from "../simulation/trace-header.ts";
+import { sanitize } from "../text/strip-control-characters.ts";
+import { supportOf } from "../trace/cluster/quorum.ts";
+import { sidsOf } from "../trace/lists.ts";
+import type { DiskMessages } from "./disks.en.ts";
+import * as en from "./disks.en.ts";
+import * as zhCN from "./disks.zh-CN.ts";
+import { createMessageLookup } from "./languages.ts";
+
+export const diskMessagesOf = createMessageLookup({ en, "zh-CN": zhCN });
+
+export function describeMembers(cluster: Cluster, { disks, members }: DiskSet, messages: DiskMessages): string {
+  const support = supportOf(traceHeader(cluster).cluster, []);
+  if (members === "assumed") return messages.assumedMembers(disks.length, support);
+  return messages.knownMembers(members === "given" ? "--servers" : sanitize(members.file), support);
+}
+
+/** What a user must know before trusting a result: the servers that are down, and what the others' data lacks. */
+export function describeFaults({ servers }: Cluster, { disks }: DiskSet, messages: DiskMessages): string[] {
+  const missing = sidsOf(servers).filter((sid) => !sidsOf(disks).includes(sid));
+  const faults = disks.flatMap(({ sid, startup }) => describeStartup(sid, startup, messages));
+  return [...faults, ...(missing.length > 0 ? [messages.missing(missing)] : [])].map(sanitize);
+}
+
+/** Further holes of one server add nothing to the advice. */
+const maxHoles = 3;
+
+function describeStartup(sid: number, startup: Startup, messages: DiskMessages): string[] {
+  if (startup.kind === "abstains") return [messages.abstains(sid)];
+  if (startup.kind === "refuses") return [messages.refuses(sid, startup)];
+  const withoutLogs = startup.remarks.filter(({ kind }) => kind === "no-logs");
+  return [
+    ...startup.holes.slice(0, maxHoles).map((hole) => messages.hole(sid, hole)),
+    ...withoutLogs.map(() => messages.noLogs(sid)),
+  ];
+}
+
+export function describeRemarks({ disks }: DiskSet, messages: DiskMessages): string[] {
+  const sentences = disks.flatMap(({ sid, isSidFromName, directory, startup }) => [
+    ...(isSidFromName ? [messages.sidFromName(sid, directory)] : []),
+    ...selectRemarks(startup).flatMap(({ kind, file }) => (kind === "no-logs" ? [] : messages.remarks[kind](file))),
+  ]);
+  return sentences.map(sanitize);
+}

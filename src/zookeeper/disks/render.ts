@@ -1,0 +1,116 @@
+import type { Startup } from "../../formats/data-files/startup.ts";
+import { describeFaults, describeMembers, describeRemarks, diskMessagesOf } from "../../messages/disks.ts";
+import { createMessageLookup, type Language } from "../../messages/languages.ts";
+import type { Block } from "../../render/document.ts";
+import type { Disk, DiskSet } from "../../scenario/disks/disk.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { traceHeader } from "../../simulation/trace-header.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
+import { sanitize } from "../../text/strip-control-characters.ts";
+import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
+import type { ZxidRange } from "../../trace/format/events.ts";
+import { shortZxid } from "../../zxid.ts";
+import { transactionCountOf } from "../zab/transaction-log.ts";
+import type { QuorumMessages } from "./messages.en.ts";
+import * as en from "./messages.en.ts";
+import * as zhCN from "./messages.zh-CN.ts";
+import { adviseFirstQuorum, countVoters, type FirstQuorum, maxListedVoters, type QuorumAdvice } from "./quorums.ts";
+
+const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
+
+/** @param input the arguments that name the directories; undefined if they came from a pipe */
+export function renderDisks(
+  cluster: Cluster,
+  disks: DiskSet,
+  input: readonly string[] | undefined,
+  language: Language,
+): Block[] {
+  const messages = messagesOf(language);
+  const diskMessages = diskMessagesOf(language);
+  const advice = adviseFirstQuorum(cluster, disks);
+  const line = (text: string): Block => ({ kind: "line", text });
+  const faults = describeFaults(cluster, disks, diskMessages);
+  return [
+    ...describeAdvice(advice, messages).map((text): Block => ({ kind: "line", text, tone: "strong" })),
+    ...faults.map((text): Block => ({ kind: "line", text, tone: "bad" })),
+    line(describeMembers(cluster, disks, diskMessages)),
+    toTable(
+      messages.diskColumns,
+      disks.disks.map((disk) => describeDisk(disk, messages)),
+    ),
+    ...renderQuorums(cluster, advice, messages),
+    ...[...describeLoss(advice, messages), ...describeRemarks(disks, diskMessages), messages.copyFirst].map(line),
+    ...suggestRun(cluster, advice, input, messages),
+  ];
+}
+
+function describeAdvice(advice: QuorumAdvice, messages: QuorumMessages): string[] {
+  const { quorums, best, include, exclude, onlyIncluded, unread } = advice;
+  if (quorums.length === 0) return [messages.noQuorum];
+  if (!best) return [messages.onlyHoles];
+  const sentences: string[] = [];
+  if (exclude.length > 0) sentences.push(messages.exclude(exclude));
+  if (include.length > 0) {
+    const writes = onlyIncluded.map(({ first, last }): ZxidRange => [first, last]);
+    sentences.push(messages.include(include, writes));
+  }
+  const lacksWrites = best.lacks.length > 0 || (best.mayLackMore && unread.length === 0);
+  if (unread.length > 0) sentences.unshift(messages.unread(unread));
+  if (sentences.length === 0) sentences.push(lacksWrites ? messages.sameLoss : messages.anyOrder);
+  if (lacksWrites) sentences.push(messages.alwaysLacks(best));
+  return sentences;
+}
+
+function describeDisk({ sid, directory, startup }: Disk, messages: QuorumMessages): string[] {
+  const vote = startup.kind === "votes" ? [String(startup.epoch), shortZxid(startup.zxid)] : ["-", "-"];
+  return [`S${sid}`, ...vote, sanitize(directory), sanitize(describeSource(startup, messages))];
+}
+
+function describeSource(startup: Startup, messages: QuorumMessages): string {
+  if (startup.kind === "refuses") return messages.cannotStart;
+  if (startup.kind === "abstains" || (!startup.snapshot && startup.zxid === 0n)) return messages.noData;
+  return messages.readFrom(startup.snapshot?.name, transactionCountOf(startup.logged), startup.holes.length > 0);
+}
+
+function renderQuorums(cluster: Cluster, { quorums }: QuorumAdvice, messages: QuorumMessages): Block[] {
+  const isSummarized = countVoters(cluster) > maxListedVoters;
+  const describeServers = ({ servers, leader }: FirstQuorum) => {
+    const others = servers.filter((sid) => sid !== leader);
+    const hasChoice = isSummarized && isQuorum(supportOf(traceHeader(cluster).cluster, others));
+    return hasChoice ? messages.withEnoughOf(leader, others) : messages.servers(servers);
+  };
+  const rows = quorums.map((quorum) => [describeServers(quorum), `S${quorum.leader}`, messages.lacks(quorum)]);
+  return rows.length === 0 ? [] : [toTable(messages.quorumColumns, rows)];
+}
+
+function toTable(head: readonly string[], rows: readonly (readonly string[])[]): Block {
+  const cells = rows.map((row) => row.map((text) => [{ text }]));
+  return { kind: "table", table: { head, rows: cells, flexible: undefined } };
+}
+
+function describeLoss({ quorums, best, unreliable, unverified }: QuorumAdvice, messages: QuorumMessages): string[] {
+  const sentences: string[] = [];
+  if (quorums.some(({ mayBeAcknowledged }) => mayBeAcknowledged))
+    sentences.push(messages.mayBeAcknowledged(unreliable));
+  else if (quorums.some(({ lacks }) => lacks.length > 0)) sentences.push(messages.notAcknowledged);
+  if (best && unverified.length > 0) sentences.push(messages.unverified(unverified, best.leader));
+  return sentences;
+}
+
+/** Suggests a run that shows the worst loss. */
+function suggestRun(
+  cluster: Cluster,
+  { best, worse }: QuorumAdvice,
+  input: readonly string[] | undefined,
+  messages: QuorumMessages,
+): Block[] {
+  const shown = [...worse.toReversed(), best].find((quorum) => quorum && quorum.lacks.length > 0 && !quorum.hasHole);
+  if (!shown || !input) return [];
+  const started = cluster.steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
+  const groups = [shown.servers, started.filter((sid) => !shown.servers.includes(sid))];
+  const order = groups.flatMap((sids) => (sids.length > 0 ? [sids.join("+")] : [])).join(",");
+  return [
+    { kind: "line", text: messages.seeLoss },
+    { kind: "command", text: formatShellCommand(["simulate", ...input, "--start", order]) },
+  ];
+}

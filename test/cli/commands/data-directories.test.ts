@@ -1,0 +1,243 @@
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { buildDataFiles } from "../../../src/lab/data-files.ts";
+import { epochOf, makeZxid } from "../../../src/zxid.ts";
+import { disks, truth } from "../../formats/data-files/helpers.ts";
+import { argumentsOf, run, runIn } from "../fake-io.ts";
+
+const root = mkdtempSync(join(tmpdir(), "zk-elect-disks-"));
+afterAll(() => rmSync(root, { recursive: true }));
+
+/** Creates a folder with copies of the given fixtures, and with the given files. */
+function folderWith(copies: Record<string, string>, files: Record<string, string | Uint8Array> = {}): string {
+  const folder = mkdtempSync(join(root, "case-"));
+  for (const [to, from] of Object.entries(copies)) cpSync(join(disks, from), join(folder, to), { recursive: true });
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  return folder;
+}
+
+/** Creates an ensemble. Each server has a snapshot, and ranges of logged transactions as [epoch, first, last]. */
+function ensembleWith(...servers: [snapshot: bigint, ...logged: [number, number, number][]][]): string {
+  const files = servers.flatMap(([snapshot, ...logged], at) => {
+    const log = logged.flatMap(([epoch, first, last]) =>
+      Array.from({ length: last - first + 1 }, (_, count) => makeZxid(epoch, first + count)),
+    );
+    const epoch = epochOf(log.at(-1) ?? snapshot);
+    const data = buildDataFiles({ currentEpoch: epoch, acceptedEpoch: epoch, snapshot, log });
+    const named = [...data].map(([name, bytes]) => [`zk${at + 1}/version-2/${name}`, bytes]);
+    return [[`zk${at + 1}/myid`, `${at + 1}\n`], ...named];
+  });
+  return folderWith({}, Object.fromEntries(files));
+}
+
+const runAt = (folder: string, line: string) => runIn(folder, argumentsOf(`zk-elect ${line}`));
+const textOf = async (folder: string, line: string) => (await runAt(folder, line)).out.replace(/\s+/g, " ");
+const quorumsOf = async (folder: string, input: string) =>
+  JSON.parse((await runAt(folder, `explain ${input} --json`)).out).quorums;
+
+async function traceOf(folder: string, input: string) {
+  const { out, err } = await runAt(folder, `simulate ${input} --json`);
+  if (out === "") throw new Error(err);
+  return out
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+}
+
+async function votesOf(folder: string, input: string): Promise<string> {
+  const [{ cluster }] = await traceOf(folder, input);
+  const servers: { sid: number; zxid: string; epoch: number }[] = cluster.servers;
+  return servers.map(({ sid, zxid, epoch }) => `S${sid} ${zxid} epoch ${epoch}`).join(", ");
+}
+
+const votesOfA = "S1 0x10000000f epoch 1, S2 0x0 epoch 0, S3 0x100000007 epoch 1";
+const zooCfg = (...sids: number[]) => sids.map((sid) => `server.${sid}=zk${sid}:2888:3888\n`).join("");
+
+describe.each(truth.filter(({ start }) => start !== "alone"))("real ensemble $input, started as $start", (row) => {
+  const { input, start, real, comment } = row;
+  const [, leader, syncs = "", missing = ""] = /^leader S(\d); (.*); znodes missing afterwards: (.*)/.exec(real) ?? [];
+
+  test("the simulation has the same first votes, leader and synchronizations", async () => {
+    expect(await votesOf(disks, input)).toBe(comment.replace(/.*first votes: /, ""));
+    const trace = await traceOf(disks, `${input} --start ${start}`);
+    expect(trace.at(-1).leader).toBe(Number(leader));
+    const learners = trace.filter(({ sid, detail }) => detail?.mode && sid !== detail.leader);
+    const modes = new Set(learners.map(({ sid, detail }) => `S${sid} ${detail.mode}`));
+    expect([...modes].sort()).toEqual(syncs.match(/S\d (?:DIFF|TRUNC|SNAP)/g));
+  });
+
+  test("explain predicts whether the leader lacks writes, and never denies that they were acknowledged", async () => {
+    const first = start.split(",")[0]?.split("+").map(Number) ?? [];
+    const quorums: { servers: number[]; leader: number; lacks: unknown[] }[] = await quorumsOf(disks, input);
+    const quorum = quorums.find(({ servers }) => servers.every((sid) => first.includes(sid)));
+    expect(quorum?.leader).toBe(Number(leader));
+    const [, acknowledged] = new RegExp(`S${leader} \\d+ \\((\\d+) acknowledged`).exec(missing) ?? [];
+    expect(quorum?.lacks.length !== 0).toBe(acknowledged !== undefined);
+    if (Number(acknowledged) > 0) expect(quorum).toMatchObject({ mayBeAcknowledged: true });
+    expect(quorum).toMatchObject({ cannotJoin: syncs.includes("S1 does not join") ? [1] : [] });
+  });
+});
+
+describe("explain", () => {
+  test.each([
+    ["a", "S1 must be in the first quorum: only S1 has the writes 1:8 to 1:15."],
+    ["c", "The start order makes no difference to the data. No leader has everything: even S3 lacks the writes 1:8"],
+    ["i", "S3 must not be in the first quorum: it would win with worse data than others have. S3 has a hole"],
+    ["i/zk1 i/zk2", "The servers can start in any order"],
+    ["i --down 1", "Do not start the servers yet"],
+    ["a/zk1 --servers 3", "Too few servers can start to form a quorum."],
+    ["one/after-snap-no-write empty", "S3 must be in the first quorum: S3 has the newest data."],
+    ["one/log-all-zeros empty", "It is unknown which server has the newest data, because the data of S2"],
+  ])("%s begins with: %s", async (input, advice) => {
+    expect((await textOf(disks, `explain ${input}`)).slice(0, advice.length)).toBe(advice);
+  });
+
+  test("only complete disks show that no client was told", async () => {
+    expect(await textOf(disks, "explain b")).toContain("no client was told");
+    const log = readFileSync(join(disks, "b/zk1/version-2/log.100000001"));
+    const cut = folderWith({ b: "b" }, { "b/zk1/version-2/log.100000001": log.subarray(0, 300) });
+    for (const text of [await textOf(disks, "explain b --servers 4"), await textOf(cut, "explain b")]) {
+      expect(text).toContain("may have been acknowledged");
+    }
+    expect(await textOf(disks, "simulate b --start 1+3,2")).not.toContain("may have been");
+    expect(await textOf(cut, "simulate b --start 1+3,2")).toContain("may have been acknowledged");
+  });
+
+  test("the suggested command shows the loss", async () => {
+    const [command = ""] = /simulate .*/.exec((await runAt(disks, "explain a")).out) ?? [];
+    expect(await textOf(disks, command)).toContain("S1 deletes writes 8 to 15. Clients may have been told");
+  });
+
+  test("a log that leads into an epoch shows what another server's snapshot has", async () => {
+    const folder = ensembleWith([makeZxid(2, 6)], [0n, [1, 1, 7], [2, 1, 3]], [0n, [1, 1, 10]]);
+    const [quorum] = await quorumsOf(folder, ".");
+    expect(quorum).toMatchObject({ leader: 1, lacks: [["0x100000008", "0x10000000a"]], deletedBy: [3] });
+  });
+
+  test("writes that a later epoch dropped do not count as acknowledged", async () => {
+    const folder = ensembleWith([0n, [1, 1, 7], [2, 1, 3]], [0n, [1, 1, 7], [2, 1, 3]], [0n, [1, 1, 10]]);
+    expect(await textOf(folder, "simulate .")).toMatch(/S3 deletes writes 1:8 to 1:10.*no client/i);
+  });
+
+  test("without such a log, it says what it assumes", async () => {
+    const folder = ensembleWith([makeZxid(5, 6), [5, 7, 9]], [makeZxid(5, 6), [5, 7, 8]], [0n, [1, 1, 10]]);
+    expect(await textOf(folder, "explain .")).toContain("The data of S3 ends in an epoch before the snapshot of S1.");
+  });
+
+  test("a server that lacks the end of an epoch has a hole, which only the other disks show", async () => {
+    const whole: Parameters<typeof ensembleWith>[0] = [0n, [1, 1, 9], [2, 1, 3]];
+    const folder = ensembleWith(whole, whole, [0n, [1, 1, 5], [2, 1, 3]]);
+    expect(await textOf(folder, "explain .")).toMatch(/^S3 must not be in the first quorum/);
+  });
+
+  test("a large ensemble gets one row per possible leader", async () => {
+    const folder = ensembleWith(...[9, 9, 8, 8, 8, 8, 8].map((last): [bigint, [1, 1, number]] => [0n, [1, 1, last]]));
+    expect(await textOf(folder, "explain .")).toMatch(
+      /^S1 or S2 must be in the first quorum: only they have the write 1:9/,
+    );
+    expect(await quorumsOf(folder, ".")).toMatchObject([{ leader: 2 }, { leader: 1 }, { leader: 7 }, { leader: 6 }]);
+  });
+
+  test("server logs come first, and a note has the command for the disks", async () => {
+    const log = "2026-01-01 10:00:00,000 [myid:2] - INFO  [QuorumPeer[myid=2]:QuorumPeer@1] - LOOKING\n";
+    const folder = folderWith({ a: "a" }, { "a/zk2/zookeeper.log": log });
+    const { out, err } = await runAt(folder, "explain a");
+    expect(out).not.toContain("first quorum");
+    const [, command = ""] = /instead: zk-elect (.*)/.exec(err) ?? [];
+    expect(await textOf(folder, command)).toMatch(/^S1 must be in the first quorum.* 3 voters/);
+  });
+});
+
+describe("layouts", () => {
+  test.each([
+    ["a parent folder", { "copy/a": "a" }, "copy/"],
+    ["version-2 folders", { a: "a" }, "a/zk1/version-2 a/zk2 a/zk3/version-2/"],
+    [
+      "backups inside a dataDir",
+      { a: "a", "a/zk2/version-2.bak": "d/zk1/version-2", "a/zk1/old/version-2": "d/zk1/version-2" },
+      "a",
+    ],
+    ["copies without myid", { zk1: "a/zk1/version-2", zk2: "a/zk2", "zk3/version-2": "a/zk3/version-2" }, "."],
+  ])("reads %s", async (_, copies, input) => {
+    expect(await votesOf(folderWith(copies), input)).toBe(votesOfA);
+  });
+
+  test.each(["a/zk#/datalog", "a/log-#", "txn/zk#"])("finds each server's dataLogDir at %s", async (pattern) => {
+    const folder = folderWith({ a: "a" });
+    for (const sid of ["1", "3"]) {
+      const target = join(folder, pattern.replace("#", sid), "version-2");
+      mkdirSync(target, { recursive: true });
+      renameSync(join(folder, `a/zk${sid}/version-2/log.100000001`), join(target, "log.100000001"));
+    }
+    expect(await votesOf(folder, ".")).toBe(votesOfA);
+  });
+
+  test("warns if a dataLogDir may have been left out", async () => {
+    expect((await runAt(disks, "-q simulate one/datalogdir/data empty")).err).toContain("but no transaction log");
+  });
+
+  test("reads an archive, and refuses one that is cut off", async () => {
+    const folder = folderWith({ a: "a", gz: "one/kill9-gz" });
+    execFileSync("tar", ["czf", "all.tgz", "a", "gz"], { cwd: folder });
+    execFileSync("tar", ["cf", "a.tar", "a"], { cwd: folder });
+    expect(await votesOf(folder, "a.tar")).toBe(votesOfA);
+    expect(await votesOf(folder, "all.tgz/gz")).toContain("0x10000019e");
+    writeFileSync(join(folder, "cut.tar"), readFileSync(join(folder, "a.tar")).subarray(0, 20_000));
+    expect(await runAt(folder, "explain cut.tar")).toMatchObject({ code: 2, out: "" });
+  });
+
+  test("a zoo.cfg gives the members, and a member without a directory is down", async () => {
+    const folder = folderWith({ a: "a" }, { "a/zk1/conf/zoo.cfg": zooCfg(1, 2, 3, 4, 5) });
+    const trace = await traceOf(folder, "a");
+    expect(trace.at(-1).servers.slice(3)).toMatchObject([{ state: "DOWN" }, { state: "DOWN" }]);
+    expect(await textOf(folder, "explain a")).toContain("The members are those of a/zk1/conf/zoo.cfg, so 3 votes");
+  });
+
+  test("a zoo.cfg can let a server start without a snapshot", async () => {
+    const folder = folderWith({ a: "a" }, { "zoo.cfg": `snapshot.trust.empty=true\n${zooCfg(1, 2, 3)}` });
+    rmSync(join(folder, "a/zk1/version-2/snapshot.0"));
+    expect((await runAt(folder, "simulate a")).err).toContain("S1 cannot start");
+    expect(await votesOf(folder, "a zoo.cfg")).toBe(votesOfA);
+  });
+});
+
+test("a server that cannot start may be wiped first", async () => {
+  const trace = await traceOf(disks, "one/log-all-zeros a/zk1 a/zk3 --start 1+3 --wipe 2 --start 2");
+  expect(trace.at(-1).servers[1]).toMatchObject({ state: "FOLLOWING" });
+});
+
+test("the header of the trace is a scenario that gives the same run", async () => {
+  const { out } = await runAt(disks, "simulate e --start 1+3+4,2+5 --json");
+  const stdin = JSON.stringify(JSON.parse(out.slice(0, out.indexOf("\n"))).cluster);
+  expect((await run(["simulate", "-", "--json"], { stdin })).out).toBe(out);
+  expect((await run(["table"], { stdin: out })).out).toBe((await runAt(disks, "simulate e --start 1+3+4,2+5")).out);
+});
+
+test.each([
+  ["a b", "b/zk1: this is the data of S1, and so is a/zk1"],
+  ["a/zk1 a/zk4", "a/zk4: no such file"],
+  ["a truth.tsv", "truth.tsv: this path has no ZooKeeper data"],
+  ["a empty --servers 3", "empty/zk8: this is the data of S8, but the members are"],
+  ["a --servers 5 --start 1+2+4", "S4 cannot be started, because its data is unknown"],
+  ["one/log-all-zeros", "S2 cannot start with this data; to see why: zk-elect diagnose one/log-all-zeros"],
+  ["one/log-all-zeros empty --start 2+8", "S2 cannot start with this data"],
+  ["one/datalogdir/datalog a", "datalog/version-2: this folder has only transaction logs"],
+])("simulate %s is refused: %s", async (input, message) => {
+  expect(await runAt(disks, `simulate ${input}`)).toMatchObject({ code: 2, err: expect.stringContaining(message) });
+});
+
+test.each([
+  ['history: [["1:1", "2:3"]]', "expected one range per epoch"],
+  ['history: [["1:5", "1:3"]]', "ascending order"],
+  ['history: [["1:1", "1:5"], ["1:5", "1:9"]]', "ascending order"],
+  ['history: [["1:1"]]', "expected a first and a last zxid"],
+  ['history: [["1:1", "1:5"]], log: ["1:5"]', "expected either log or history"],
+])("a scenario with %s is refused", async (fields, message) => {
+  expect((await run(["simulate", "-"], { stdin: `servers: [{ sid: 1, ${fields} }]` })).err).toContain(message);
+});
