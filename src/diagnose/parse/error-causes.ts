@@ -3,12 +3,20 @@
 /**
  * - `threads`: no thread could be started
  * - `host`: the operating system gave the JVM no memory
+ * - `other`: the error names another part of the JVM's memory, such as the Metaspace
+ * - `unnamed`: the error does not say what ran out
  */
-export type MemoryShortage = "threads" | "host" | "heap";
+export type MemoryShortage = "threads" | "host" | "heap" | "other" | "unnamed";
+
+const shortages: readonly (readonly [MemoryShortage, RegExp])[] = [
+  ["threads", /(?:create|start) (?:new |native |worker |GC |VM )*thread|pthread_create/i],
+  ["host", /insufficient memory|reserve enough|[Cc]annot allocate/],
+  ["heap", /heap space|GC overhead|array size/],
+  ["other", /Metaspace|PermGen|class space|direct (?:buffer )?memory/i],
+];
 
 export function classifyMemoryError(reason: string): MemoryShortage {
-  if (/thread/i.test(reason)) return "threads";
-  return /insufficient memory|reserve enough|[Cc]annot allocate/.test(reason) ? "host" : "heap";
+  return shortages.find(([, pattern]) => pattern.test(reason))?.[0] ?? "unnamed";
 }
 
 export function classifyNeighbourError(reason: string): "memory" | "other" {
