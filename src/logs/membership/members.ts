@@ -71,7 +71,7 @@ export class Members {
         if (entry.state === "OBSERVING") this.#observers.add(sid);
         break;
       case "broken":
-        this.#provenMembers.add(entry.to);
+        if (!isStrayConnection(entry.to, cause)) this.#provenMembers.add(entry.to);
         break;
       case "failure":
         // "Have smaller server identifier" names a peer that this server connected to.
@@ -117,6 +117,14 @@ export class Members {
     }
     return sorted([...members.values()].map((one) => (weightless.has(one.sid) ? { ...one, weight: 0 } : one)));
   }
+}
+
+/**
+ * QuorumCnxManager.handleConnection takes the first 8 bytes of any connection as a server id. A ZooKeeper client begins
+ * with a length in the upper 4 bytes.
+ */
+function isStrayConnection(sid: number, cause: string): boolean {
+  return sid >= 2 ** 32 || cause.includes("invalid packet");
 }
 
 function sorted(members: Member[]): Member[] {
