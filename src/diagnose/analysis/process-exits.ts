@@ -2,11 +2,12 @@
 
 import type { ProcessEnd, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
-import type { Detail, Finding } from "../model/finding.ts";
+import type { Detail, Evidence, Finding } from "../model/finding.ts";
 import { unknownSid } from "../model/member.ts";
 import {
   classifyBindError,
   classifyDiskError,
+  classifyTlsError,
   exceptionMessageOf,
   isDataError,
   isPortError,
@@ -59,12 +60,29 @@ export function classifyExits(facts: Facts): Finding[] {
 /** Reads a stack trace that was pasted without its log as the reason why a server failed to start. */
 export function classifyStackTraces(facts: Facts): Finding[] {
   const isDown = facts.kills.length > 0 || facts.answers.some(({ mode }) => mode === "not-serving");
-  return facts.thrown.flatMap(({ from, evidence }) => {
+  return facts.thrown.flatMap(({ from, evidence, isInServerContainer }): Finding | [] => {
     const isFatal = from === "start" || (from === "untold" && isDown && !unrelatedException.test(evidence.text));
-    if (!isFatal) return [];
+    if (!isFatal) return isInServerContainer && facts.logs.length === 0 ? quoteException(evidence, facts) : [];
     const error = { seen: singleOccurrence(evidence), errorLine: evidence, reason: evidence.text };
     const end = { ...error, signature: "aborted", code: null, isResolved: false };
     return classifyExit({ sid: unknownSid, stream: unknownSid }, end, facts);
+  });
+}
+
+/** For an exception of a server that may have kept running. */
+function quoteException(evidence: Evidence, { members }: Facts): Finding | [] {
+  if (unrelatedException.test(evidence.text)) return [];
+  const seen = [singleOccurrence(evidence)];
+  if (classifyTlsError(evidence.text) !== "name")
+    return findingFromLogs("warning", [], seen, { kind: "unknown-error", said: evidence.text, reason: null });
+  return findingFromLogs("error", [], seen, {
+    kind: "tls",
+    peer: null,
+    peers: [],
+    address: "",
+    problem: "name",
+    certificate: { of: [], by: [], ends: null, begins: null },
+    standing: members.standing([]),
   });
 }
 

@@ -17,6 +17,21 @@ export function isPlainManifest(text: string): boolean {
   );
 }
 
+/** Nothing in these Kubernetes objects decides whether the servers find each other. */
+const unrelatedKinds: ReadonlySet<string> = new Set([
+  "Namespace",
+  "PersistentVolume",
+  "PersistentVolumeClaim",
+  "PodDisruptionBudget",
+  "ServiceAccount",
+  "StorageClass",
+]);
+
+export function hasOnlyUnrelatedObjects(manifest: string): boolean {
+  const kinds = Array.from(manifest.matchAll(/^kind *: *["']?(\w+)/gm), ([, kind = ""]) => kind);
+  return kinds.length > 0 && kinds.every((kind) => unrelatedKinds.has(kind));
+}
+
 export interface ReplicaCount {
   readonly set: string;
   /** "" if it is not shown. */

@@ -256,7 +256,9 @@ export class Collector {
       ...sourceFilesOf(facts.machines),
     ]);
     const variables = envVariablesBySetting(facts);
-    const starts = observations.thrown.filter(({ from }) => from === "start");
+    const starts = observations.thrown.filter(
+      ({ from, isInServerContainer }) => from === "start" || isInServerContainer,
+    );
     // These files count as examined only if there is no other information about the servers.
     const addressOnlyFiles = new Set([...observations.ownNames, ...facts.machines.addresses, ...starts].map(fileOf));
     const looked = {
@@ -387,6 +389,6 @@ export function addInput(collector: Collector, file: string, input: Input): void
       collector.addObservations(input.observations);
       break;
     default:
-      input.kind satisfies "helm-values" | "template";
+      input.kind satisfies "helm-values" | "unrelated-objects" | "template";
   }
 }

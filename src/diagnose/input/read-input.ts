@@ -12,7 +12,7 @@ import {
   isMyidFile,
   parseDataFileName,
 } from "../evidence/data-dir.ts";
-import { isPlainManifest } from "../evidence/manifests.ts";
+import { hasOnlyUnrelatedObjects, isPlainManifest } from "../evidence/manifests.ts";
 import { type Observations, readObservations } from "../evidence/parsers.ts";
 import { Document } from "../evidence/pasted-text/document.ts";
 import {
@@ -52,7 +52,7 @@ export type Input =
   | { readonly kind: "status"; readonly document: Document }
   | { readonly kind: "observations"; readonly observations: Observations }
   // These are recognized, but contain nothing to diagnose.
-  | { readonly kind: "helm-values" }
+  | { readonly kind: "helm-values" | "unrelated-objects" }
   | { readonly kind: "template"; readonly placeholder: UnrenderedPlaceholder };
 
 export type SiblingFileReader = (name: string) => Promise<string | undefined>;
@@ -71,6 +71,7 @@ export async function readInputs(
   if (isEpochFile(file)) return [{ kind: "epoch", text: await readText() }];
   const dataFile = head === "" ? parseDataFileName(file, true) : undefined;
   if (dataFile) return [{ kind: "data-file", dataFile }];
+  if (isPlainManifest(head) && hasOnlyUnrelatedObjects(head)) return [{ kind: "unrelated-objects" }];
   if (isPlainManifest(head) && !looksLikeConfig(head) && !looksPasted(head)) {
     // Text such as "Mode: leader" comes from the manifest's scripts.
     const read = async (text: string) => (await findEmbeddedInputs(file, text)).filter(({ kind }) => kind !== "status");

@@ -17,7 +17,7 @@ export interface EmbeddedFile {
   readonly host?: string;
 }
 
-const codeMarkup = /^[ \t>]*(?:```|~~~|\{(?:code|noformat)\b|<pre\b)/m;
+const codeMarkup = /^[ \t>]*(?:```|~~~|\{(?:code|noformat)\b|<pre\b)|(?<!\$)\{(?:code|noformat)\}[ \r]*$/m;
 const logLine = /\[myid[:=]\d*\]|^[ \t[]*\d{4}-\d\d-\d\d .{0,200}\b(?:INFO|WARN|ERROR)\b/m;
 
 export function hasSurroundingText(text: string): boolean {

@@ -120,6 +120,8 @@ export interface StackTrace {
   readonly evidence: Evidence;
   /** "untold" if the text does not show where it was thrown. */
   readonly from: "start" | "elsewhere" | "untold";
+  /** The Compose prefix of its lines names a ZooKeeper container. */
+  readonly isInServerContainer: boolean;
 }
 
 const exceptionLine = /^\s*(?:Caused by: |Exception in thread "[^"]*" )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
@@ -131,15 +133,21 @@ const frame = /^\s*at |^\s*\.\.\. \d+ more/;
 const startupFrame =
   /\bat org\.apache\.zookeeper\.server\.(?:quorum\.QuorumPeerMain|ZooKeeperServerMain|quorum\.QuorumPeer\.start)\b/;
 const journalPrefix = /^\S.{0,80}? [\w@.-]+\[\d+\]: (?=\S)/;
+const composePrefix = /^([\w.-]+) +\| ?/;
+const serverContainer = /(?:^|[_.-])(?:zk|zoo|zookeeper)[_.-]?\d*(?:[_.-]\d+)?$/i;
 const logLine = /\b(?:INFO|WARN|ERROR|DEBUG|FATAL)\b|\d:\d\d:\d\d/;
 const systemdLine = /\bsystemd\[\d+\]: /;
 
 export function readStackTraces(document: Document): StackTrace[] {
   if (!/Exception|Error/.test(document.text)) return [];
   const found: StackTrace[] = [];
-  const { lines } = document;
+  const lines = document.lines.map((line) => line.replace(composePrefix, ""));
   let isOpen = false;
   for (const [at, rawLine] of lines.entries()) {
+    const container = composePrefix.exec(document.lines[at] ?? "")?.[1];
+    const isInServerContainer = container !== undefined && serverContainer.test(container);
+    // Another program's exception says nothing about the servers.
+    if (container !== undefined && !isInServerContainer) continue;
     const line = rawLine.replace(journalPrefix, "");
     const last: StackTrace | undefined = isOpen ? found.pop() : undefined;
     const exception = exceptionLine.exec(line)?.[1]?.trim();
@@ -151,7 +159,8 @@ export function readStackTraces(document: Document): StackTrace[] {
     isOpen = exception !== undefined && (last !== undefined || !belongsToLogMessage(lines[at - 1] ?? ""));
     if (!isOpen) continue;
     const evidence = document.evidenceAt(at, exception);
-    found.push({ from: last?.from ?? (startupException.test(evidence.text) ? "start" : "untold"), evidence });
+    const from = last?.from ?? (startupException.test(evidence.text) ? "start" : "untold");
+    found.push({ from, evidence, isInServerContainer });
   }
   return found;
 }
