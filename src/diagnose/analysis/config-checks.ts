@@ -1,5 +1,5 @@
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/zoo-cfg.ts";
-import { cached, type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
+import { type Facts, findingFromFiles, findingFromLogs, loggedReleases } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { isLoopbackHost, isRemoteHost } from "../parse/addresses.ts";
 
@@ -99,15 +99,9 @@ export function isEnsembleConfig({ settings, servers }: ConfigFile): boolean {
 export function isReleaseBefore(version: string, { image, file, settings }: ConfigFile, facts: Facts): boolean {
   const inPath = /zookeeper-(3\.\d+)\.\d/.exec(`${file} ${settings.get("dataDir")?.value}`)?.[1];
   const own = image?.version ?? inPath;
-  const versions = own ? [own] : cached(findLoggedVersions, facts);
+  const versions = own ? [own] : loggedReleases(facts);
   const rank = (text: string) => Number(text.split(".")[0]) * 1000 + Number(text.split(".")[1]);
   return versions.length > 0 && versions.every((one) => rank(one) < rank(version));
-}
-
-function findLoggedVersions({ logTails, logsWithoutElections }: Facts): string[] {
-  return [...logTails, ...logsWithoutElections].flatMap(
-    ({ tail }) => [...tail.text.matchAll(/Server environment:zookeeper\.version=(\d+\.\d+)/g)].at(-1)?.[1] ?? [],
-  );
 }
 
 export interface HostAddressBinding {

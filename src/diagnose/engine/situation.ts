@@ -4,7 +4,7 @@ import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import { isServerGone, isSilentSinceTimeout } from "../facts/down-servers.ts";
-import { type Facts, graceMs } from "../facts/facts.ts";
+import { type Facts, graceMs, loggedReleases } from "../facts/facts.ts";
 import { findUnsettableSettings } from "../facts/image-settings.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import { lastLogs } from "../facts/logs.ts";
@@ -41,6 +41,7 @@ export function describeSituation(findings: readonly Finding[], facts: Facts, ru
     isCertain,
     higherEpoch: sortUnique(behind.flatMap(({ sids }) => sids)),
     unsettable: findUnsettableSettings(facts),
+    releases: loggedReleases(facts),
   };
 }
 

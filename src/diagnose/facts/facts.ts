@@ -92,6 +92,11 @@ export function hasNoServerEvidence({
   );
 }
 
+/** The ZooKeeper releases that the logs name, such as "3.8.4". */
+export function loggedReleases({ logTails, logsWithoutElections }: Facts): string[] {
+  return [...new Set([...logTails, ...logsWithoutElections].flatMap(({ tail }) => tail.releases))];
+}
+
 /** The sides of a partition notice it within this time of each other: a generous estimate of `syncLimit`. */
 export const partitionWindowMs = 60_000;
 /** How long servers may need to find each other at startup. A connection problem that ends sooner is normal. */

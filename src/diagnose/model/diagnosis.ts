@@ -164,6 +164,8 @@ export interface Situation {
   readonly higherEpoch: readonly number[];
   /** The zoo.cfg settings that fixes may suggest, but for which the Docker image in use has no variable. */
   readonly unsettable: readonly string[];
+  /** The ZooKeeper releases that the logs name. A fix blames only a defect that one of them has. */
+  readonly releases?: readonly string[];
 }
 
 /**

@@ -1,9 +1,10 @@
 import { type FixLine, joinLines, layOutAdvice, settingsOf, stepsOf } from "../messages/advice.ts";
-import type { FindingMessages } from "../messages/catalog.ts";
+import type { FindingMessages, Known } from "../messages/catalog.ts";
 import type { Names } from "../messages/names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import { unknownSid } from "../model/member.ts";
+import { isOlder, mayHaveDefect } from "../model/releases.ts";
 import { rules } from "../rules/index.ts";
 import { findWarnings, unknownSituation } from "./check-fix.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
@@ -41,11 +42,17 @@ function writeFix(finding: Finding, messages: DiagnoseMessages, names: Names, co
   // If a problem returns, the servers will be in another state than now.
   const situation = finding.past ? unknownSituation : now;
   const { running } = situation;
-  const fix = messagesFor(finding, messages).fix(finding, names, running);
+  const { releases = [] } = now;
+  const known: Known = {
+    running,
+    mayHave: (defect) => mayHaveDefect(releases, defect),
+    mayBeAtLeast: (release) => releases.length === 0 || releases.some((one) => !isOlder(one, release)),
+  };
+  const fix = messagesFor(finding, messages).fix(finding, names, known);
   const lines = layOutAdvice(finding.past ? messages.over.fix(fix) : fix, { running, variables });
 
   // The English fix is the reference, so that all languages get the same warnings.
-  const steps = stepsOf(messagesFor(finding, diagnoseMessagesOf("en")).fix(finding, names, running));
+  const steps = stepsOf(messagesFor(finding, diagnoseMessagesOf("en")).fix(finding, names, known));
   const warnings = findWarnings(steps, situation, messages, names);
   const lacking = now.unsettable.filter((key) => settingsOf(fix).includes(key)).map(messages.checks.unsettable);
   if (warnings.length > 0 && lines[0]?.text === "") lines.shift();

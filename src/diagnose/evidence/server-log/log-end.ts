@@ -13,6 +13,11 @@ const burstGapMs = 1000;
 const maxBurstErrors = 20;
 const maxErrors = 200;
 
+/** From Environment.logEnv. */
+const releaseKey = "Server environment:zookeeper.version=";
+const releaseLineBytes = 400;
+const maxContainers = 1000;
+
 /** `reason` is the innermost exception in the stack trace. */
 export interface LastError {
   readonly errorLine: Evidence;
@@ -54,6 +59,8 @@ export class TailBuffer {
   #text: string | undefined;
   /** Includes the bytes that are no longer in the buffer. */
   #length = 0;
+  /** By line prefix, because the containers that share a file may run different releases. */
+  readonly #releases = new Map<string, string>();
 
   async *watch(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     for await (const chunk of chunks) {
@@ -63,6 +70,9 @@ export class TailBuffer {
   }
 
   #add(chunk: Uint8Array): void {
+    // A line may begin in the previous chunk.
+    this.#noteReleases(Buffer.concat([this.#bytes.subarray(-releaseLineBytes), chunk.subarray(0, releaseLineBytes)]));
+    this.#noteReleases(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length));
     this.#length += chunk.length;
     const end = chunk.subarray(-tailBytes);
     this.#text = undefined;
@@ -71,6 +81,20 @@ export class TailBuffer {
     if (length > before.length) this.#bytes = new Uint8Array(length);
     this.#bytes.set(before.subarray(before.length - (length - end.length)));
     this.#bytes.set(end, length - end.length);
+  }
+
+  #noteReleases(bytes: Buffer): void {
+    for (let at = bytes.indexOf(releaseKey); at >= 0; at = bytes.indexOf(releaseKey, at + 1)) {
+      const lineStart = bytes.lastIndexOf("\n", at) + 1;
+      const line = bytes.toString("latin1", Math.max(lineStart, at - releaseLineBytes), at + releaseKey.length + 12);
+      const release = /version=(\d+\.\d+\.\d+)\D/.exec(line)?.[1];
+      if (release && this.#releases.size < maxContainers) this.#releases.set(prefixOf(line), release);
+    }
+  }
+
+  /** The ZooKeeper release that each server logged last, anywhere in the file. */
+  get releases(): string[] {
+    return [...this.#releases.values()];
   }
 
   /** Starts at a complete line. */

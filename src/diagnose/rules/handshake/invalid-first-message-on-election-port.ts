@@ -1,7 +1,8 @@
 import { sidsOf } from "../../../trace/lists.ts";
 import { minDropped } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingFromLogs } from "../../facts/facts.ts";
+import { findingFromLogs, loggedReleases } from "../../facts/facts.ts";
+import { mayHaveDefect } from "../../model/releases.ts";
 import { detectProtocol } from "../../parse/foreign-traffic.ts";
 
 export const badGreetingRule: Rule<"bad-greeting"> = {
@@ -13,7 +14,8 @@ export const badGreetingRule: Rule<"bad-greeting"> = {
   basis: "observed",
   rank: "link",
   tags: ["link-broken"],
-  check({ tallies, logs }) {
+  check(facts) {
+    const { tallies, logs } = facts;
     const sasl = new Set(tallies.of("sasl-refused").map(({ stream }) => stream));
     const rejected = tallies.of("turned-away").filter(({ stream }) => !sasl.has(stream));
     const isMany = rejected.reduce((sum, { count }) => sum + count, 0) >= minDropped;
@@ -28,7 +30,9 @@ export const badGreetingRule: Rule<"bad-greeting"> = {
     const sender = version === "-65535" ? "newer" : detectProtocol(version ?? "", 8);
     // Up to 3.5.6, QuorumCnxManager.InitialMessage.parse splits an IPv6 address at its colons.
     const hasIpv6Address = all.some(({ args }) => /:.*:/.test(args["address"] ?? ""));
-    const speaks = hasIpv6Address ? "ipv6" : versionsReadAsSid.length > 0 ? "much-newer" : (sender ?? null);
+    const isTooOld = versionsReadAsSid.length > 0 && mayHaveDefect(loggedReleases(facts), "greeting-has-no-version");
+    const otherSender = isTooOld ? "much-newer" : (sender ?? null);
+    const speaks = hasIpv6Address ? "ipv6" : otherSender;
     return [
       findingFromLogs(isAnyLooking ? "error" : "warning", sidsOf(all), all, { kind: "bad-greeting", version, speaks }),
     ];

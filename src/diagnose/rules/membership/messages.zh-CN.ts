@@ -112,12 +112,14 @@ export const messages: Messages<
       isLed
         ? `${names.of(strangers)} 仍算作宕机的成员，其余服务器能容忍的故障因此更少。`
         : `${names.subject(sids)}把 ${names.of(strangers)} 算作宕机的成员，因此与按 zoo.cfg 的成员名单计算相比，可能需要更多的服务器在线才能过半。新成员的选票会被忽略。`,
-    fix: ({ sids, strangers, how }, names) =>
-      how === "unread"
-        ? `数据不用动。${restart(names, sids)}，以读取新的 zoo.cfg。`
-        : how === "dynamic"
-          ? `在任一成员上用 zkCli.sh 移除 ${names.of(strangers)}：reconfig -remove ${strangers.join(",")}。reconfigEnabled=true 时，只改 zoo.cfg 不起作用。`
-          : "把所有服务器逐台升级到 3.5.9、3.6.2 或更新的版本，Leader 最后：更早的版本重启后仍会保留旧名单（ZOOKEEPER-3829）。不用改数据，也不用改主机名。",
+    fix: ({ sids, strangers, how }, names, { mayHave }) => {
+      if (how === "unread") return `数据不用动。${restart(names, sids)}，以读取新的 zoo.cfg。`;
+      if (how === "dynamic")
+        return `在任一成员上用 zkCli.sh 移除 ${names.of(strangers)}：reconfig -remove ${strangers.join(",")}。reconfigEnabled=true 时，只改 zoo.cfg 不起作用。`;
+      if (mayHave("keeps-old-list"))
+        return "把所有服务器逐台升级到 3.5.9、3.6.2 或更新的版本，Leader 最后：更早的版本重启后仍会保留旧名单（ZOOKEEPER-3829）。不用改数据，也不用改主机名。";
+      return `查明${names.affected(sids)}的旧名单来自哪里：zoo.cfg 是否设置了 dynamicConfigFile，启动命令是否用了另一个 zoo.cfg。再对照其他成员的 server 行。`;
+    },
   },
   "reconfig-refused": {
     what: ({ why, joins, sids }, names) =>

@@ -3,8 +3,9 @@ import { checkEachConfig } from "../../analysis/config-checks.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, isWildcard } from "../../evidence/zoo-cfg.ts";
-import { findingFromFiles, findingsOf } from "../../facts/facts.ts";
+import { findingFromFiles, findingsOf, loggedReleases } from "../../facts/facts.ts";
 import { type FindingOf, peersOf, sidsAndPeers } from "../../model/finding.ts";
+import { mayHaveDefect } from "../../model/releases.ts";
 
 export const wildcardAddressRule: Rule<"wildcard-address"> = {
   kind: "wildcard-address",
@@ -19,7 +20,7 @@ export const wildcardAddressRule: Rule<"wildcard-address"> = {
   fileGroup: "ensemble",
   check: (facts) => [
     ...findingsOf("wildcard-address", findSilentPeers, facts),
-    ...checkEachConfig(facts, checkOwnAddress),
+    ...(mayHaveDefect(loggedReleases(facts), "announces-wildcard") ? checkEachConfig(facts, checkOwnAddress) : []),
   ],
   servers: { involved: sidsAndPeers, cutOff: peersOf },
   causedBy: [
