@@ -101,6 +101,11 @@ export function durationMs({ first, last }: Finding): number {
   return (last?.ms ?? 0) - (first?.ms ?? 0);
 }
 
+/** The average time from one line of a finding to the next. */
+export function periodMs(finding: Finding): number {
+  return Math.round(durationMs(finding) / Math.max(1, finding.count - 1));
+}
+
 export function peersOf({ peers }: { readonly peers: readonly number[] }): readonly number[] {
   return peers;
 }

@@ -38,6 +38,13 @@ export function classifyFollowError(reason: string): FollowCause {
   return "other";
 }
 
+/** A peer that stops, restarts or is cut off causes these, so they show no fault of the server that logs them. */
+export const isConnectionLoss = memoize((exception) =>
+  /\bjava\.n(?:et|io\.channels)\.|EOF|Interrupted|Channel eof|Connection reset|Broken pipe|Failed connect|connectToLeader|changes proposed in reconfig/.test(
+    exception,
+  ),
+);
+
 export function leaderHostOf(reason: string): string {
   return /Failed connect to ([^\s/:]+)|UnknownHostException: ([\w.-]+)/.exec(reason)?.slice(1).find(Boolean) ?? "";
 }

@@ -10,6 +10,7 @@ import { stripPort, stripResolvedIp } from "../../parse/addresses.ts";
 import { classifyConnectError } from "../../parse/java-errors.ts";
 import { isWildcard } from "../zoo-cfg.ts";
 import type { LastError, TailSummary } from "./log-end.ts";
+import { LoopTracker } from "./loop-tracker.ts";
 import {
   type LookingPeriod,
   longerPeriod,
@@ -117,6 +118,7 @@ export class ServerLog {
   /** Since this server last heard from each peer. */
   readonly broken = new Map<number, Occurrence>();
   readonly roles: RoleTracker;
+  readonly loops = new LoopTracker();
   readonly stalls = new StallTracker();
   readonly tls = new TlsTracker();
   readonly uptime = new UptimeTracker();
@@ -203,6 +205,7 @@ export class ServerLog {
     this.#contactedPeers.add(entry);
     if (this.looking && !this.#inferredState) this.looking.until = record.ms;
     this.roles.add(record, evidence);
+    this.loops.add(record, evidence);
     this.stalls.add(record);
     this.tls.add(record, evidence);
   }

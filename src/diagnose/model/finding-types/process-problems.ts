@@ -21,6 +21,8 @@ export type ProcessFinding =
       readonly said: string;
       readonly reason: string | null;
       readonly serves?: true;
+      /** Present if the exception repeats in the threads that elect a leader and synchronize with it. */
+      readonly repeats?: true;
     }
   /**
    * An error after which the server keeps running. `about` is the file or user that the error names, or "". `reason` is

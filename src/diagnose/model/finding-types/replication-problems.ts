@@ -75,6 +75,8 @@ export type ReplicationFinding =
       /** Present if the leader's host name resolves to different IP addresses on different servers. */
       readonly elsewhere?: { readonly name: string; readonly address: string };
       readonly cause: FollowCause;
+      /** Present if stack traces show that one server's synchronization broke off several times in a row. */
+      readonly repeats?: true;
       /** Whether one of the followers that cannot join the leader has newer data than the leader. */
       readonly newer: boolean;
       /** Whether any server's configuration has the wildcard address 0.0.0.0 in that server's own `server.N` line. */
@@ -199,6 +201,8 @@ export type ReplicationFinding =
       readonly withinMs: number;
       readonly triggers: readonly { readonly reason: StateReason; readonly times: number }[];
       readonly slowDisks: readonly number[];
+      /** Present if the input shows only the ends of one server's elections ("LEADER ELECTION TOOK"). */
+      readonly endsOnly?: true;
     }
   | { readonly kind: "zxid-rollover" | "voter-left" }
   /**

@@ -10,14 +10,17 @@ export const repeatedElectionsRule: Rule<"repeated-elections"> = {
   kind: "repeated-elections",
   summary:
     "There were more than three elections within ten minutes, not counting starts. The finding says what " +
-    "triggered them.",
+    'triggered them. In an excerpt, the lines "LEADER ELECTION TOOK" of one server are enough.',
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",
   rank: "symptom",
   tags: ["symptom-only"],
   recovery: ["closing-status"],
-  check: findRepeatedElections,
+  check(facts) {
+    const found = findRepeatedElections(facts);
+    return found.length > 0 ? found : findRepeatedElectionEnds(facts);
+  },
   causedBy: [
     { anyOf: ["blocks-leading"], because: "One of the servers cannot lead or follow for long.", when: sharesServer },
   ],
@@ -53,6 +56,25 @@ function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-
       slowDisks,
     }),
   ];
+}
+
+/** For a log that lacks the elections themselves, such as the output of grep. Reports the server that has the most. */
+function findRepeatedElectionEnds({ logs }: Facts): FindingOf<"repeated-elections">[] {
+  const found = logs.flatMap(({ sid, logsState, loops: { elections } }) => {
+    if (logsState || !elections || elections.count <= maxElections) return [];
+    const spanMs = (elections.last.ms ?? 0) - (elections.first.ms ?? 0);
+    const isDense = spanMs > 0 && (spanMs / (elections.count - 1)) * maxElections <= withinMs;
+    if (!isDense) return [];
+    return findingFromLogs("error", [sid], [elections], {
+      kind: "repeated-elections",
+      elections: elections.count,
+      withinMs: spanMs,
+      triggers: [],
+      slowDisks: [],
+      endsOnly: true,
+    });
+  });
+  return found.sort((a, b) => b.elections - a.elections).slice(0, 1);
 }
 
 /** On a tie, the first window wins. */

@@ -2,9 +2,10 @@ import { failurePatterns, persistentErrorPattern } from "../../../logs/patterns/
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isZooKeeperLine, type LastError } from "../../evidence/server-log/log-end.ts";
-import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
+import type { Loop } from "../../evidence/server-log/loop-tracker.ts";
+import { type Facts, findingFromLogs, graceMs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import { areAllNotes, type FindingOf, type Severity } from "../../model/finding.ts";
+import { areAllNotes, type Finding, type FindingOf, type Kind, periodMs, type Severity } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";
 
@@ -13,15 +14,18 @@ export const unknownErrorRule: Rule<"unknown-error"> = {
   summary:
     "An error that no rule knows, with its innermost exception. It is reported only if nothing else is found. For " +
     "a server that serves, only errors since it last found a leader count, if they are near the end of its log. " +
-    "An exception in a log that ends during startup is a note.",
+    "An exception in a log that ends during startup is a note. An exception that keeps repeating in the threads " +
+    "that elect and synchronize is reported unless another finding explains that server's trouble.",
   severities: ["warning", "note"],
   needs: ["server logs"],
   basis: "observed",
   stage: "late",
   check(facts, { all, reported }) {
+    const loops = findExceptionLoops(facts, all);
+    if (!areAllNotes(loops)) return loops;
     const hasLeader = determineLeadership(facts).isSeen;
     const atEnd = areAllNotes(all) && !hasLeader && !facts.isExcerpt ? findFinalErrors(facts) : [];
-    const found = [...atEnd, ...(areAllNotes(all) ? findErrorsWhileServing(facts) : [])];
+    const found = [...loops, ...atEnd, ...(areAllNotes(all) ? findErrorsWhileServing(facts) : [])];
     const isUnexplained = !hasLeader && areAllNotes([...reported, ...found]);
     if (isUnexplained) found.push(...errorsInLogsWithoutElections(facts.logsWithoutElections));
     return isUnexplained && found.length + all.length === 0 ? findStartupException(facts) : found;
@@ -50,6 +54,45 @@ const requestErrors =
 
 const closingExceptions =
   /RejectedExecution|CancelledKey|ClosedChannel|AsynchronousClose|Interrupted|Socket closed|Broken pipe|Connection reset/;
+
+const minRepeats = 3;
+
+/** A loop has ended if the log goes on for this many of its periods, and at least for `graceMs`. */
+const quietPeriods = 3;
+
+/** These say that a server keeps failing, but not why. */
+const loopSymptoms: ReadonlySet<Kind> = new Set([
+  "repeated-elections",
+  "never-synchronised",
+  "follower-returns",
+  "no-quorum",
+  "left-out",
+  "quorum-lost",
+  "unreachable",
+  "server-down",
+]);
+
+function findExceptionLoops({ logs }: Facts, others: readonly Finding[]): FindingOf<"unknown-error">[] {
+  const causes = others.filter(({ kind, severity }) => severity !== "note" && !loopSymptoms.has(kind));
+  const quoted = others.flatMap(({ last }) => last ?? []);
+  const isQuoted = ({ last }: Loop) => quoted.some(({ file, line }) => file === last.file && line === last.line);
+  return logs.flatMap(({ sid, loops, roles, until }) => {
+    if (causes.some(({ sids }) => sids.length === 0 || sids.includes(sid))) return [];
+    const repeated = [...loops.exceptions.values()].filter((loop) => loop.count >= minRepeats && !isQuoted(loop));
+    return repeated.slice(0, maxPerServer).flatMap((loop) => {
+      const detail = {
+        kind: "unknown-error",
+        said: loop.first.text,
+        reason: loop.exception ?? null,
+        repeats: true,
+      } as const;
+      const finding = findingFromLogs("warning", [sid], [loop], detail);
+      const quietMs = until - (loop.last.ms ?? until);
+      const isOver = roles.isSynchronised && quietMs > Math.max(graceMs, quietPeriods * periodMs(finding));
+      return isOver ? { ...finding, severity: "note", past: true } : finding;
+    });
+  });
+}
 
 function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
   // A standalone server's log does not show whether it still serves clients.

@@ -31,7 +31,8 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   recovery: ["serving-at-end", "closing-status"],
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
   basis: "observed",
-  needsWholeLog: ({ cause, reason, count, sids }) => {
+  needsWholeLog: ({ cause, reason, count, sids, repeats }) => {
+    if (repeats) return false;
     // One failure per follower is normal when a leader stops.
     const isSingle = reason === "" && count <= sids.length;
     return cause === "read-timeout" || cause === "closed" || isSingle;
@@ -197,6 +198,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
     ...findOngoingAttempts(log, logs),
+    ...findBrokenSyncs(log),
   ]);
   const reported = failed.filter(
     ({ cause, reason, seen, isSure }) =>
@@ -222,6 +224,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       address,
       ...(other && { elsewhere: { name: other.name, address: other.address } }),
       cause,
+      ...(group.length === 1 && isSyncLoop(logs, group[0].seen) && { repeats: true as const }),
       newer: sids.some((sid) => hasNewerDataThanLeader(sid, leader, data)),
       wildcard: wildcards.length > 0,
       observes: logs.every(({ sid, observes }) => observes || !sids.includes(sid)),
@@ -291,6 +294,23 @@ function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
   const cause = classifyFollowError(reason || "refused");
   const leaders = new Set<number>();
   return [{ sid: log.sid, cause, seen: failedLeaderConnections, reason, leader, leaders, address, isSure: true }];
+}
+
+const minBrokenSyncs = 3;
+
+/** Before 3.6, a server seems to be in sync as soon as it starts to copy a diff. Only the stack traces show otherwise. */
+function findBrokenSyncs({ sid, roles, loops: { brokenSyncs: seen } }: ServerLog) {
+  if (!seen || seen.count < minBrokenSyncs) return [];
+  const reason = seen.exception ?? "";
+  const cause = classifyFollowError(reason);
+  if (roles.failedFollows.has(cause)) return [];
+  return [
+    { sid, cause, seen, reason, leader: roles.leader, leaders: new Set<number>(), address: undefined, isSure: true },
+  ];
+}
+
+function isSyncLoop(logs: readonly ServerLog[], { last }: Occurrence): boolean {
+  return logs.some(({ loops: { brokenSyncs } }) => brokenSyncs?.last === last && brokenSyncs.count >= minBrokenSyncs);
 }
 
 function onlyLeader(logs: readonly ServerLog[], followers: readonly number[]): number | null {
