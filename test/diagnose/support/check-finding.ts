@@ -1,7 +1,10 @@
 /** Checks that every finding must pass. `testRule` applies them to its invalid cases, and messages.test.ts to the samples. */
+
 import fc from "fast-check";
 import { expect } from "vitest";
 import { separateCausesFromEffects } from "../../../src/diagnose/engine/causes.ts";
+import type { Advice } from "../../../src/diagnose/messages/advice.ts";
+import type { FindingMessages } from "../../../src/diagnose/messages/catalog.ts";
 import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { describeFinding } from "../../../src/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
@@ -15,6 +18,7 @@ const names = Array.from({ length: 20 }, (_, sid) => ({ sid, name: `pod-${sid}` 
 export function checkMessages(finding: Finding): void {
   const seen = { file: "a.log", line: 1, at: null, ms: null, text: "" };
   const unidentified = { ...finding, sids: [], first: seen, last: seen };
+  expect(findPlainSteps(fixOf(finding)), "steps that get no warning about the quorum").toEqual([]);
   for (const language of languages) {
     const messages = diagnoseMessagesOf(language);
     const isChinese = language.startsWith("zh");
@@ -33,6 +37,24 @@ export function checkMessages(finding: Finding): void {
     const named = describeFinding(finding, messages, { names });
     expect([named.what, named.effect, named.fix].join("\n")).not.toMatch(/\bS\d+\b|Pod-\d/);
   }
+}
+
+function fixOf(finding: Finding): Advice {
+  const { findings, createNames } = diagnoseMessagesOf("en");
+  const known = { running: [], mayHave: () => true, mayBeAtLeast: () => true };
+  return (findings[finding.kind] as FindingMessages<Finding>).fix(finding, createNames([]), known);
+}
+
+const stopsServer =
+  /(?<!not |future, )\b(?:restart|reboot|stop|recreate|upgrade) (?:only |leader )?(?:S\d|(?:the|all|each|every) (?:\w+ )?(?:servers?|pods|containers|leader)\b)/gi;
+
+/** Returns the instructions to stop a server that are plain text, instead of a step from `messages/steps.en.ts`. */
+export function findPlainSteps(fix: Advice): string[] {
+  const plainText = (part: Advice): string => {
+    if (typeof part === "string") return part;
+    return "parts" in part ? part.parts.map(plainText).join("") : " … ";
+  };
+  return plainText(fix).match(stopsServer) ?? [];
 }
 
 function checkSentences(text: string, isChinese: boolean): void {
