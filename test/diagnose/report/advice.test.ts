@@ -6,7 +6,7 @@ import type { Finding } from "../../../src/diagnose/model/finding.ts";
 import { findWarnings, unknownSituation } from "../../../src/diagnose/report/check-fix.ts";
 import { describeFinding } from "../../../src/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
-import { findPlainSteps } from "../support/check-finding.ts";
+import { checkMessages, findPlainSteps } from "../support/check-finding.ts";
 
 const en = diagnoseMessagesOf("en");
 const names = createNames([]);
@@ -50,4 +50,8 @@ describe("the text that a finding quotes stays as it is", () => {
       "zk-0 cannot use its key store or trust store: /mnt/S1/store is missing.",
     );
   });
+});
+
+test("a setting is worded inside a nested sentence", () => {
+  checkMessages({ ...common, kind: "loopback", addresses: ["127.0.0.1:3888"] });
 });
