@@ -21,7 +21,8 @@ type Refusal =
 
 export type LabProblem = (
   | Refusal
-  | { readonly kind: "no-java" | "no-zookeeper" | "windows" | "no-ports" }
+  | { readonly kind: "windows" | "no-ports" }
+  | { readonly kind: "no-java" | "no-zookeeper"; readonly installCommand: string | undefined }
   | { readonly kind: "no-jars" | "folder-not-empty"; readonly folder: string }
   /** A server exited by itself. `logLine` is the line of its log that best explains why. `logFile` is set if it is kept. */
   | { readonly kind: "server-exited"; readonly sid: number; readonly logLine: string; readonly logFile?: string }

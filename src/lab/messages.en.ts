@@ -2,7 +2,6 @@ import { plural, pluralForm, servers } from "../messages/grammar.en.ts";
 import type { DataField, LabProblem } from "./errors.ts";
 import type { WriteRow } from "./writes.ts";
 
-const install = "sudo apt-get install default-jre-headless libzookeeper-java";
 const zxidsDiffer =
   "on real servers this step would have a different result, because their zxids would differ from the scenario's";
 const dataFixes: Partial<Record<DataField, string>> = {
@@ -49,9 +48,9 @@ function describeProblem(problem: LabProblem): string {
     case "old-release":
       return `${problem.folder} has ZooKeeper ${problem.release}, but the lab needs 3.5 or later; unpack a newer binary release, and pass its folder with --zookeeper DIR`;
     case "no-java":
-      return `Java was not found in JAVA_HOME or PATH; on Debian or Ubuntu, run: ${install}`;
+      return `Java was not found in JAVA_HOME or PATH; ${problem.installCommand ? `to install it, run: ${problem.installCommand}` : "install a Java runtime with your package manager"}`;
     case "no-zookeeper":
-      return `ZooKeeper was not found; pass the folder of an unpacked release (3.5 or later) with --zookeeper DIR. To install ZooKeeper on Debian or Ubuntu, run: ${install}`;
+      return `ZooKeeper was not found; pass the folder of an unpacked release (3.5 or later) with --zookeeper DIR${problem.installCommand ? `. To install ZooKeeper, run: ${problem.installCommand}` : ""}`;
     case "no-jars":
       return `${problem.folder} has no ZooKeeper jar; expected an unpacked binary release, with lib/zookeeper-VERSION.jar`;
     case "windows":
@@ -85,6 +84,8 @@ export const texts = {
   /** `zxids` lists the real ones, such as `S1 1:8, S2 1:7`. */
   changedZxids: (zxids: string) =>
     `note: the zxids differ from the scenario, because a real leader puts its own epoch into the zxid of each write. The real zxids are: ${zxids}`,
+  zxidsChangeResult:
+    "note: with these zxids, the result differs from that of zk-elect simulate, because a server with data beats an empty one. The lab compares the real servers with a simulation that has these zxids",
   prelude: (count: number, leader: number) => `Starting ${plural(count, "server")} with S${leader} as the leader`,
   waiting: (seconds: number) => `waiting for the servers: ${seconds} s`,
   onlyPrelude: "The steps caused no election. The logs show only the election of the initial leader.",
@@ -102,7 +103,7 @@ export const texts = {
     `After step ${step}, ${leads(leaders)} at the same time on the real servers, as in the simulation.`,
   realWrites: "Acknowledged writes, read from the real servers at the end:",
   writeRow: ({ step, zxids, leader, holders }: WriteRow, serving: Sids, areAllServing: boolean) =>
-    `step ${step}, ${zxids} from leader S${leader}: ${describeHolders(holders, serving, areAllServing)}`,
+    `${step === 0 ? "before step 1" : `step ${step}`}, ${zxids} from leader S${leader}: ${describeHolders(holders, serving, areAllServing)}`,
   noWrites: "No write was acknowledged.",
   notRead: (sids: Sids) => `${servers(sids)} ${pluralForm(sids, "serves", "serve")} no clients, and cannot be read.`,
   sameWrites: "In the simulation, these servers have the same writes.",

@@ -2,7 +2,6 @@ import { servers } from "../messages/grammar.zh-CN.ts";
 import type { DataField, LabProblem } from "./errors.ts";
 import type { LabMessages } from "./messages.en.ts";
 
-const install = "sudo apt-get install default-jre-headless libzookeeper-java";
 const units = { servers: "台服务器", steps: "个步骤", writes: "次连续写入" };
 const zxidsDiffer = "真实的服务器无法保持场景中的 zxid，所以这一步的结果会不同";
 const dataFixes: Partial<Record<DataField, string>> = {
@@ -49,9 +48,9 @@ function describeProblem(problem: LabProblem): string {
     case "old-release":
       return `${problem.folder} 中是 ZooKeeper ${problem.release}，而 lab 需要 3.5 或更高版本；请解压较新的二进制发行包，并用 --zookeeper DIR 指定它的目录`;
     case "no-java":
-      return `在 JAVA_HOME 和 PATH 中都没有找到 Java；在 Debian 或 Ubuntu 上请运行：${install}`;
+      return `在 JAVA_HOME 和 PATH 中都没有找到 Java；${problem.installCommand ? `请运行：${problem.installCommand}` : "请用系统的包管理器安装 Java 运行环境"}`;
     case "no-zookeeper":
-      return `没有找到 ZooKeeper；请用 --zookeeper DIR 指定解压后的发行包（3.5 或更高版本），或在 Debian、Ubuntu 上运行：${install}`;
+      return `没有找到 ZooKeeper；请用 --zookeeper DIR 指定解压后的发行包（3.5 或更高版本）${problem.installCommand ? `，或运行：${problem.installCommand}` : ""}`;
     case "no-jars":
       return `${problem.folder} 中没有 ZooKeeper 的 jar；应为解压后的二进制发行包，其中有 lib/zookeeper-VERSION.jar`;
     case "windows":
@@ -81,6 +80,8 @@ export const texts: LabMessages = {
   step: (number) => `第 ${number} 步`,
   changedZxids: (zxids) =>
     `注意：真实的 Leader 会把自己的 epoch 写进每次写入的 zxid，所以 zxid 与场景不同。实际的 zxid 是 ${zxids}`,
+  zxidsChangeResult:
+    "注意：有数据的服务器会胜过空的服务器，所以使用这些 zxid 时，结果与 zk-elect simulate 不同。实验会把真实服务器与使用这些 zxid 的模拟比较",
   prelude: (count, leader) => `启动 ${count} 台服务器，让 S${leader} 担任 Leader`,
   waiting: (seconds) => `正在等待服务器：${seconds} 秒`,
   onlyPrelude: "这些步骤没有引发选举。日志中唯一的一次选举是为了产生初始 Leader。",
@@ -92,7 +93,7 @@ export const texts: LabMessages = {
   sameSplit: (step, leaders) => `第 ${step} 步之后，真实集群中 ${servers(leaders)} 同时担任 Leader，与模拟结果一致。`,
   realWrites: "已确认的写入（结束时从真实的服务器读取）：",
   writeRow: ({ step, zxids, leader, holders }, serving, areAllServing) =>
-    `第 ${step} 步，Leader S${leader} 的 ${zxids}：${describeHolders(holders, serving, areAllServing)}`,
+    `${step === 0 ? "第 1 步之前" : `第 ${step} 步`}，Leader S${leader} 的 ${zxids}：${describeHolders(holders, serving, areAllServing)}`,
   noWrites: "没有写入得到确认。",
   notRead: (sids) => `${servers(sids)} 不提供服务，无法读取。`,
   sameWrites: "在模拟中，这些服务器持有的写入与此相同。",

@@ -6,13 +6,13 @@ import { sidsOf } from "../trace/lists.ts";
 import { buildInitialHistories } from "../zookeeper/simulation/initial-history.ts";
 import { Simulation } from "../zookeeper/simulation/simulate.ts";
 import type { History } from "../zookeeper/zab/transaction-history.ts";
-import { epochOf } from "../zxid.ts";
+import { epochOf, makeZxid } from "../zxid.ts";
 import type { Disk } from "./data-files.ts";
 import { LabError, type LabProblem } from "./errors.ts";
 import { checkInitialLeader, hasFollowerThatCatchesUp, maxWrites, type Prelude, planPrelude } from "./prelude.ts";
 import { labTicks, type Member, type Ticks, withList } from "./server-config.ts";
 import { findSettledLeaders, type Partition } from "./settled.ts";
-import { trackWrites, type WriteReport } from "./writes.ts";
+import { type InitialWrites, trackWrites, type WriteReport } from "./writes.ts";
 
 export interface Plan {
   readonly members: readonly Member[];
@@ -25,10 +25,12 @@ export interface Plan {
   readonly prelude?: Prelude;
   /** The zxid of each server, if real servers cannot start with those of the scenario. Otherwise empty. */
   readonly changedZxids: readonly { readonly sid: number; readonly zxid: bigint }[];
+  /** With those zxids, the simulation has another result than `simulate` shows. The lab compares with the former. */
+  readonly zxidsChangeResult: boolean;
   readonly actions: readonly Action[];
   /** The simulation's leaders before the first step, and after each step. */
   readonly simulatedLeaders: readonly (readonly number[])[];
-  /** Set if the servers have their own member lists. The lab then tracks the real writes too. */
+  /** Set if own member lists or a `wipe` may lose writes. The lab then tracks the real writes too. */
   readonly simulatedWrites?: WriteReport;
 }
 
@@ -40,8 +42,12 @@ export function planLab(cluster: Cluster): Plan {
   if (unsupported.length > 0) throw new LabError(...unsupported);
 
   const { prelude, servers = cluster.servers } = leader ? planPrelude(cluster, leader) : {};
-  const results = simulateEachStep(cluster);
-  const problem = checkLabRun(cluster, servers, results);
+  // Real servers that had a leader beat a new, empty one. A plan that omits the zxids does not mean to prevent that.
+  const omitsZxids = hasOwnLists(cluster) && cluster.servers.every(({ zxid }) => zxid === 0n);
+  const expected = omitsZxids ? { ...cluster, servers } : cluster;
+  const asWritten = simulateEachStep(cluster);
+  const results = omitsZxids ? simulateEachStep(expected) : asWritten;
+  const problem = checkLabRun(expected, servers, results);
   if (problem) throw new LabError(problem);
 
   const histories = [...buildInitialHistories({ ...cluster, servers })].filter(([, history]) => !isEmpty(history));
@@ -53,6 +59,9 @@ export function planLab(cluster: Cluster): Plan {
   const needsTimeout = cluster.steps.some(({ action }) => action.kind === "pause" || action.kind === "partition");
   const defaultTicks = needsTimeout ? labTicks : { ...labTicks, syncLimit: labTicks.initLimit };
   const isChanged = servers.some(({ zxid }, index) => zxid !== cluster.servers[index]?.zxid);
+  const initialWrites = prelude && listInitialWrites(cluster, prelude);
+  const trackable = countWrites(cluster) + (initialWrites?.writes.length ?? 0);
+  const tracksWrites = hasOwnLists(cluster) || (hasWipe(cluster) && trackable > 0 && trackable <= maxWrites);
   return {
     members: servers,
     ticks: hasOwnTicks ? { tickTime, initLimit, syncLimit } : defaultTicks,
@@ -65,9 +74,10 @@ export function planLab(cluster: Cluster): Plan {
     disks: new Map([...histories.map(([sid, history]) => [sid, toDisk(history)] as const), ...(prelude?.disks ?? [])]),
     ...(prelude && { prelude }),
     changedZxids: isChanged ? servers.map(({ sid, zxid }) => ({ sid, zxid })) : [],
+    zxidsChangeResult: results.some((result, index) => rolesOf(result) !== rolesOf(asWritten[index])),
     actions: cluster.steps.map(({ action }) => action),
     simulatedLeaders: [cluster, ...results].map(leadersOf),
-    ...(hasOwnLists(cluster) && { simulatedWrites: simulateWrites({ ...cluster, servers }) }),
+    ...(tracksWrites && { simulatedWrites: simulateWrites({ ...cluster, servers }, initialWrites) }),
   };
 }
 
@@ -75,12 +85,32 @@ function leadersOf({ leader, leaders }: Pick<ResultEvent, "leader" | "leaders">)
   return leaders ?? (leader === null ? [] : [leader]);
 }
 
-function simulateWrites(cluster: Cluster): WriteReport {
+function hasWipe({ steps }: Cluster): boolean {
+  return steps.some(({ action }) => action.kind === "wipe");
+}
+
+function countWrites({ steps }: Cluster): number {
+  return steps.reduce((sum, { action }) => sum + (action.kind === "write" ? action.count : 0), 0);
+}
+
+/** Returns the prelude's first batch, which all running servers get, if a `wipe` may lose it and the lab can track it. */
+function listInitialWrites(cluster: Cluster, { leader, epoch, writes: [batch] }: Prelude): InitialWrites | undefined {
+  if (!batch || !hasWipe(cluster) || batch.count + countWrites(cluster) > maxWrites) return undefined;
+  const withData = cluster.servers.filter(({ zxid }) => zxid > 0n);
+  // A server that starts later gets its data from generated files, which have no znodes.
+  if (withData.length === 0 || withData.some(({ sid }) => !batch.reach.includes(sid))) return undefined;
+  const writes = Array.from({ length: batch.count }, (_, index) => {
+    return { step: 0, index, leader, zxid: makeZxid(epoch, index + 1) };
+  });
+  return { writes, holders: batch.reach };
+}
+
+function simulateWrites(cluster: Cluster, initial: InitialWrites | undefined): WriteReport {
   const events: TraceEvent[] = [];
   const result = simulateEachStep(withoutDurations(cluster), (event) => events.push(event)).at(-1);
   const active = findActiveServers(cluster, cluster.steps.length - 1);
   const serving = result?.servers.filter(({ sid, state }) => active.includes(sid) && state !== "LOOKING");
-  return trackWrites(events, sidsOf(serving ?? []));
+  return trackWrites(events, sidsOf(serving ?? []), initial);
 }
 
 function isEmpty({ zxid, acceptedEpoch }: History): boolean {
@@ -110,8 +140,8 @@ function findUnsupported(cluster: Cluster): LabProblem[] {
   if (protocol !== "zookeeper") return [{ path: "protocol", kind: "other-protocol", protocol }];
   if (servers.length > maxServers) return [{ path: "servers", kind: "too-many", of: "servers", max: maxServers }];
   if (steps.length > maxSteps) return [{ path: "steps", kind: "too-many", of: "steps", max: maxSteps }];
-  const writes = steps.reduce((sum, { action }) => sum + (action.kind === "write" ? action.count : 0), 0);
-  if (hasOwnLists(cluster) && writes > maxWrites) return [{ path: "steps", kind: "too-many-tracked", max: maxWrites }];
+  if (hasOwnLists(cluster) && countWrites(cluster) > maxWrites)
+    return [{ path: "steps", kind: "too-many-tracked", max: maxWrites }];
   const requireDefault = (path: string, found: string | number, value: string | number): LabProblem[] =>
     found === value ? [] : [{ path, kind: "fixed-setting", value }];
   const { latency, loss, slow = [], cut = [] } = network;
@@ -206,10 +236,11 @@ function isSettled(
 ) {
   const servers = (result?.servers ?? []).filter(({ sid }) => active.includes(sid));
   const learners = servers.filter(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
-  const statuses = servers.map(({ sid, state }) => ({
+  const statuses = servers.map(({ sid, state, leader, zxid, peerEpoch }) => ({
     sid,
     state: state === "DOWN" ? undefined : state,
-    learners: learners.filter(({ leader }) => leader === sid).map((learner) => learner.sid),
+    vote: { leader, zxid, peerEpoch },
+    learners: sidsOf(learners.filter((learner) => learner.leader === sid)),
   }));
   return findSettledLeaders(members, statuses, partition) !== undefined;
 }

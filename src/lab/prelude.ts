@@ -15,6 +15,8 @@ export const maxWrites = 2000;
 /** The setup before a scenario's first step: an election, followed by some writes. */
 export interface Prelude {
   readonly leader: number;
+  /** The epoch in which `leader` writes. */
+  readonly epoch: number;
   /** The data before the election, by sid. Only these servers are started. */
   readonly disks: ReadonlyMap<number, Disk>;
   /** The other servers that are a quorum by themselves, for example by their weight. */
@@ -100,7 +102,7 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   });
   const disks = new Map(running.map(({ sid }) => [sid, diskOf(sid)]));
   const rivals = sidsOf(running).filter((sid) => sid !== leader.sid && formsQuorum(cluster.servers, sid, [sid]));
-  return { prelude: { leader: leader.sid, disks, rivals, writes }, servers };
+  return { prelude: { leader: leader.sid, epoch, disks, rivals, writes }, servers };
 }
 
 function isCutOffByFirstStep({ steps }: Cluster, sid: number, leader: number): boolean {

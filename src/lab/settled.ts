@@ -1,6 +1,8 @@
+import { hasOwnLists } from "../trace/cluster/member-lists.ts";
 import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
 import type { PeerState } from "../trace/format/events.ts";
 import { sidsOf } from "../trace/lists.ts";
+import { compareVotes, type Vote } from "../zookeeper/election/vote.ts";
 import { listedBy, type Member } from "./server-config.ts";
 
 export interface PeerStatus {
@@ -9,6 +11,8 @@ export interface PeerStatus {
   readonly state: PeerState | undefined;
   /** For a leader, the followers and observers that are connected to it. */
   readonly learners: readonly number[];
+  /** For a LOOKING server, its latest vote, if that is known. */
+  readonly vote?: Vote | undefined;
 }
 
 /** The groups of sids into which the network is split, or undefined if it is not split. */
@@ -29,6 +33,46 @@ export function formsQuorum(members: readonly Member[], ownerSid: number, sids: 
   return isQuorum(supportOf({ servers }, sids));
 }
 
+function reachesQuorum(
+  members: readonly Member[],
+  partition: Partition,
+  sid: number,
+  supporters: readonly number[],
+): boolean {
+  return formsQuorum(
+    members,
+    sid,
+    supporters.filter((other) => canReach(partition, sid, other)),
+  );
+}
+
+function lists(members: readonly Member[], ownerSid: number, sid: number): boolean {
+  return sidsOf(listedBy(members, ownerSid)).includes(sid);
+}
+
+/**
+ * Returns the LOOKING servers that may still elect a leader. With differing lists, a quorum of LOOKING servers is not
+ * enough: a server ignores a vote for a candidate that it does not list, so the votes can stay split.
+ */
+function findElecting(members: readonly Member[], looking: readonly PeerStatus[], partition: Partition): number[] {
+  const hasQuorum = (sid: number, supporters: readonly number[]) => reachesQuorum(members, partition, sid, supporters);
+  const sids = sidsOf(looking);
+  if (!hasOwnLists({ servers: members })) return sids.filter((sid) => hasQuorum(sid, sids));
+  return sids.flatMap((candidate) => {
+    const willing = sidsOf(looking.filter((server) => mayVoteFor(candidate, server)));
+    const deciding = willing.filter((sid) => hasQuorum(sid, willing));
+    return deciding.includes(candidate) && hasQuorum(candidate, deciding) ? deciding : [];
+  });
+
+  /** A server never returns to a worse vote than the one that it has cast. */
+  function mayVoteFor(candidate: number, { sid, vote }: PeerStatus): boolean {
+    if (!lists(members, sid, candidate)) return false;
+    const theirs = looking.find((server) => server.sid === candidate)?.vote;
+    if (theirs && theirs.leader !== candidate) return false;
+    return !vote || !theirs || !compareVotes(vote, theirs, 1).wins;
+  }
+}
+
 /**
  * Returns the leaders if the election is over, or undefined if the servers need more time. It is over if each leader has
  * a quorum of followers, and no LOOKING server can join a leader or elect one. Only differing lists allow two leaders.
@@ -43,21 +87,21 @@ export function findSettledLeaders(
   const leaders = active.filter(({ state }) => state === "LEADING");
   const learners = active.filter(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
   const looking = sidsOf(active.filter(({ state }) => state === "LOOKING"));
-  const hasQuorum = (sid: number, supporters: readonly number[]) =>
-    formsQuorum(
-      members,
-      sid,
-      supporters.filter((other) => canReach(partition, sid, other)),
-    );
+  const hasQuorum = (sid: number, supporters: readonly number[]) => reachesQuorum(members, partition, sid, supporters);
   const isEstablished = (leader: PeerStatus) =>
     leader.learners.every((sid) => sidsOf(learners).includes(sid) && canReach(partition, sid, leader.sid)) &&
     hasQuorum(leader.sid, [leader.sid, ...leader.learners]);
   const hasOneLeader = ({ sid }: PeerStatus) => leaders.filter((leader) => leader.learners.includes(sid)).length === 1;
   const canJoin = (sid: number, leader: PeerStatus) =>
     canReach(partition, sid, leader.sid) &&
-    sidsOf(listedBy(members, sid)).includes(leader.sid) &&
+    lists(members, sid, leader.sid) &&
     hasQuorum(sid, [leader.sid, ...leader.learners]);
-  const isStuck = (sid: number) => !hasQuorum(sid, looking) && !leaders.some((leader) => canJoin(sid, leader));
+  const electing = findElecting(
+    members,
+    active.filter(({ state }) => state === "LOOKING"),
+    partition,
+  );
+  const isStuck = (sid: number) => !electing.includes(sid) && !leaders.some((leader) => canJoin(sid, leader));
   const isSettled =
     active.every(({ state }) => state !== undefined) &&
     leaders.every(isEstablished) &&
@@ -84,7 +128,15 @@ export function parsePeerStatus(sid: number, log: string): PeerStatus {
     } else if (groups["sid"]) learners.set(groups["socket"], Number(groups["sid"]));
     else learners.delete(groups["socket"]);
   }
-  return { sid, state, learners: [...learners.values()] };
+  const vote = state === "LOOKING" ? parseOwnVote(sid, log.slice(log.lastIndexOf(" - LOOKING"))) : undefined;
+  return { sid, state, learners: [...learners.values()], vote };
+}
+
+/** A server also sends each vote to itself, and logs it. Releases before 3.6 use another format. */
+function parseOwnVote(sid: number, log: string): Vote | undefined {
+  const pattern = `n.sid:${sid}, n.state:LOOKING, n.leader:(\\d+), n.round:\\w+, n.peerEpoch:(\\w+), n.zxid:(0x\\w+),`;
+  const [, leader, peerEpoch, zxid] = [...log.matchAll(new RegExp(pattern, "g"))].at(-1) ?? [];
+  return zxid === undefined ? undefined : { leader: Number(leader), peerEpoch: Number(peerEpoch), zxid: BigInt(zxid) };
 }
 
 /** Whether the last logged Zab phase is not "broadcast". Always false before 3.6, which logs no phases. */

@@ -1,11 +1,11 @@
-/** Follows the acknowledged writes of a scenario with own member lists, where two leaders may use the same zxid. */
+/** Follows the acknowledged writes of a scenario that may lose some. Two leaders may use the same zxid. */
 import type { TraceEvent, ZxidRange } from "../trace/format/events.ts";
 import { groupBy } from "../trace/lists.ts";
 import { parseSidList } from "../trace/trackers/leadership-tracker.ts";
 import { pairZxid } from "../zxid.ts";
 
 export interface Write {
-  /** Counted from 1. */
+  /** Counted from 1. The writes that give the initial leader its zxid have step 0. */
   readonly step: number;
   /** The position among the writes of its step. */
   readonly index: number;
@@ -24,10 +24,19 @@ export function znodeOf({ step, index }: Pick<Write, "step" | "index">): string 
   return `step-${step}-write-${index + 1}`;
 }
 
+export interface InitialWrites {
+  readonly writes: readonly Write[];
+  readonly holders: readonly number[];
+}
+
 /** @param serving the servers that serve clients after the last of the simulation's `events` */
-export function trackWrites(events: readonly TraceEvent[], serving: readonly number[]): WriteReport {
-  const acknowledged: Write[] = [];
-  const stored = new Map<number, readonly Write[]>();
+export function trackWrites(
+  events: readonly TraceEvent[],
+  serving: readonly number[],
+  initial: InitialWrites | undefined,
+): WriteReport {
+  const acknowledged = [...(initial?.writes ?? [])];
+  const stored = new Map(initial?.holders.map((sid) => [sid, initial.writes]));
   const writesOf = (sid: number) => stored.get(sid) ?? [];
   const add = (sid: number, writes: readonly Write[]) => stored.set(sid, [...writesOf(sid), ...writes]);
   let step = 0;

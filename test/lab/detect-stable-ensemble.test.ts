@@ -63,6 +63,33 @@ test.each<[string, PeerStatus[], number[] | undefined]>([
   expect(findSettledLeaders(growing, active, undefined)).toEqual(leaders);
 });
 
+const withLists = (...lists: number[][]) =>
+  lists.map((list, index) => ({ sid: index + 1, role: "participant" as const, members: list }));
+const votes = (sid: number, leader: number): PeerStatus => ({
+  ...looks(sid),
+  vote: { leader, zxid: 0n, peerEpoch: 1 },
+});
+
+test("two LOOKING servers are stuck if only one of them lists the other", () => {
+  const replacing = withLists([1, 2, 3], [1, 2, 3], [1, 2, 3], [2, 3, 4]);
+  expect(findSettledLeaders(replacing, [looks(3), looks(4)], undefined)).toEqual([]);
+});
+
+test("a quorum is stuck once some of it votes for a candidate that the rest does not list", () => {
+  const adding = withLists([1, 2, 3], [1, 2, 3, 4], [1, 2, 3], [1, 2, 3, 4]);
+  expect(findSettledLeaders(adding, [votes(1, 2), votes(2, 4), votes(4, 4)], undefined)).toEqual([]);
+  expect(findSettledLeaders(adding, [votes(1, 1), votes(2, 2), looks(4)], undefined)).toBeUndefined();
+});
+
+test("a LOOKING server's log shows its latest vote in this election", () => {
+  const vote = (from: number, leader: number) =>
+    `[Worker@391] - Notification: my state:LOOKING; n.sid:${from}, n.state:LOOKING, n.leader:${leader}, n.round:0x2, n.peerEpoch:0xa, n.zxid:0xa00000003, message format version:0x2\n`;
+  const looking = "[QuorumPeer@1455] - LOOKING\n";
+  const log = looking + vote(2, 2) + vote(2, 4) + vote(1, 1);
+  expect(parsePeerStatus(2, log).vote).toEqual({ leader: 4, peerEpoch: 10, zxid: 0xa00000003n });
+  expect(parsePeerStatus(2, log + looking).vote).toBeUndefined();
+});
+
 test("a leader's log shows which learners are connected", () => {
   const log = readFileSync(join(import.meta.dirname, "../../fixtures/logs/leader-crash/zookeeper-3.log"), "utf8");
   expect(parsePeerStatus(3, log)).toEqual(leads(3, 1, 2, 4, 5));

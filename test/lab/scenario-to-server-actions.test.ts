@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { loadCluster } from "../../src/app/input/load-scenario.ts";
 import { LabError, type LabProblem } from "../../src/lab/errors.ts";
 import { type Plan, planLab } from "../../src/lab/plan.ts";
@@ -147,6 +148,15 @@ test("docs/live.md lists exactly the built-in ZooKeeper scenarios that the lab r
   expect(Array.from(table.matchAll(/`([\w-]+)`/g), ([, name]) => name).sort()).toEqual(refused.sort());
 });
 
+test("the lab accepts every plan in docs/resize.md, and says if real zxids change its result", async () => {
+  const page = readFileSync(join(import.meta.dirname, "../../docs/resize.md"), "utf8");
+  const changed: Record<string, boolean> = {};
+  for (const [, name = "", yaml = ""] of page.matchAll(/^```yaml\n# (\S+)\n(.*?)^```/gms)) {
+    changed[name] = (await plan(parse(yaml))).zxidsChangeResult;
+  }
+  expect(changed).toEqual({ "plan.yaml": true, "empty-disk.yaml": false, "new-id.yaml": false });
+});
+
 /** Returns the lines that the lab prints if the real servers behave as in `real`. */
 async function reportWrites(real: string | object, simulated = real): Promise<string[]> {
   const [{ simulatedWrites: found }, { simulatedWrites: expected }] = [await plan(real), await plan(simulated)];
@@ -159,6 +169,15 @@ test.each(
   Object.entries(realWrites),
 )("the lab expects the writes that real servers had after %s", async (name, rows) => {
   expect(await reportWrites(name)).toEqual([...rows, "In the simulation, these servers have the same writes."]);
+});
+
+test("with a wipe, the lab tracks the writes, also those of the initial leader", async () => {
+  expect((await reportWrites("empty-disks"))[0]).toBe(
+    "before step 1, 1:1-1:8 from leader S3: missing on S1, S2 and S3",
+  );
+  const steps = [{ write: 2 }, { fail: [1, 2, 3, 4, 5] }, { wipe: [1, 2, 3, 4, 5] }, { restart: [1, 2, 3, 4, 5] }];
+  expect((await reportWrites({ servers: 5, leader: 3, steps }))[0]).toBe("step 1, 1:2-1:3 from leader S3: lost");
+  expect((await plan({ servers: 3, leader: 3, steps: [{ write: 2 }] })).simulatedWrites).toBeUndefined();
 });
 
 const splitSteps = [

@@ -88,6 +88,7 @@ async function runOnServers(plan: Plan, options: LabOptions, context: CommandCon
     const { prelude, changedZxids, actions } = plan;
     const zxids = changedZxids.map(({ sid, zxid }) => `S${sid} ${pairZxid(zxid)}`).join(", ");
     if (zxids !== "") notices.note(messages.changedZxids(zxids));
+    if (plan.zxidsChangeResult) notices.note(messages.zxidsChangeResult);
     if (prelude) notices.note(messages.prelude(prelude.disks.size, prelude.leader));
     const steps = actions.map((action, index) =>
       tableMessagesOf(language).step(index + 1, actions.length, serializeStep({ action })),

@@ -17,19 +17,43 @@ const homebrewPrefixes = ["/opt/homebrew", "/usr/local", "/home/linuxbrew/.linux
 /** @throws LabError if Java or ZooKeeper is missing, or ZooKeeper is too old */
 export function findInstallation(folder: string | undefined, env: Environment): Installation {
   if (process.platform === "win32") throw new LabError({ kind: "windows" });
-  const path = (env["PATH"] ?? "").split(delimiter);
-  const java = findProgram("java", [...(env["JAVA_HOME"] ? [join(env["JAVA_HOME"], "bin")] : []), ...path]);
+  const java = findProgram("java", listJavaFolders(env, process.platform));
   const given = folder ?? (env["ZOOKEEPER_HOME"] || undefined);
   const candidates = given === undefined ? findPackages(env) : [inspectRelease(given)];
   const zookeeper = candidates.find(({ problem }) => !problem);
   if (java && zookeeper) return { java, classPath: zookeeper.classPath };
 
-  const problems: LabProblem[] = java ? [] : [{ kind: "no-java" }];
+  const installCommand = chooseInstallCommand(env, process.platform, existsSync("/etc/debian_version"));
+  const problems: LabProblem[] = java ? [] : [{ kind: "no-java", installCommand }];
   if (!zookeeper) {
     const origin = given !== undefined && { path: folder === undefined ? "ZOOKEEPER_HOME" : "--zookeeper" };
-    problems.push({ ...origin, ...(candidates[0]?.problem ?? { kind: "no-zookeeper" }) });
+    problems.push({ ...origin, ...(candidates[0]?.problem ?? { kind: "no-zookeeper", installCommand }) });
   }
   throw new LabError(...problems);
+}
+
+/** Homebrew installs Java with ZooKeeper, but does not add it to PATH. */
+export function listJavaFolders(env: Environment, platform: NodeJS.Platform): string[] {
+  const home = env["JAVA_HOME"] ? [join(env["JAVA_HOME"], "bin")] : [];
+  const path = (env["PATH"] ?? "").split(delimiter);
+  const homebrew = listHomebrewPrefixes(env).map((prefix) => join(prefix, "opt/openjdk/bin"));
+  if (platform !== "darwin") return [...home, ...path, ...homebrew];
+  // macOS always has /usr/bin/java. It only starts a registered JDK, which Homebrew's is not.
+  return [...home, ...path.filter((folder) => folder !== "/usr/bin"), ...homebrew, "/usr/bin"];
+}
+
+/** Returns the command that installs both Java and ZooKeeper, if one is known for this system. */
+export function chooseInstallCommand(
+  env: Environment,
+  platform: NodeJS.Platform,
+  isDebian: boolean,
+): string | undefined {
+  if (platform === "darwin" || env["HOMEBREW_PREFIX"]) return "brew install zookeeper";
+  return isDebian ? "sudo apt-get install default-jre-headless libzookeeper-java" : undefined;
+}
+
+function listHomebrewPrefixes(env: Environment): readonly string[] {
+  return env["HOMEBREW_PREFIX"] ? [env["HOMEBREW_PREFIX"]] : homebrewPrefixes;
 }
 
 interface Candidate {
@@ -39,8 +63,9 @@ interface Candidate {
 
 /** Returns the ZooKeepers that Debian and Homebrew have installed. */
 function findPackages(env: Environment): Candidate[] {
-  const prefixes = env["HOMEBREW_PREFIX"] ? [env["HOMEBREW_PREFIX"]] : homebrewPrefixes;
-  const kegs = prefixes.map((prefix) => join(prefix, "opt/zookeeper")).filter((keg) => existsSync(keg));
+  const kegs = listHomebrewPrefixes(env)
+    .map((prefix) => join(prefix, "opt/zookeeper"))
+    .filter((keg) => existsSync(keg));
   const hasDebian = debianJars.every((jar) => existsSync(jar));
   const debian = hasDebian ? [{ classPath: debianJars, problem: inspectRelease(debianFolder).problem }] : [];
   return [...debian, ...kegs.map(inspectRelease)];

@@ -25,7 +25,13 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
   let preludeLines = new Map<number, number>();
   for (const [sid, disk] of plan.disks) ensemble.server(sid).writeDisk(disk);
   try {
-    let release = plan.prelude ? await runPrelude(ensemble, plan.prelude) : () => {};
+    let release = () => {};
+    if (plan.prelude) {
+      const isTracked = plan.simulatedWrites?.acknowledged.some(({ step }) => step === 0) ?? false;
+      const prelude = await runPrelude(ensemble, plan.prelude, isTracked);
+      acknowledged.push(...prelude.acknowledged);
+      release = prelude.release;
+    }
     leaders.push(plan.prelude ? [plan.prelude.leader] : []);
     preludeLines = new Map(ensemble.servers.map((server) => [server.sid, server.countLogLines()]));
     for (const [index, action] of plan.actions.entries()) {
@@ -92,8 +98,8 @@ async function electInitialLeader(ensemble: Ensemble, { leader, disks, rivals }:
   }
 }
 
-/** Returns a function that delivers the writes that are held back from lagging followers. */
-async function runPrelude(ensemble: Ensemble, prelude: Prelude): Promise<() => void> {
+/** `release` delivers the writes that are held back from lagging followers. With `isTracked`, the others create znodes. */
+async function runPrelude(ensemble: Ensemble, prelude: Prelude, isTracked: boolean) {
   const { leader, disks, writes } = prelude;
   // Keep the other servers apart, or they might elect one of themselves while `leader` is still starting.
   const openAllLinks = ensemble.hold((_, from, to) => from !== leader && to !== leader);
@@ -101,14 +107,18 @@ async function runPrelude(ensemble: Ensemble, prelude: Prelude): Promise<() => v
   openAllLinks();
   if ((await ensemble.settle()) !== leader) throw new LabTimeout("the initial leader lost its quorum");
   const releases: (() => void)[] = [];
+  const acknowledged: Write[] = [];
   for (const { count, reach } of writes) {
     const reachesAll = reach.length === disks.size;
     releases.push(ensemble.hold((channel, from, to) => channel === "quorum" && from === leader && !reach.includes(to)));
-    await ensemble.write(count, reachesAll ? {} : { reach });
+    if (!reachesAll) await ensemble.write(count, { reach });
+    else if (isTracked) acknowledged.push(...(await writeZnodes(ensemble, 0, count, undefined)));
+    else await ensemble.write(count);
   }
-  return () => {
-    for (const release of releases) release();
+  const release = () => {
+    for (const each of releases) each();
   };
+  return { acknowledged, release };
 }
 
 /** Only the leader and `reach` receive the writes, which stay uncommitted until the returned function is called. */

@@ -30,8 +30,8 @@ test.each([
 });
 
 test("without Java, the error has the command that installs it", async () => {
-  expect(await runAndGetErrors(["lab", "--zookeeper", home])).toEqual([
-    "Java was not found in JAVA_HOME or PATH; on Debian or Ubuntu, run: sudo apt-get install default-jre-headless libzookeeper-java",
+  expect(await runAndGetErrors(["lab", "--zookeeper", home], { env: { HOMEBREW_PREFIX: home } })).toEqual([
+    "Java was not found in JAVA_HOME or PATH; to install it, run: brew install zookeeper",
   ]);
 });
 
