@@ -118,6 +118,20 @@ export const texts = {
     `The logs disagree with the election algorithm in ${plural(count, "place")}. A vote shows the candidate's server id, zxid and epoch, in that order.`,
   unknown: (count: number) =>
     `${plural(count, "logged vote or decision", "logged votes or decisions")} cannot be checked. The logs lack either the votes that the server received, or its member list after a membership change.`,
+  skipped: (
+    election: number,
+    place: string,
+    sid: number,
+    reason: "small-quorum" | "unlisted-voter" | "ignored-voter",
+    sids: readonly number[],
+  ) => {
+    const misfit = {
+      "small-quorum": `took ${servers(sids)} for a quorum, which is too small today`,
+      "unlisted-voter": `accepted a vote from ${servers(sids)}, which is no voter today`,
+      "ignored-voter": `ignored a vote for ${servers(sids)}, which is a voter today`,
+    }[reason];
+    return `Election ${election} was skipped, because the member list has changed since. S${sid} ${misfit} (${place}), and restarted later.`;
+  },
   divergence: (sid: number, expected: FormattedAction, found: FormattedAction) =>
     `S${sid} ${formatAction(found, "does")}; the election algorithm ${expected.kind === "none" ? `expects no ${found.kind === "vote" ? "new vote" : "decision"} at this point` : `expects it to ${formatAction(expected, "to")}`}`,
 };

@@ -85,6 +85,14 @@ export const texts: LogMessages = {
   disagrees: (count) => `日志与选举算法有 ${count} 处不一致。选票写作 (sid, zxid, peerEpoch)。`,
   unknown: (count) =>
     `日志中有 ${count} 次投票或决定无法核对：日志里缺少该服务器收到的选票，或者没有说明成员变更后它所知的成员列表。`,
+  skipped: (election, place, sid, reason, sids) => {
+    const misfit = {
+      "small-quorum": `把 ${servers(sids)} 当作过半，而按现在的列表并不过半`,
+      "unlisted-voter": `接受了 ${servers(sids)} 的选票，而它现在不是投票成员`,
+      "ignored-voter": `忽略了投给 ${servers(sids)} 的选票，而它现在是投票成员`,
+    }[reason];
+    return `已跳过第 ${election} 次选举，因为成员列表后来变了：S${sid} ${misfit}（${place}），之后 S${sid} 重启过。`;
+  },
   divergence: (sid, expected, found) =>
     `S${sid} ${formatAction(found)}；按选举算法${expected.kind === "none" ? `此时不应${found.kind === "vote" ? "投出新的选票" : "作出决定"}` : `应当${formatAction(expected)}`}`,
 };

@@ -1,6 +1,9 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
+import { runProgram } from "../cli/run-program.ts";
 import { realWrites } from "../lab/real-writes.ts";
-import { LabProcess } from "./lab-process.ts";
+import { createTestFolder, LabProcess } from "./lab-process.ts";
 
 const maxAttempts = 3;
 const isAboutLeaders = (line: string) => /^After step|^On the real servers/.test(line);
@@ -32,4 +35,19 @@ test.each<[keyof typeof realWrites, string[]]>([
   expect(lines.filter(isAboutLeaders)).toEqual(
     leaders.map((start) => expect.stringMatching(`^${start}.*, as in the simulation\\.$`)),
   );
+});
+
+test("a dead server is replaced by a new id, and the replay of the kept folder finds no difference", async () => {
+  const folder = createTestFolder();
+  const members = [2, 3, 4];
+  // While S2 is down, S3 and S4 are both LOOKING, and only S4 lists the other.
+  const restarts = [2, 3].flatMap((sid) => [{ fail: [sid] }, { restart: [sid], members }]);
+  const steps = [{ fail: [1] }, { write: 2 }, { start: [4], members }, ...restarts];
+  writeFileSync(join(folder, "plan.json"), JSON.stringify({ servers: 4, members: [1, 2, 3], leader: 3, steps }));
+  const lab = new LabProcess(`${folder}/plan.json --keep ${folder}/run`);
+  expect(await lab.ended, lab.err + lab.out).toBe(0);
+  expect(lab.out).toContain("from leader S3: on S2, S3 and S4\n");
+
+  const { code, out } = await runProgram(["trace", join(folder, "run"), "--replay", "--json"]);
+  expect({ code, ...JSON.parse(out) }).toMatchObject({ code: 4, divergences: [] });
 });

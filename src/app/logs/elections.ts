@@ -16,6 +16,7 @@ import type { TraceLine } from "../../trace/format/events.ts";
 import type { Divergence } from "../../zookeeper/replay/context.ts";
 import { ReplayCounters } from "../../zookeeper/replay/counters.ts";
 import { ElectionFinder, type ElectionListener } from "../../zookeeper/replay/find-elections.ts";
+import type { OlderLists } from "../../zookeeper/replay/list-changes.ts";
 import {
   AllElections,
   type ElectionFilter,
@@ -32,7 +33,7 @@ export async function readElections(
   listener: ElectionListener,
   onRecord: (timed: TimedRecord) => void = () => {},
   onIdle: () => void = () => {},
-): Promise<void> {
+): Promise<OlderLists | undefined> {
   const loggedSids = new Set(logged);
   const elections = new ElectionFinder(known, loggedSids, electionTimeouts, listener);
   const add = (records: readonly TimedRecord[]) => {
@@ -50,7 +51,7 @@ export async function readElections(
     }
     add(records);
   }
-  elections.finish();
+  return elections.finish();
 }
 
 export interface TracedElections {
@@ -74,24 +75,28 @@ export async function traceElections(
   check: (shown: number, elections: number) => void = () => {},
   onIdle?: () => void,
 ): Promise<TracedElections> {
-  let divergences = 0;
-  const diverged = ({ unknown }: Divergence) => {
-    if (!unknown) divergences++;
+  const found: Divergence[] = [];
+  const diverged = (divergence: Divergence) => {
+    if (!divergence.unknown) found.push(divergence);
+  };
+  const readAndCountDivergences = async (listener: ElectionListener, onPause?: () => void) => {
+    const older = await readElections(logs, listener, undefined, onPause);
+    return found.filter((divergence) => !older?.explainDivergence(divergence)).length;
   };
   if (wanted === "all") {
     const all = new AllElections(logs.known, line, diverged);
-    await readElections(logs, all, undefined, onIdle);
+    const divergences = await readAndCountDivergences(all, onIdle);
     all.finish();
     return { elections: all.elections, shown: all.elections, divergences };
   }
   if (wanted === null && onIdle) {
     const live = new LiveElections(logs.known, line, diverged);
-    await readElections(logs, live, undefined, onIdle);
+    const divergences = await readAndCountDivergences(live, onIdle);
     live.finish();
     return { elections: live.elections, shown: live.shown, divergences };
   }
   const selected = new SelectedElections(wanted, diverged);
-  await readElections(logs, selected);
+  const divergences = await readAndCountDivergences(selected);
   const { shown, elections } = selected;
   check(shown, elections);
   for (const each of selected.lines(logs.known)) line(each);
@@ -105,7 +110,8 @@ export async function tallyElections(
   onElection: (election: ElectionSummary) => void = () => {},
 ): Promise<ReplayCounters> {
   const tally = new ReplayCounters(wanted ?? (() => true), onElection);
-  await readElections(logs, tally);
+  const older = await readElections(logs, tally);
+  if (older) tally.skipOlderLists(older);
   return tally;
 }
 
@@ -136,7 +142,7 @@ export function formatDivergences(
   language: Language,
   format: "json" | "document" | undefined,
 ): string {
-  const replayed = { ...tally, elections: tally.elections.length };
+  const replayed = { ...tally, elections: tally.elections.length - tally.skipped.length };
   return format
     ? renderReplayJson(replayed, format === "document")
     : renderReplayText(replayed, logMessagesOf(language), tableMessagesOf(language));

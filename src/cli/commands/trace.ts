@@ -176,7 +176,8 @@ async function printReplay(job: PrintJob, { language }: CommandContext): Promise
   const tally = await tallySelected(job);
   notices.end();
   output.write(formatDivergences(tally, language, dataFormat(options)));
-  return tally.divergences.length === 0 ? exitCode.done : exitCode.negative;
+  if (tally.divergences.length > 0) return exitCode.negative;
+  return tally.skipped.length > 0 ? exitCode.undecided : exitCode.done;
 }
 
 /** Returns the JSON format that was asked for, or undefined for text. */

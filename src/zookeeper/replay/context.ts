@@ -19,6 +19,8 @@ export interface ReplayContext {
   /** The epoch that each leader has established, by the leader's sid. */
   readonly established: Map<number, number>;
   decided(ballot: Ballot, t: number, record: LogRecord): void;
+  /** Called when a server follows `leader` although its `supporters` are no quorum. */
+  followedEarly(leader: number, supporters: readonly number[], t: number, record: LogRecord): void;
   /** The leader at time `ms` or shortly afterwards, ignoring server `sid`. */
   leaderBesides(sid: number, ms: number): number | undefined;
   /** Called when a server becomes the leader through a reconfiguration, without an election. */

@@ -7,6 +7,7 @@ import type { DecideEvent, StateEvent, TraceEvent, TraceServer } from "../../tra
 import { sortUnique } from "../../trace/lists.ts";
 import { type Outage, OutageTracker } from "../../trace/trackers/outages.ts";
 import type { Divergence, ElectionTimeouts } from "./context.ts";
+import type { OlderLists } from "./list-changes.ts";
 import type { Snapshot } from "./log-trace.ts";
 import { Replay } from "./replay.ts";
 import { type AnnotatedRecord, Segmenter, type SegmentSink } from "./split-log.ts";
@@ -44,7 +45,10 @@ export class ElectionFinder implements SegmentSink {
 
   /** The records must be in chronological order. */
   add(records: readonly TimedRecord[]): void {
-    for (const timed of records) this.#segmenter.add(timed);
+    for (const timed of records) {
+      if (timed.processNumber === 0) this.#replay.listChanges?.addRecord(timed.record, timed.ms);
+      this.#segmenter.add(timed);
+    }
   }
 
   /** For live logs without new lines: reports the latest election, if it is over. */
@@ -53,11 +57,13 @@ export class ElectionFinder implements SegmentSink {
       this.#listener.pause?.(this.#summary.finish(this.#number + 1, undefined));
   }
 
-  finish(): void {
+  /** Returns undefined unless the logs show that the member list has changed. */
+  finish(): OlderLists | undefined {
     this.#segmenter.finish();
     this.#begin();
     this.#replay.finish();
     this.endSegment();
+    return this.#replay.listChanges?.finish();
   }
 
   addRecords(records: readonly AnnotatedRecord[]): void {

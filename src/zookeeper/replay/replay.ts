@@ -9,6 +9,7 @@ import { QuorumVerifier } from "../election/quorum.ts";
 import type { ServerConfig } from "../election/server-state.ts";
 import type { Divergence } from "./context.ts";
 import { CastVoteRegistry, type ElectionTimeouts, type ReplayContext } from "./context.ts";
+import { ListChanges } from "./list-changes.ts";
 import type { Snapshot } from "./log-trace.ts";
 import { ballotOf, Lookahead } from "./lookahead.ts";
 import { Replica } from "./replica.ts";
@@ -35,6 +36,8 @@ export interface ReplayListener {
  * are ordered so that causes come before effects.
  */
 export class Replay {
+  /** Undefined if the members at each time are known, from reconfigurations or from the lab. */
+  readonly listChanges: ListChanges | undefined;
   /** All past, present and future members, each with its current role. */
   #members: readonly Member[];
   readonly #ownLists: Map<number, readonly ConfiguredMember[]>;
@@ -70,6 +73,7 @@ export class Replay {
     this.#changes = new Map(history?.changes.map((change) => [change.record, change]));
     this.#logged = logged;
     this.#listener = listener;
+    if (!history && !listAt) this.listChanges = new ListChanges((sid) => this.#electorateOf(sid).verifier);
     this.#context = {
       verifier: verifierOf(members),
       electorateOf: (sid) => this.#electorateOf(sid),
@@ -81,6 +85,11 @@ export class Replay {
         const own = event.t;
         const t = Math.max(own, this.#lastEmittedMs);
         this.#events.push({ t, event: clampElectionEpoch(t === own ? event : { ...event, t }), record });
+      },
+      followedEarly: (leader, sids, t, record) => {
+        // Otherwise the leader's own log says which servers it took for a quorum.
+        const isPlausible = !logged.has(leader) || this.#electorateOf(leader).verifier.containsQuorum(sids);
+        if (isPlausible) this.listChanges?.addMisfit({ record, reason: "small-quorum", sids }, t);
       },
       leaderBesides: (sid, ms) => this.#leaderBesides(sid, ms),
       handedOver: (sid, t, record) => this.#handOver(sid, t, record),

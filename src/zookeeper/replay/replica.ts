@@ -527,6 +527,7 @@ export class Replica {
         { kind: "decide", state, leader: state === "LEADING" ? this.sid : null },
         this.#reconfigured || !this.#hasVotes,
       );
+      if (!decided && state === "FOLLOWING") this.#reportEarlyFollowing(before, ms);
       const leading = this.#context.leaderBesides(this.sid, ms);
       const forced = inferLoggedDecision(this.sid, before, state, this.#reportedLeader, leading, this.#hasVotes);
       this.fle = forced.state;
@@ -550,6 +551,19 @@ export class Replica {
     if (vote.leader !== null) this.#reporter.effects(ms, this, before, [decided]);
     const reason = decided.via === "quorum" ? "elected" : "joined";
     this.#reporter.changeState(ms, fle.logicalClock, "LOOKING", state, reason);
+  }
+
+  #reportEarlyFollowing({ proposal, recvset, outofelection, logicalClock }: ServerState, ms: number): void {
+    const reported = this.#reportedLeader;
+    const reporters = reported ? outofelection.supporters(reported.vote, reported.electionEpoch, "peerEpoch") : [];
+    const voters = recvset.supporters(proposal, logicalClock, "all");
+    const hasJoined = reported !== null && reporters.length >= voters.length;
+    const { leader } = hasJoined ? reported.vote : proposal;
+    const supporters = hasJoined ? reporters : voters;
+    const record = this.#reporter.currentRecord;
+    // Under any member list of several servers, a quorum has at least two.
+    if (!record || leader === null || supporters.length < 2) return;
+    if (!this.self.verifier.containsQuorum(supporters)) this.#context.followedEarly(leader, supporters, ms, record);
   }
 
   /** For releases before 3.6, which do not log the phases. */

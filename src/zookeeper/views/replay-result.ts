@@ -5,12 +5,14 @@ import { sanitize } from "../../text/strip-control-characters.ts";
 import { encodeDocument } from "../../trace/format/encode-as-ndjson.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { Act, Divergence } from "../replay/context.ts";
+import type { SkippedElection } from "../replay/counters.ts";
+import type { Misfit } from "../replay/list-changes.ts";
 
 /**
  * The result of checking logs against the election algorithm: how much was checked, and where the logs differ from it.
  */
 export interface ReplayReport {
-  /** The number of elections that were selected for checking. */
+  /** The number of elections that were selected for checking, without the skipped ones. */
   readonly elections: number;
   readonly all: number;
   readonly notifications: number;
@@ -22,11 +24,17 @@ export interface ReplayReport {
    * logged.
    */
   readonly unknown: number;
+  readonly skipped: readonly SkippedElection[];
 }
 
 export function renderReplayText(replayed: ReplayReport, words: LogMessages, messages: TableMessages): string {
   const { elections, notifications, votes, decisions, divergences, unknown } = replayed;
-  const open = unknown > 0 ? `${words.unknown(unknown)}\n` : "";
+  const unchecked = replayed.skipped.map(({ election, cause: { record, reason, sids } }) =>
+    words.skipped(election, `${sanitize(record.file)}:${record.line}`, record.sid, reason, sids),
+  );
+  if (unknown > 0) unchecked.push(words.unknown(unknown));
+  const open = unchecked.map((line) => `${line}\n`).join("");
+  if (divergences.length === 0 && elections === 0 && replayed.skipped.length > 0) return open;
   if (divergences.length === 0) return `${words.agrees(elections, notifications, votes, decisions)}\n${open}`;
   const lines = divergences.map(({ sid, record, expected, found }) => {
     const place = `${sanitize(record.file)}:${record.line}: ${sanitize(record.at)}`;
@@ -43,7 +51,7 @@ function actText(act: Act, { noVote }: TableMessages): FormattedAction {
 }
 
 /** The result of checking real logs against the election algorithm, as printed by `--json`. */
-export interface ReplayDocument extends Omit<ReplayReport, "divergences"> {
+export interface ReplayDocument extends Omit<ReplayReport, "divergences" | "skipped"> {
   readonly type: "replay";
   readonly version: 1;
   /** True if no server deviated from the election algorithm. */
@@ -60,17 +68,33 @@ export interface ReplayDocument extends Omit<ReplayReport, "divergences"> {
     /** The timestamp as written in the log. */
     readonly at: string;
   })[];
+  /**
+   * The elections that were not judged, because the logs show that the member list has changed since. Absent if there
+   * are none. Otherwise the exit code is 4, unless `divergences` has entries.
+   */
+  readonly skipped?: readonly (Pick<Misfit, "reason" | "sids"> & {
+    /** The election's number, as in `trace --list`. */
+    readonly election: number;
+    /** The server whose log does not fit today's member list, and which restarted later. */
+    readonly sid: number;
+    /** The log line that does not fit, as `file:line`. */
+    readonly log: string;
+  })[];
 }
 
 /** `isTyped` includes the `type` and `version` fields. */
-export function renderReplayJson({ divergences, ...replayed }: ReplayReport, isTyped: boolean): string {
+export function renderReplayJson({ divergences, skipped, ...replayed }: ReplayReport, isTyped: boolean): string {
   const places = divergences.map(({ sid, record: { file, line, at }, expected, found }) => {
     return { sid, log: `${file}:${line}`, file, line, at, expected, found };
+  });
+  const skips = skipped.map(({ election, cause: { record, reason, sids } }) => {
+    return { election, sid: record.sid, log: `${record.file}:${record.line}`, reason, sids };
   });
   const document: ReplayDocument = {
     ...{ type: "replay", version: 1, agrees: places.length === 0 },
     ...replayed,
     divergences: places,
+    ...(skips.length > 0 && { skipped: skips }),
   };
   return encodeDocument(isTyped ? document : omitTypeAndVersion(document));
 }
