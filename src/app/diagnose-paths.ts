@@ -2,6 +2,7 @@ import { isDataFileName, isEpochFile, isMyidFile } from "../diagnose/evidence/da
 import type { Zone } from "../logs/time/time-zone.ts";
 import type { DiagnosisFilter, DiagnosisResult } from "./diagnose.ts";
 import { diagnose } from "./diagnose.ts";
+import { createFileAccess } from "./disks/file-access.ts";
 import { mountArchives } from "./files/archives.ts";
 import {
   findLogsCollectingErrors,
@@ -52,7 +53,7 @@ export function diagnoseInputs(
       warn: (warning) => listener.warn(warning),
       skew: (sid, ms, reference) => listener.notify({ kind: "clock-skew", sid, ms, reference }),
     },
-    { ...selection, ...filter },
+    { ...selection, ...filter, disks: createFileAccess(io, listener) },
   ).finally(() => listener.end());
 }
 

@@ -21,6 +21,8 @@ import { isBefore, type TimeArgument } from "../logs/time/since-and-until.ts";
 import type { Zone } from "../logs/time/time-zone.ts";
 import { maskSecretsIn } from "../text/mask-secrets.ts";
 import { ReplayCounters } from "../zookeeper/replay/counters.ts";
+import { addDirectories, findGivenDirectories } from "./disks/diagnose-disks.ts";
+import type { DiskAccess } from "./disks/read-directory.ts";
 import { readElections } from "./logs/elections.ts";
 import { openEnsembles } from "./logs/identify-logs.ts";
 
@@ -47,6 +49,8 @@ export interface DiagnosisFilter {
   readonly emptyArgumentErrors?: readonly LocatedError[] | undefined;
   /** A stream cannot be read a second time. */
   readonly hasStream?: boolean | undefined;
+  /** Without it, data directories are not read. */
+  readonly disks?: DiskAccess | undefined;
 }
 
 export interface DiagnosisListener {
@@ -91,6 +95,7 @@ async function diagnoseFiles(
     possiblyUnrelatedFiles = new Set(),
     mayLackFiles = false,
     hasStream = false,
+    disks,
   }: DiagnosisFilter,
 ): Promise<DiagnosisResult> {
   const assumed = new Map<string, Assumed[]>();
@@ -110,12 +115,13 @@ async function diagnoseFiles(
     else if (warning.kind !== "same-server") notes.warn(warning);
   };
   const opened = (file: string) => open(file, warn);
-  const { sources, inputFiles, pods, logsWithEmbeddedInputs, faults, dataFileErrors, unusable } = await classifyFiles(
-    files,
-    opened,
-    possiblyUnrelatedFiles,
-    warn,
-  );
+  // A directory that lacks a file could look damaged, or behind.
+  const directories = disks && !mayLackFiles ? findGivenDirectories(files) : [];
+  const inDirectories = new Set(directories.flatMap((directory) => directory.files));
+  const others = files.filter((file) => !inDirectories.has(file));
+  const classified = await classifyFiles(others, opened, possiblyUnrelatedFiles, warn);
+  if (disks) await addDirectories(classified, directories, disks);
+  const { sources, inputFiles, pods, logsWithEmbeddedInputs, faults, dataFileErrors, unusable } = classified;
   const unusableFileErrors: LocatedError[] = [...unusable];
   const diagnosers: Collector[] = [];
   const configured: ConfiguredEnsemble[][] = [];
@@ -182,7 +188,7 @@ async function diagnoseFiles(
   if (groups) {
     const silent = { warn: () => {}, skew: () => {} };
     const pendingResults = groups.map((group) =>
-      diagnoseFiles(group, open, zone, silent, { ignored, since, until, possiblyUnrelatedFiles, mayLackFiles }),
+      diagnoseFiles(group, open, zone, silent, { ignored, since, until, possiblyUnrelatedFiles, mayLackFiles, disks }),
     );
     const each = (await Promise.all(pendingResults)).map(({ diagnosis }) => diagnosis);
     return { diagnosis: combineEnsembles(each, groups), unusableFileErrors, faults };

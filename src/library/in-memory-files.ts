@@ -1,3 +1,5 @@
+import { isDataFile, nameOf, parentOf } from "../app/disks/find-directories.ts";
+import type { DiskAccess } from "../app/disks/read-directory.ts";
 import { InputError } from "../errors/input-error.ts";
 import {
   formatUnpackCommand,
@@ -16,6 +18,20 @@ export type Files = Readonly<Record<string, string | Uint8Array | AsyncIterable<
 
 export function openFile(file: string, files: Files, warn: (warning: LogWarning) => void): LogSource {
   return { file, chunks: rejectUnreadableFormats(file, bytesOf(file, files, warn)) };
+}
+
+/** Undefined if a data file is a stream, because some of these files are read twice. */
+export function createMemoryAccess(files: Files): DiskAccess | undefined {
+  const entries = Object.entries(files);
+  if (entries.some(([path, content]) => isDataFile(path) && isStream(content))) return undefined;
+  return {
+    list: (folder) =>
+      entries
+        .filter(([path]) => parentOf(path) === folder)
+        .map(([path, content]) => ({ name: nameOf(path), path, read: () => chunksOf(content) })),
+    exists: (path) => Object.hasOwn(files, path),
+    gunzip: (chunks) => gunzip("-", new Uint8Array(0), chunks, () => {}),
+  };
 }
 
 /** Returns whether the content is a stream, which can be read only once. */

@@ -5,7 +5,7 @@ import { formatDiagnosis } from "../diagnose/report/format.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { Zone } from "../logs/time/time-zone.ts";
 import type { TraceEvent, TraceLine } from "../trace/format/events.ts";
-import { type Files, isStream, openFile } from "./in-memory-files.ts";
+import { createMemoryAccess, type Files, isStream, openFile } from "./in-memory-files.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
 import type { Run } from "./simulate.ts";
 import { createStyle } from "./style.ts";
@@ -58,7 +58,8 @@ export interface DiagnoseOptions extends TextOptions {
 }
 
 /**
- * Diagnoses an ensemble from its logs, configurations and myid files, and returns the output of `zk-elect diagnose`.
+ * Diagnoses an ensemble from its logs, configurations, myid files and data directories, and returns the output of
+ * `zk-elect diagnose`.
  *
  * @throws InputError if no file has anything to diagnose
  */
@@ -75,6 +76,7 @@ export async function diagnose(files: Files, options: DiagnoseOptions = {}): Pro
     notes,
     {
       hasStream: Object.values(files).some(isStream),
+      disks: createMemoryAccess(files),
     },
   );
   return formatDiagnosis(diagnosis, format, () => style);

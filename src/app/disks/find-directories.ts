@@ -69,7 +69,7 @@ export function isDataFile(path: string): boolean {
   return isEpochName(name) || parseDataFileName(name) !== undefined;
 }
 
-function isEpochName(name: string): boolean {
+export function isEpochName(name: string): boolean {
   return name === "currentEpoch" || name === "acceptedEpoch";
 }
 

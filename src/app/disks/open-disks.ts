@@ -1,5 +1,6 @@
 /** Opens data directories as the input of `simulate` and `explain`. */
 
+import { readMyidFile } from "../../diagnose/evidence/data-dir.ts";
 import { selectActiveConfigs } from "../../diagnose/evidence/zoo-cfg.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { sidFromName } from "../../logs/sid-from-name.ts";
@@ -13,11 +14,12 @@ import { mountArchives } from "../files/archives.ts";
 import { fileError } from "../files/file-errors.ts";
 import { findFilesRecursively, isLog, toForwardSlashes } from "../files/find-log-files.ts";
 import type { Io } from "../files/io.ts";
-import { buildCluster } from "../input/load-scenario.ts";
+import { buildCluster, readInputText } from "../input/load-scenario.ts";
 import { isPipe, toInputArgument } from "../input/to-command-line.ts";
 import { isRealConfigName, membersKey, readMemberLists } from "../logs/open-log-files.ts";
 import type { LogContext, LogListener } from "../logs/warnings.ts";
 import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
+import { createFileAccess } from "./file-access.ts";
 import {
   type DataDirectory,
   type FoundDirectories,
@@ -26,7 +28,7 @@ import {
   nameOf,
   parentOf,
 } from "./find-directories.ts";
-import { readDirectory, readMyid } from "./read-directory.ts";
+import { readDirectory } from "./read-directory.ts";
 
 export interface DiskInputs extends FoundDirectories {
   readonly names: readonly string[];
@@ -153,17 +155,16 @@ async function readDisks(
       ...identity,
       directory: directory.path,
       paths,
-      startup: await readDirectory(directory, configs, io, listener),
+      startup: await readDirectory(directory, configs, createFileAccess(io, listener)),
     });
   }
   return disks.sort((a, b) => a.sid - b.sid);
 }
 
-async function identify(directory: DataDirectory, io: Io): Promise<Pick<Disk, "sid" | "isSidFromName">> {
-  const { path } = directory;
-  const myid = await readMyid(directory, io);
-  if (myid !== undefined) return { sid: myid, isSidFromName: false };
-  const sid = io.find(`${path}/myid`) ? undefined : sidFromName(path, false);
+async function identify({ path }: DataDirectory, io: Io): Promise<Pick<Disk, "sid" | "isSidFromName">> {
+  const file = `${path}/myid`;
+  const isSidFromName = io.find(file) !== "file";
+  const sid = isSidFromName ? sidFromName(path, false) : readMyidFile(file, await readInputText(file, io)).id;
   if (sid === undefined) throw new InputError([{ file: path, fault: ["noMyid"] }]);
-  return { sid, isSidFromName: true };
+  return { sid, isSidFromName };
 }

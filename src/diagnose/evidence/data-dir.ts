@@ -1,5 +1,6 @@
 import type { Scaled } from "../../formats/containers/compose-servers.ts";
 import type { Setup } from "../../formats/containers/images.ts";
+import type { Startup } from "../../formats/data-files/startup.ts";
 import { splitLines } from "../../text/line-and-column.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Document } from "./pasted-text/document.ts";
@@ -61,6 +62,17 @@ export interface DataFile {
   readonly isEmpty: boolean;
   readonly name: string;
   readonly evidence: Evidence;
+  /** Set if the file was read together with its directory. Otherwise only its name and size are known. */
+  readonly directory?: ReadDirectory;
+}
+
+export interface ReadDirectory {
+  /** The server's dataDir. */
+  readonly path: string;
+  /** Its version-2 folders. */
+  readonly folders: readonly string[];
+  readonly myidFile: string | undefined;
+  readonly startup: Startup;
 }
 
 const dataFileName = /(?:^|[/\\])(snapshot|log)\.([0-9a-f]{1,16})(?:\.(?:gz|snappy))?$/;

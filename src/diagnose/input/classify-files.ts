@@ -17,7 +17,7 @@ import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } fr
 
 type Warn = (warning: LogWarning) => void;
 
-interface ClassifiedFiles {
+export interface ClassifiedFiles {
   readonly sources: { readonly source: LogSource; readonly tail: TailBuffer }[];
   readonly inputFiles: { readonly file: string; readonly inputs: readonly Input[] }[];
   readonly pods: Set<string>;
@@ -115,7 +115,7 @@ async function* noteUnsearchedRest(file: string, { head, coveredBytes, allBytes 
   }
 }
 
-/** The name of a snapshot or transaction log still gives a zxid. */
+/** A snapshot or transaction log outside a data directory is only counted. */
 function addUnreadableFile(result: ClassifiedFiles, file: string, errors: readonly LocatedError[]): void {
   const isData = errors.some(({ fault: [kind] }) => kind === "isData");
   const dataFile = isData ? parseDataFileName(file, false) : undefined;

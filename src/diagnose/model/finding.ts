@@ -9,6 +9,7 @@ import type {
 } from "./finding-types/client-problems.ts";
 import type { ConfigFinding } from "./finding-types/config-problems.ts";
 import type { ConnectionFinding, ListenerOrAuthFinding } from "./finding-types/connection-problems.ts";
+import type { DirectoryFinding } from "./finding-types/data-directories.ts";
 import type { MachineFinding } from "./finding-types/host-problems.ts";
 import type { ProcessFinding, SupervisedFinding } from "./finding-types/process-problems.ts";
 import type { DataFinding, LeaderFinding, ReplicationFinding } from "./finding-types/replication-problems.ts";
@@ -70,6 +71,7 @@ export type Detail =
   | DataFinding
   | ConnectionFinding
   | StartupFinding
+  | DirectoryFinding
   | ReplicationFinding
   | ConfigFinding
   | ProcessFinding

@@ -113,10 +113,13 @@ import { noAnswerRule } from "./status/no-response-on-client-port.ts";
 import { notServingRule } from "./status/not-serving-requests.ts";
 import { notReadyRule } from "./status/pod-not-ready.ts";
 import { answerRule } from "./status/report-role-of-each-server.ts";
+import { dataCaveatRule } from "./storage/data-loads-with-a-caveat.ts";
 import { databaseRule } from "./storage/database-fails-to-load.ts";
 import { diskFailedRule } from "./storage/disk-failed.ts";
 import { diskFullRule } from "./storage/disk-full.ts";
+import { dataHoleRule } from "./storage/hole-in-data.ts";
 import { noDatabaseRule } from "./storage/missing-database-prevents-voting.ts";
+import { newestDataRule } from "./storage/server-with-newest-data.ts";
 import { standstillRule } from "./storage/slow-data-load-or-shutdown.ts";
 import { slowDiskRule } from "./storage/slow-disk.ts";
 import { evenEnsembleRule } from "./topology/even-number-of-voters.ts";
@@ -137,6 +140,9 @@ export const rules = new RuleSet({
   "myid-not-number": myidNotNumberRule,
   "cannot-bind": cannotBindRule,
   database: databaseRule,
+  "data-hole": dataHoleRule,
+  "newest-data": newestDataRule,
+  "data-caveat": dataCaveatRule,
   "ids-moved": idsMovedRule,
   "addresses-exchanged": addressesExchangedRule,
   "id-not-read": idNotReadRule,

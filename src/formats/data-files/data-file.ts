@@ -6,6 +6,9 @@ export interface DataFile {
   read(): AsyncIterable<Uint8Array>;
 }
 
+/** For damaged data, it yields the intact part, and then ends or throws BrokenArchiveError. */
+export type Gunzip = (chunks: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
+
 export interface DataFileName {
   readonly which: "snapshot" | "log";
   /** The last zxid of a snapshot, or the first zxid of a transaction log. */

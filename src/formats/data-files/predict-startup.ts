@@ -1,7 +1,7 @@
 /** Follows FileTxnSnapLog.restore and QuorumPeer.loadDataBase of ZooKeeper 3.8.0. */
 
 import { compareZxids, counterOf, epochOf, firstOfEpoch, hexZxid, makeZxid } from "../../zxid.ts";
-import { type DataFile, type DataFileName, parseDataFileName, readStart } from "./data-file.ts";
+import { type DataFile, type DataFileName, type Gunzip, parseDataFileName, readStart } from "./data-file.ts";
 import { LogScanner } from "./log-scanner.ts";
 import { checkSnapshot } from "./snapshot.ts";
 import type { Hole, Refusal, RefusalReason, Remark, Startup, Voting } from "./startup.ts";
@@ -11,6 +11,8 @@ export interface ServerFiles {
   readonly data: readonly DataFile[];
   /** The files in dataLogDir/version-2, if that is another folder. */
   readonly dataLog?: readonly DataFile[] | undefined;
+  /** Node.js and browsers have different ones. */
+  readonly gunzip: Gunzip;
   /** `snapshot.trust.empty=true` */
   readonly trustsEmptySnapshot?: boolean;
   /** `db.autocreate=false`, and no `initialize` file. */
@@ -45,7 +47,7 @@ async function load(files: ServerFiles, remarks: Remark[]): Promise<Startup> {
   const misplaced = dataLog && (listFiles(data, "log")[0] ?? listFiles(dataLog, "snapshot")[0]);
   if (misplaced) throw new StartupFailure("mixed-up", misplaced);
   const logs = listFiles(dataLog ?? data, "log");
-  const { snapshot, skipped } = await chooseSnapshot(listFiles(data, "snapshot").reverse(), remarks);
+  const { snapshot, skipped } = await chooseSnapshot(listFiles(data, "snapshot").reverse(), files.gunzip, remarks);
   if (!snapshot && logs[0] && !files.trustsEmptySnapshot) throw new StartupFailure("no-snapshot", logs[0]);
   if (!snapshot && !logs[0] && files.distrustsEmptyDatabase) return { kind: "abstains" };
   const base = snapshot?.zxid ?? 0n;
@@ -60,6 +62,7 @@ async function load(files: ServerFiles, remarks: Remark[]): Promise<Startup> {
     zxid,
     ...epochs,
     snapshot: snapshot && { name: snapshot.name, zxid: base },
+    lastFile: (logs.findLast((log) => log.zxid <= zxid && zxid > base) ?? snapshot)?.path,
     logged: runs.map(({ first, last }) => ({ first, last })),
     holes: findHoles(base, runs, lost),
     remarks,
@@ -78,12 +81,12 @@ function listFiles(files: readonly DataFile[], which: DataFileName["which"]): Nu
 const maxTriedSnapshots = 100;
 
 /** Follows FileSnap.deserialize. */
-async function chooseSnapshot(newestFirst: readonly NumberedFile[], remarks: Remark[]) {
+async function chooseSnapshot(newestFirst: readonly NumberedFile[], gunzip: Gunzip, remarks: Remark[]) {
   const skipped: NumberedFile[] = [];
   const damaged: NumberedFile[] = [];
   let snapshot: NumberedFile | undefined;
   for (const file of newestFirst) {
-    const state = await checkSnapshot(file);
+    const state = await checkSnapshot(file, gunzip);
     if (state === "intact") snapshot = file;
     else skipped.push(file);
     if (state === "damaged") damaged.push(file);

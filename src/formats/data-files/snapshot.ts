@@ -1,9 +1,8 @@
 import { uncompress } from "snappyjs";
 import { SequentialReader } from "../archives/byte-reader.ts";
 import { BrokenArchiveError } from "../archives/byte-stream.ts";
-import { decompress } from "../archives/decompress.ts";
 import { adler32, matchesChecksum } from "./adler32.ts";
-import { type DataFile, hasSignature, readStart } from "./data-file.ts";
+import { type DataFile, type Gunzip, hasSignature, readStart } from "./data-file.ts";
 
 /**
  * - `incomplete`: a server does not even try to load it (SnapStream.isValidSnapshot)
@@ -13,12 +12,11 @@ export type SnapshotState = "intact" | "incomplete" | "damaged";
 
 const snappySignature = "\x82SNAPPY\0";
 
-const compressions = [
-  { suffix: /\.gz$/i, signature: "\x1f\x8b", unpack: decompress },
-  { suffix: /\.snappy$/i, signature: snappySignature, unpack: unpackSnappy },
-];
-
-export async function checkSnapshot(file: DataFile): Promise<SnapshotState> {
+export async function checkSnapshot(file: DataFile, gunzip: Gunzip): Promise<SnapshotState> {
+  const compressions = [
+    { suffix: /\.gz$/i, signature: "\x1f\x8b", unpack: gunzip },
+    { suffix: /\.snappy$/i, signature: snappySignature, unpack: unpackSnappy },
+  ];
   const compression = compressions.find(({ suffix }) => suffix.test(file.name));
   if (!compression) return checkSeal(file.read());
   const { signature, unpack } = compression;

@@ -47,6 +47,8 @@ export interface Voting {
   readonly epoch: number;
   readonly acceptedEpoch: number;
   readonly snapshot: { readonly name: string; readonly zxid: bigint } | undefined;
+  /** The file that has `zxid`. */
+  readonly lastFile: string | undefined;
   /** The transactions after the snapshot, in ascending order. */
   readonly logged: readonly ZxidSpan[];
   readonly holes: readonly Hole[];

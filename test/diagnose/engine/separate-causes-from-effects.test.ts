@@ -129,11 +129,11 @@ test("an epoch mismatch in both the files and the log is one finding", async () 
     [
       0,
       "Unable to load database on disk",
-      "java.io.IOException: The current epoch, 3, is older than the last zxid, 21474836481",
+      "java.io.IOException: The accepted epoch, 3 is less than the current epoch, 5",
     ],
     [0.1, "Unexpected exception, exiting abnormally", "java.lang.RuntimeException: Unable to run quorum server "],
   );
-  const files = { "version-2/currentEpoch": "3", "version-2/acceptedEpoch": "5", "version-2/log.500000001": "ZKLG" };
+  const files = { "version-2/currentEpoch": "5", "version-2/acceptedEpoch": "3" };
   expect(await kindsOf({ ...files, "zk1.log": log })).toEqual(["database"]);
 });
 

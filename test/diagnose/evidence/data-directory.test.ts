@@ -1,13 +1,14 @@
-/** Tests that problems in a data directory are detected from file names and epoch files, without a server log. */
+/** Tests that problems in a data directory are detected without a server log. */
 import { expect, test } from "vitest";
 import { main } from "../../../src/cli/main.ts";
+import { buildDataFiles } from "../../../src/lab/data-files.ts";
 import { fakeIo, run } from "../../cli/fake-io.ts";
 
 async function findProblems(files: Readonly<Record<string, string>>) {
   const placed = Object.fromEntries(Object.entries(files).map(([name, text]) => [`data/version-2/${name}`, text]));
-  const { code, out } = await run(["diagnose", "data/myid", ...Object.keys(placed), "--json"], {
-    files: { "data/myid": "2\n", ...placed },
-  });
+  const all = { "data/myid": "2\n", ...placed };
+  const argv = ["diagnose", ...Object.keys(all), "--json"];
+  const { code, out } = await runWithBinaryFiles(new Map(Object.entries(all)), argv, { files: all });
   const { findings, looked } = JSON.parse(out) as {
     findings: { kind: string; problem: string; sids: number[] }[];
     looked: object;
@@ -21,7 +22,7 @@ async function runWithBinaryFiles(
   argv: readonly string[],
   world: Parameters<typeof fakeIo>[0],
 ) {
-  const ran = { code: -1, out: "", err: "", files: {} };
+  const ran = { code: -1, out: "", err: "", files: { ...world?.files } };
   const open = new Set<string>();
   async function* readBytes(file: string) {
     open.add(file);
@@ -32,16 +33,18 @@ async function runWithBinaryFiles(
       open.delete(file);
     }
   }
-  const code = await main(argv, { ...fakeIo(world, ran), readBytes });
+  const raw = (file: string) => ({ length: files.get(file)?.length, part: () => readBytes(file) });
+  const code = await main(argv, { ...fakeIo(world, ran), readBytes, raw });
   return { ...ran, code, open };
 }
 
 const [snapshot, log] = ["ZKSN\0\0\0\u0002", "ZKLG\0\0\0\u0002"];
 const epochs = { currentEpoch: "5", acceptedEpoch: "5" };
+const intact = buildDataFiles({ currentEpoch: 5, acceptedEpoch: 5, snapshot: 0x5_0000_0003n, log: [0x5_0000_0004n] });
+const data = Object.fromEntries([...intact].map(([name, bytes]) => [name, Buffer.from(bytes).toString("latin1")]));
 
 test("a consistent data directory gives no finding", async () => {
-  const files = { ...epochs, "snapshot.500000003": snapshot, "log.500000004": log };
-  expect(await findProblems(files)).toMatchObject({
+  expect(await findProblems(data)).toMatchObject({
     code: 4,
     problems: [],
     looked: { logs: 0, configs: 0, dataFiles: 4 },
@@ -49,13 +52,13 @@ test("a consistent data directory gives no finding", async () => {
 });
 
 test.each<[string, Record<string, string>]>([
-  ["current-epoch", { ...epochs, currentEpoch: "4", "snapshot.400000009": snapshot, "log.500000001": log }],
-  ["accepted-epoch", { ...epochs, acceptedEpoch: "4", "snapshot.500000003": snapshot }],
-  ["cut-short", { ...epochs, "snapshot.500000003": snapshot, "log.500000004": "" }],
+  ["current-epoch", { ...data, currentEpoch: "4" }],
+  ["accepted-epoch", { ...data, acceptedEpoch: "4" }],
+  ["cut-short", { ...data, "log.500000004": "" }],
   ["no-snapshot", { ...epochs, "log.500000004": log }],
-  ["epoch-file", { ...epochs, currentEpoch: "", "snapshot.500000003": snapshot }],
-  ["epoch-file", { ...epochs, acceptedEpoch: "5 ", "snapshot.500000003": snapshot }],
-  ["epoch-large", { ...epochs, acceptedEpoch: "4294967295", "snapshot.500000003": snapshot }],
+  ["epoch-file", { ...data, currentEpoch: "" }],
+  ["epoch-file", { ...data, acceptedEpoch: "5 " }],
+  ["epoch-large", { ...data, acceptedEpoch: "4294967295" }],
 ])("a data directory shows the problem %s", async (problem, files) => {
   expect(await findProblems(files)).toMatchObject({ code: 1, problems: [`database ${problem} 2`] });
 });
@@ -63,7 +66,7 @@ test.each<[string, Record<string, string>]>([
 test("the zxid -1 of an empty database is not a problem", async () => {
   const files = { currentEpoch: "-1", acceptedEpoch: "2", "snapshot.ffffffffffffffff": snapshot };
   expect(await findProblems(files)).toMatchObject({ code: 4, problems: [] });
-  const filled = { ...epochs, "snapshot.ffffffffffffffff": snapshot, "snapshot.500000003": snapshot };
+  const filled = { ...data, "snapshot.ffffffffffffffff": snapshot };
   expect(await findProblems(filled)).toMatchObject({ code: 4, problems: [] });
 });
 

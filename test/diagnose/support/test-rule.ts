@@ -6,6 +6,7 @@ import type { Finding, Severity } from "../../../src/diagnose/model/finding.ts";
 import { buildDiagnosisBlocks } from "../../../src/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../src/diagnose/report/translations.ts";
 import { rules } from "../../../src/diagnose/rules/index.ts";
+import { createMemoryAccess } from "../../../src/library/in-memory-files.ts";
 import { languages } from "../../../src/messages/languages.ts";
 import { blocksToMarkdown } from "../../../src/render/markdown.ts";
 import { checkMessages, checkProblemIsReported } from "./check-finding.ts";
@@ -102,12 +103,18 @@ export async function diagnoseFiles(files: Files): Promise<Diagnosis> {
     if (text === undefined) throw new Error(`the case has no file ${file}`);
     if (text !== "") yield Buffer.from(text);
   }
+  // Snapshots and transaction logs are given as Latin-1 text.
+  const bytes = Object.fromEntries(
+    Object.entries(files).flatMap(([file, text]) =>
+      file.includes("version-2/") ? [[file, Buffer.from(text, "latin1")]] : [],
+    ),
+  );
   const open = (file: string) => ({ file, chunks: chunksOf(file) });
   const {
     diagnosis,
     unusableFileErrors: others,
     faults,
-  } = await diagnose(Object.keys(files), open, 0, { warn() {}, skew() {} });
+  } = await diagnose(Object.keys(files), open, 0, { warn() {}, skew() {} }, { disks: createMemoryAccess(bytes) });
   // A file that is not understood would make any valid case pass.
   expect([...others, ...faults], "files that were not used").toEqual([]);
   return diagnosis;

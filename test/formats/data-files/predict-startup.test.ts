@@ -1,14 +1,20 @@
 import { deflateSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { decompress } from "../../../src/formats/archives/decompress.ts";
 import { adler32 } from "../../../src/formats/data-files/adler32.ts";
-import { predictStartup, type ServerFiles } from "../../../src/formats/data-files/predict-startup.ts";
+import {
+  predictStartup as predictWithGunzip,
+  type ServerFiles,
+} from "../../../src/formats/data-files/predict-startup.ts";
 import type { Startup } from "../../../src/formats/data-files/startup.ts";
 import { concat, int32, int64, utf8, withLength } from "../../../src/lab/jute.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 import { property } from "../../property-runs.ts";
 import { sampleRuns } from "../../tiers.ts";
 import { type Folder, readFolder, toDataFiles, truth } from "./helpers.ts";
+
+const predictStartup = (files: Omit<ServerFiles, "gunzip">) => predictWithGunzip({ ...files, gunzip: decompress });
 
 function predictRecorded(input: string, chunkBytes?: number): Promise<Startup> {
   const read = (folder: string) => toDataFiles(readFolder(folder), chunkBytes);

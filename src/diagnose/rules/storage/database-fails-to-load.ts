@@ -1,5 +1,6 @@
+import type { Refusal, RefusalReason } from "../../../formats/data-files/startup.ts";
 import { groupBy } from "../../../trace/lists.ts";
-import { epochOf, hexZxid } from "../../../zxid.ts";
+import { citeFile, listDirectories } from "../../analysis/data-directories.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import { findLoadFailures } from "../../analysis/storage-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
@@ -19,7 +20,8 @@ export const databaseRule: Rule<"database"> = {
   check: (facts) => [
     ...findingsOf("database", findLoadFailures, facts),
     ...findingsOf("database", classifyExits, facts),
-    ...checkDataDirectories(facts),
+    ...findRefusals(facts),
+    ...checkLooseFiles(facts),
   ],
   isSameFault: (logged, inFile) =>
     logged.problem === inFile.problem ||
@@ -59,50 +61,80 @@ interface DataProblem {
 /** The highest epoch that fits in a signed 64-bit zxid. One more election would overflow it. */
 const maxEpoch = 2 ** 31 - 1;
 
-/** Follows QuorumPeer.loadDataBase and FileTxnSnapLog.restore. */
-function checkDataDirectories({ epochs, dataFiles, myids }: Facts): FindingOf<"database">[] {
-  return groupBy([...epochs, ...dataFiles], ({ evidence }) => folderOf(evidence.file)).flatMap(
-    (group): FindingOf<"database">[] => {
-      const epochFiles = group.filter((one): one is EpochFile => "epoch" in one);
-      const files = group.filter((one): one is DataFile => "zxid" in one);
-      const dataProblem = findDataProblem(epochFiles, files);
-      if (!dataProblem) return [];
-      const data = folderOf(folderOf(group[0].evidence.file));
-      const owner = myids.find((myid) => folderOf(myid.file) === data)?.id;
-      const { evidence, ...detail } = dataProblem;
-      return [findingFromFiles("error", owner === undefined ? [] : [owner], evidence, { kind: "database", ...detail })];
-    },
-  );
+const problemOfRefusal: Record<RefusalReason, DatabaseProblem> = {
+  "mixed-up": "mixed-up",
+  snapshot: "snapshot",
+  "no-snapshot": "no-snapshot",
+  log: "log",
+  "empty-log": "cut-short",
+  "empty-last-log": "cut-short",
+  "epoch-file": "epoch-file",
+  "current-epoch": "current-epoch",
+  "accepted-epoch": "accepted-epoch",
+};
+
+function findRefusals(facts: Facts): FindingOf<"database">[] {
+  return listDirectories(facts).flatMap(({ startup, sids, folders }) => {
+    const epochs = facts.epochs.filter(({ evidence }) => folders.includes(folderOf(evidence.file) || "."));
+    const problem = startup.kind === "refuses" ? describeRefusal(startup, facts) : findLargeEpoch(epochs);
+    return problem ? [toFinding(sids, problem)] : [];
+  });
 }
 
-function findDataProblem(epochs: readonly EpochFile[], files: readonly DataFile[]): DataProblem | undefined {
-  const findEpochFile = (which: EpochFile["which"]) => epochs.find((one) => one.which === which);
-  const [current, accepted] = [findEpochFile("currentEpoch"), findEpochFile("acceptedEpoch")];
+function describeRefusal({ reason, file, values }: Refusal, facts: Facts): DataProblem {
+  const problem = problemOfRefusal[reason];
+  const evidence = citeFile(file, facts);
+  const name = file.replace(/^.*\//s, "");
+  return {
+    problem,
+    reason: values ?? (problem === "epoch-file" ? evidence.text : file),
+    evidence: [evidence],
+    ...(problem === "cut-short" && { empty: [name] }),
+  };
+}
+
+function toFinding(sids: readonly number[], { evidence, ...detail }: DataProblem): FindingOf<"database"> {
+  return findingFromFiles("error", sids, evidence, { kind: "database", ...detail });
+}
+
+/** Checks epoch files without their data, and the rows of a pasted listing. */
+function checkLooseFiles(facts: Facts): FindingOf<"database">[] {
+  const { epochs, dataFiles, myids } = facts;
+  const read = new Set(listDirectories(facts).flatMap(({ folders }) => folders));
+  return groupBy([...epochs, ...dataFiles], ({ evidence }) => folderOf(evidence.file)).flatMap((group) => {
+    const folder = folderOf(group[0].evidence.file);
+    if (read.has(folder || ".")) return [];
+    const epochFiles = group.filter((one): one is EpochFile => "epoch" in one);
+    const files = group.filter((one): one is DataFile => "zxid" in one);
+    const problem = findEpochProblem(epochFiles) ?? findEmptyLog(files);
+    const owner = myids.find((myid) => folderOf(myid.file) === folderOf(folder))?.id;
+    return problem ? [toFinding(owner === undefined ? [] : [owner], problem)] : [];
+  });
+}
+
+function findEpochProblem(epochs: readonly EpochFile[]): DataProblem | undefined {
   // QuorumPeer.readLongFromFile rejects an epoch file that does not contain a number.
   const unreadable = epochs.find(({ evidence }) => !/^[+-]?\d+$/.test(evidence.text));
   if (unreadable) return { problem: "epoch-file", reason: unreadable.evidence.text, evidence: [unreadable.evidence] };
+  const large = findLargeEpoch(epochs);
+  const current = epochs.find(({ which }) => which === "currentEpoch");
+  const accepted = epochs.find(({ which }) => which === "acceptedEpoch");
+  if (large || !current || !accepted || current.epoch <= accepted.epoch) return large;
+  const reason = `currentEpoch ${current.epoch} > acceptedEpoch ${accepted.epoch}`;
+  return { problem: "accepted-epoch", reason, evidence: [current.evidence, accepted.evidence] };
+}
+
+function findLargeEpoch(epochs: readonly EpochFile[]): DataProblem | undefined {
   const large = epochs.filter(({ epoch }) => epoch >= maxEpoch);
-  if (large[0]) {
-    const reason = `${large[0].which} ${large[0].epoch}`;
-    return { problem: "epoch-large", reason, evidence: large.map(({ evidence }) => evidence) };
-  }
-  // Valid data satisfies: epoch of the newest data file <= currentEpoch <= acceptedEpoch.
-  if (current && accepted && current.epoch > accepted.epoch) {
-    const reason = `currentEpoch ${current.epoch} > acceptedEpoch ${accepted.epoch}`;
-    return { problem: "accepted-epoch", reason, evidence: [current.evidence, accepted.evidence] };
-  }
-  const [newest] = [...files].sort((a, b) => (a.zxid < b.zxid ? 1 : -1));
-  if (!newest) return undefined;
-  if (current && epochOf(newest.zxid) > current.epoch) {
-    const reason = `currentEpoch ${current.epoch} < zxid ${hexZxid(newest.zxid)}`;
-    return { problem: "current-epoch", reason, evidence: [current.evidence, newest.evidence] };
-  }
-  const inNewest = { reason: newest.evidence.file, evidence: [newest.evidence] };
-  if (newest.isEmpty)
-    return { problem: "cut-short", ...inNewest, ...(newest.which === "log" && { empty: [newest.name] }) };
-  // The user may have passed only some files. With the epoch files there too, assume that the folder is complete.
-  const isSnapshotMissing = epochs.length > 0 && files.every(({ which }) => which === "log");
-  return isSnapshotMissing ? { problem: "no-snapshot", ...inNewest } : undefined;
+  const [first] = large;
+  const evidence = large.map((file) => file.evidence);
+  return first && { problem: "epoch-large", reason: `${first.which} ${first.epoch}`, evidence };
+}
+
+function findEmptyLog(files: readonly DataFile[]): DataProblem | undefined {
+  const [newest] = files.filter(({ which }) => which === "log").sort((a, b) => (a.zxid < b.zxid ? 1 : -1));
+  if (!newest?.isEmpty) return undefined;
+  return { problem: "cut-short", reason: newest.evidence.file, evidence: [newest.evidence], empty: [newest.name] };
 }
 
 function folderOf(file: string): string {

@@ -1,0 +1,69 @@
+/** Reads the data directories among the files of a diagnosis. */
+
+import { parseDataFileName, type ReadDirectory } from "../../diagnose/evidence/data-dir.ts";
+import { readConfigFile } from "../../diagnose/evidence/zoo-cfg.ts";
+import type { ClassifiedFiles } from "../../diagnose/input/classify-files.ts";
+import { InputError } from "../../errors/input-error.ts";
+import {
+  type DataDirectory,
+  findDataDirectories,
+  isDataFile,
+  isEpochName,
+  nameOf,
+  parentOf,
+} from "./find-directories.ts";
+import { type DiskAccess, readDirectory } from "./read-directory.ts";
+
+interface GivenDirectory extends DataDirectory {
+  readonly myidFile: string | undefined;
+  /** The given files that only the reader understands. */
+  readonly files: readonly string[];
+}
+
+/** Epoch files alone, or a snapshot that was copied somewhere else, do not show how a server starts. */
+export function findGivenDirectories(files: readonly string[]): GivenDirectory[] {
+  return findDataDirectories(files).directories.flatMap((directory) => {
+    const { path, dataFolder, logFolder } = directory;
+    const inside = files.filter((file) => [dataFolder, logFolder].includes(parentOf(file)));
+    const isWhole = dataFolder !== path || inside.some((file) => isEpochName(nameOf(file)));
+    if (!isWhole || !inside.some((file) => parseDataFileName(file, false))) return [];
+    const myidFile = files.find((file) => nameOf(file) === "myid" && parentOf(file) === path);
+    return [{ ...directory, myidFile, files: inside.filter(isOnlyForReader) }];
+  });
+}
+
+function isOnlyForReader(file: string): boolean {
+  const name = nameOf(file);
+  return !isEpochName(name) && (isDataFile(file) || /^(?:\w+Epoch\.tmp|updatingEpoch)$/.test(name));
+}
+
+/** Adds the directories to `classified`, whose configurations may change how they load. */
+export async function addDirectories(
+  classified: ClassifiedFiles,
+  directories: readonly GivenDirectory[],
+  access: DiskAccess,
+): Promise<void> {
+  const configs = classified.inputFiles.flatMap(({ file, inputs }) =>
+    inputs.flatMap((input) => (input.kind === "config" ? [readConfigFile(file, input.text)] : [])),
+  );
+  for (const given of directories) {
+    const { path, dataFolder, logFolder, myidFile } = given;
+    try {
+      const folders = [dataFolder, logFolder].filter((folder) => folder !== undefined);
+      const directory: ReadDirectory = {
+        path,
+        folders,
+        myidFile,
+        startup: await readDirectory(given, configs, access),
+      };
+      for (const file of given.files) {
+        const named = parseDataFileName(file, false);
+        if (named)
+          classified.inputFiles.push({ file, inputs: [{ kind: "data-file", dataFile: { ...named, directory } }] });
+      }
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      classified.faults.push(...error.faults);
+    }
+  }
+}

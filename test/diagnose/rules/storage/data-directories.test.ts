@@ -1,0 +1,139 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { diagnose } from "../../../../src/library/logs.ts";
+import { runIn } from "../../../cli/fake-io.ts";
+import { disks, readFolder, truth } from "../../../formats/data-files/helpers.ts";
+import { testRule } from "../../support/test-rule.ts";
+
+function filesOf(...directories: string[]): Record<string, string> {
+  const entries = directories.flatMap((directory) => [
+    [`${directory}/myid`, readFileSync(join(disks, directory, "myid"), "latin1")],
+    ...[...readFolder(directory)].map(([name, bytes]) => [
+      `${directory}/version-2/${name}`,
+      Buffer.from(bytes).toString("latin1"),
+    ]),
+  ]);
+  return Object.fromEntries(entries);
+}
+
+testRule("data-hole", {
+  valid: [
+    { name: "old files were purged", files: filesOf("one/purged") },
+    {
+      name: "the logs cover a half-written snapshot",
+      files: { ...filesOf("d/zk1"), "d/zk1/version-2/snapshot.400000005": "ZKSN" },
+    },
+  ],
+  invalid: [
+    {
+      name: "the only snapshot with the older writes is half-written",
+      files: filesOf("i/zk3"),
+      finding: { severity: "error", sids: [3], after: "0x0", upTo: "0x400000005" },
+    },
+    {
+      name: "a log in the middle is missing",
+      files: filesOf("one/log-gap"),
+      finding: { severity: "error", after: "0x10000005e", upTo: "0x100000070", stopsNewerReleases: true },
+    },
+    {
+      name: "a snapshot from the start of an epoch is damaged",
+      files: { ...filesOf("d/zk1"), "d/zk1/version-2/snapshot.400000000": "ZKSN" },
+      finding: { severity: "warning", basis: "inferred" },
+    },
+  ],
+});
+
+const withoutMyids = (files: Record<string, string>) =>
+  Object.fromEntries(Object.entries(files).filter(([name]) => !name.endsWith("myid")));
+
+testRule("newest-data", {
+  valid: [
+    { name: "there is one directory", files: filesOf("a/zk1") },
+    { name: "two directories have the same id", files: filesOf("a/zk1", "d/zk1") },
+  ],
+  invalid: [
+    {
+      name: "the names of the logs are equal, but their contents are not",
+      files: filesOf("a/zk1", "a/zk2", "a/zk3"),
+      finding: { severity: "note", sids: [1], zxid: "0x10000000f", withoutData: ["a/zk2"] },
+    },
+    {
+      name: "another server has the same zxid, but a hole",
+      files: filesOf("i/zk1", "i/zk2", "i/zk3"),
+      finding: { severity: "note", sids: [1, 2], incomplete: ["i/zk3"] },
+    },
+    {
+      name: "the ids are unknown",
+      files: withoutMyids(filesOf("b/zk1", "b/zk2")),
+      finding: { severity: "note", sids: [], directories: ["b/zk2"] },
+    },
+  ],
+});
+
+const withFile = (name: string, text: string) => ({ ...filesOf("a/zk1"), [`a/zk1/version-2/${name}`]: text });
+
+testRule("data-caveat", {
+  valid: [{ name: "the last record is incomplete", files: filesOf("one/last-record-cut") }],
+  invalid: [
+    {
+      name: "there is no transaction log",
+      files: filesOf("one/after-snap"),
+      finding: { severity: "note", caveat: "no-logs" },
+    },
+    {
+      name: "a snapshot is half-written",
+      files: withFile("snapshot.100000003", "ZKSN"),
+      finding: { severity: "note", caveat: "skipped-snapshot" },
+    },
+    {
+      name: "a log has a suffix",
+      files: withFile("log.100000001.bak", "ZKLG".padEnd(16, "\0")),
+      finding: { severity: "note", caveat: "suffix" },
+    },
+    {
+      name: "currentEpoch.tmp has the epoch",
+      files: { ...withFile("currentEpoch.tmp", "1"), "a/zk1/version-2/currentEpoch": "0" },
+      finding: { severity: "note", caveat: "temporary-epoch" },
+    },
+    {
+      name: "only ZooKeeper 3.4 would repair the epoch",
+      files: { ...withFile("updatingEpoch", ""), "a/zk1/version-2/currentEpoch": "0" },
+      finding: { severity: "note", caveat: "updating-epoch" },
+    },
+  ],
+});
+
+async function findProblems(...paths: string[]) {
+  const { code, out, err } = await runIn(disks, ["diagnose", ...paths, "--json"]);
+  const findings: { kind: string; severity: string }[] = JSON.parse(out).findings;
+  return { code, err, kinds: findings.filter(({ severity }) => severity !== "note").map(({ kind }) => kind) };
+}
+
+test.each(truth.filter(({ start }) => start === "alone"))("$input, on which a real server $real", async (row) => {
+  const kinds = row.real === "refuses" ? ["database"] : [];
+  if (["one/log-gap", "one/snap-sync-bit-flip"].includes(row.input)) kinds.push("data-hole");
+  expect(await findProblems(row.input)).toEqual({ code: kinds.length > 0 ? 1 : 4, err: "", kinds });
+});
+
+test("the command in the note on the newest data works", async () => {
+  const { out } = await runIn(disks, ["diagnose", "a", "--format", "github"]);
+  const [, command = ""] = /run zk-elect (.*?) to see/.exec(out) ?? [];
+  expect((await runIn(disks, command.split(" "))).out).toMatch(/^S1 must be in the first quorum.*\n3 directories/);
+});
+
+test("no report quotes a snapshot or a transaction log", async () => {
+  const log = Buffer.from(readFolder("one/middle-record-bad-crc").get("log.100000071") ?? []).toString("latin1");
+  const [znode = "no znode"] = /\/[a-z][\w/-]{3,}/.exec(log) ?? [];
+  expect(log).toContain(znode);
+  for (const command of ["diagnose", "explain", "simulate"]) {
+    const { out, err } = await runIn(disks, [command, "one/middle-record-bad-crc", "a/zk1", "i/zk3", "--json"]);
+    expect(out + err).not.toContain(znode);
+  }
+});
+
+test.each(["one/kill9-gz", "one/kill9-snappy"])("the library reads %s", async (input) => {
+  const entries = Object.entries(filesOf(input)).map(([name, text]) => [name, Buffer.from(text, "latin1")]);
+  const report = await diagnose({ ...Object.fromEntries(entries), "other/myid": "9" }, { format: "json" });
+  expect(JSON.parse(report).findings).toMatchObject([{ kind: "newest-data", zxid: "0x10000019e" }]);
+});
