@@ -65,7 +65,9 @@ export function predictWithOwnLists(view: EnsembleView): Prediction | null {
   if (typeof winner === "number" && mayBeWriting(view)) doubts.push("writes");
   if ((view.leader?.synced ?? Number.POSITIVE_INFINITY) < view.followers.length) doubts.push("unsynced");
   if (hasOtherLine) doubts.push("lines-differ");
-  const outcome = winner === undefined ? "unknown" : winner === null ? "no-quorum" : "elected";
+  let outcome: Prediction["outcome"] = "elected";
+  if (winner === undefined) outcome = "unknown";
+  else if (winner === null) outcome = "no-quorum";
   const address = snapshot.servers.find(({ sid }) => sid === winner)?.report?.target.address ?? null;
   return { outcome, address, sid: winner ?? null, candidates: [], decidedBy: null, doubts };
 }

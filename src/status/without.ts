@@ -13,11 +13,11 @@ import {
   isWeightKnown,
   pairLists,
 } from "./ensemble.ts";
-import { countFailuresToLoseQuorum } from "./health.ts";
 import type { StatusDocument, StopAnswer, StopDoubt } from "./json-types.ts";
 import { findDifferingLines, formatHost, haveSameQuorums } from "./member-lists.ts";
 import { isVoter, type Membership } from "./members.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
+import { countFailuresToLoseQuorum } from "./tolerance.ts";
 
 /** A sid or an address. */
 export type ServerName = number | string;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { countFailuresToLoseQuorum } from "../../src/status/health.ts";
+import { countFailuresToLoseQuorum } from "../../src/status/tolerance.ts";
 import { QuorumVerifier } from "../../src/zookeeper/election/quorum.ts";
 import { runs } from "../property-runs.ts";
 

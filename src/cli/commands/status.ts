@@ -84,8 +84,8 @@ async function run(servers: readonly string[], options: Options, context: Comman
   const { io } = context;
   if (options.watch !== undefined) {
     const watch = parseWatch(options.watch);
-    const conflict = options.format === "yaml" ? "--format yaml" : isStdout(options.output) ? undefined : "--output";
-    if (conflict) throw new InputError([{ fault: ["notWithWatch", conflict] }]);
+    if (options.format === "yaml") throw new InputError([{ fault: ["notWithWatch", "--format yaml"] }]);
+    if (!isStdout(options.output)) throw new InputError([{ fault: ["notWithWatch", "--output"] }]);
     const input = await openStatusInput([...watch.servers, ...servers], options, io);
     return printChanges(input, watch.intervalMs, options, context);
   }
@@ -119,7 +119,8 @@ async function queryUntilDone(
 ): Promise<StatusResult> {
   const messages = statusMessagesOf(language);
   const endMs = io.elapsedMs() + wait * 1000;
-  for (let shown = ""; ; ) {
+  let shown: string | undefined;
+  while (true) {
     const result = await queryStatus(input, without);
     const leftMs = endMs - io.elapsedMs();
     if (leftMs <= 0 || exitCodeOf(result.status) === exitCode.done) return result;
