@@ -28,8 +28,8 @@ interface Verdict {
 
 /** `divergences` counts how often the real logs break the rules of the election. */
 export function judgeRun(real: Leaders, simulated: Leaders, divergences: number): Verdict {
-  const kind = divergences > 0 ? "contradiction" : real.length < simulated.length ? "unfinished" : "agreement";
-  return { kind, real, simulated };
+  if (divergences > 0) return { kind: "contradiction", real, simulated };
+  return { kind: real.length < simulated.length ? "unfinished" : "agreement", real, simulated };
 }
 
 export function formatVerdict({ kind, real, simulated }: Verdict, replay: string, messages: LabMessages): string {
