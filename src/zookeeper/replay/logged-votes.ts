@@ -6,7 +6,7 @@ import { stepElection } from "../election/fast-leader-election.ts";
 import type { ServerState } from "../election/server-state.ts";
 import { compareVotes, type Notification, sameVote, type Vote } from "../election/vote.ts";
 import type { VoteSet } from "../election/vote-set.ts";
-import type { Ballot } from "./context.ts";
+import type { Ballot } from "./cast-votes.ts";
 
 /** The votes that a server should log next, according to the election algorithm. */
 export class ExpectedVotes {
@@ -166,7 +166,9 @@ export function inferLoggedDecision(
   const { proposal, logicalClock, round, outofelection } = before;
   const voteNamesNoLeader = peerState !== "LEADING" && (proposal.leader === sid || proposal.leader === null);
   const joins = voteNamesNoLeader && reportedLeader !== null;
-  const leader = peerState === "LEADING" ? sid : voteNamesNoLeader ? (leading ?? null) : proposal.leader;
+  let { leader } = proposal;
+  if (peerState === "LEADING") leader = sid;
+  else if (voteNamesNoLeader) leader = leading ?? null;
   const vote = joins ? reportedLeader.vote : { ...proposal, leader };
   const electionEpoch = joins ? reportedLeader.electionEpoch : logicalClock;
   return {
@@ -184,7 +186,8 @@ export function inferLoggedDecision(
 
 /** The server's own vote counts even if the log omits it. */
 function withOwnVote(sid: number, { self, recvset, logicalClock, round }: ServerState, vote: Vote): VoteSet {
-  const [own, leader] = [self.verifier.indexOf(sid), self.verifier.indexOf(vote.leader ?? -1)];
+  const own = self.verifier.indexOf(sid);
+  const leader = vote.leader === null ? undefined : self.verifier.indexOf(vote.leader);
   if (own === undefined || leader === undefined) return recvset;
   return recvset.put(own, leader, { from: sid, state: "LOOKING", round, vote, electionEpoch: logicalClock });
 }

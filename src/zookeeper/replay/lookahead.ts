@@ -1,5 +1,5 @@
 import type { Entry } from "../../logs/records.ts";
-import type { Ballot } from "./context.ts";
+import type { Ballot } from "./cast-votes.ts";
 import type { AnnotatedRecord } from "./split-log.ts";
 
 type Notification = Extract<Entry, { kind: "notification" }>;

@@ -8,7 +8,8 @@ import { stepElection } from "../election/fast-leader-election.ts";
 import { newServer, proposalNotification, type ServerConfig, type ServerState } from "../election/server-state.ts";
 import { reportRules } from "../election/version-differences.ts";
 import { compareVotes, type Notification, sameVote, type Vote } from "../election/vote.ts";
-import type { Act, Ballot, ReplayContext } from "./context.ts";
+import type { Ballot } from "./cast-votes.ts";
+import type { Act, ReplayContext } from "./context.ts";
 import {
   countNotificationsAhead,
   type DecidedEffect,
@@ -50,7 +51,7 @@ export class Replica {
   /** Set when the algorithm joins an existing leader, until the log shows the server leaving LOOKING. */
   #pendingJoin: DecidedEffect | null = null;
   /** The reason for the next election, if the server has just stopped leading or following. */
-  #leaveReason: { readonly reason: StateReason; readonly detail: string } | null = null;
+  #leaveReason: { readonly reason: StateReason; readonly detail?: string } | null = null;
   /** The last vote received from a FOLLOWING or LEADING server in this election. */
   #reportedLeader: Ballot | null = null;
   /** Notifications received before the election began and queued for it (FastLeaderElection.recvqueue). */
@@ -135,7 +136,7 @@ export class Replica {
         break;
       case "left":
         // Several lines may report this. Keep the first that gives a reason.
-        if (!this.#leaveReason || (this.#leaveReason.reason === "left" && this.#leaveReason.detail === "")) {
+        if (!this.#leaveReason || (this.#leaveReason.reason === "left" && !this.#leaveReason.detail)) {
           const { cause = "" } = record;
           this.#leaveReason = {
             reason: findLeaveReason(entry, cause, this.#phases.isServing),
@@ -212,7 +213,7 @@ export class Replica {
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
     const isStart = from === "DOWN" && (hasStarted || this.decided !== null || initial?.electionEpoch === 1);
-    const { reason, detail } = this.#leaveReason ?? { reason: isStart ? this.#startReason() : "left", detail: "" };
+    const { reason, detail } = this.#leaveReason ?? { reason: isStart ? this.#startReason() : "left" };
     this.#leaveReason = null;
     if (from !== "LOOKING") this.#reporter.changeState(ms, state.logicalClock, from, "LOOKING", reason, detail);
     if (!this.#hasOnlyStates) this.#perform(ms, before, effects);
@@ -447,7 +448,7 @@ export class Replica {
 
   #handleLoggedState(state: PeerState, ms: number): void {
     if (state === "LOOKING") {
-      this.#leaveReason ??= this.#looking || !this.fle || this.fle.round === 0 ? null : { reason: "left", detail: "" };
+      this.#leaveReason ??= this.#looking || !this.fle || this.fle.round === 0 ? null : { reason: "left" };
     } else if (this.#looking) this.#decide(ms, state);
     else {
       this.#ignoreQueued();

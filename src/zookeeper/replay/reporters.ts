@@ -81,7 +81,7 @@ export class ServerReporter {
     from: ServerState,
     to: ServerState,
     reason: StateReason,
-    detail = "",
+    detail?: string,
   ): void {
     if (this.isDuplicateSid) return;
     this.#context.states.set(this.#sid, to);

@@ -100,7 +100,7 @@ export class SelectedElections implements ElectionListener {
   }
 
   *lines(known: EnsembleInfo): Generator<TraceLine> {
-    const kept = this.#kept.length > 0 ? this.#kept : this.#last ? [this.#last] : [];
+    const kept = this.#kept.length === 0 && this.#last ? [this.#last] : this.#kept;
     const events = kept.flatMap((segment) => segment.events);
     const [before, after] = dropIdleNonMembers(
       kept[0]?.before ?? emptySnapshot,

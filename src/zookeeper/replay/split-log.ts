@@ -82,23 +82,39 @@ export class Segmenter {
   }
 
   /** If two processes use the same sid, only the first is tracked. */
-  #trackLooking({ record: { sid, entry }, processNumber, died }: TimedRecord): void {
+  #trackLooking({ record, processNumber, died }: TimedRecord): void {
     const before = this.#looking.size;
     if (died) for (const gone of died) this.#looking.delete(gone);
-    if (processNumber === 0) {
-      if (entry.kind === "start") this.#hasLoggedState.delete(sid);
-      else if (entry.kind === "look" || entry.kind === "state" || entry.kind === "phase") this.#hasLoggedState.add(sid);
-      // During startup, a server can log a received vote before it logs "LOOKING".
-      const isFirst = entry.kind === "notification" && entry.myState === "LOOKING" && this.#looking.size === 0;
-      if (entry.kind === "look" || (isFirst && this.#isElectionOpen && !this.#hasLoggedState.has(sid)))
-        this.#looking.add(sid);
-      else if (entry.kind === "start" || entry.kind === "exit") this.#looking.delete(sid);
-      else if ((entry.kind === "state" || entry.kind === "phase") && entry.state !== "LOOKING") {
+    if (processNumber === 0) this.#trackState(record);
+    if (before > 0 && this.#looking.size === 0) this.#isElectionOpen = false;
+  }
+
+  #trackState({ sid, entry }: TimedRecord["record"]): void {
+    switch (entry.kind) {
+      case "start":
+        this.#hasLoggedState.delete(sid);
         this.#looking.delete(sid);
+        break;
+      case "exit":
+        this.#looking.delete(sid);
+        break;
+      case "look":
+        this.#hasLoggedState.add(sid);
+        this.#looking.add(sid);
+        break;
+      case "state":
+      case "phase":
+        this.#hasLoggedState.add(sid);
+        if (entry.state !== "LOOKING") this.#looking.delete(sid);
         if (entry.state === "LEADING") this.#leader = sid;
+        break;
+      case "notification": {
+        // During startup, a server can log a received vote before it logs "LOOKING".
+        const isFirst = entry.myState === "LOOKING" && this.#looking.size === 0;
+        if (isFirst && this.#isElectionOpen && !this.#hasLoggedState.has(sid)) this.#looking.add(sid);
+        break;
       }
     }
-    if (before > 0 && this.#looking.size === 0) this.#isElectionOpen = false;
   }
 }
 

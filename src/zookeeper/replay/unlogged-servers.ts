@@ -2,7 +2,8 @@ import type { Member } from "../../logs/membership/members.ts";
 import type { LogRecord } from "../../logs/records.ts";
 import type { PeerState, ServerState, Vote } from "../../trace/format/events.ts";
 import { compareVotes, sameVote } from "../election/vote.ts";
-import type { Ballot, ReplayContext } from "./context.ts";
+import type { Ballot } from "./cast-votes.ts";
+import type { ReplayContext } from "./context.ts";
 import type { InferredLooking } from "./split-log.ts";
 
 /** Infers the state of servers whose logs are missing, from the notifications that other servers received from them. */
@@ -94,7 +95,8 @@ export class InferredServers {
     const { casts } = this.#context;
     const round = casts.roundOf(sid, { vote, electionEpoch });
     casts.cast(sid, { vote, electionEpoch }, round, t);
-    const by = was ? compareVotes(vote, was, 1).by : vote.leader === sid ? "initial" : "sid";
+    const firstReason = vote.leader === sid ? "initial" : "sid";
+    const by = was ? compareVotes(vote, was, 1).by : firstReason;
     this.#context.emit({ type: "vote", t, sid, electionEpoch, round, vote, was, by, inferred: true }, record);
   }
 }

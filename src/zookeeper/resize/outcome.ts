@@ -47,10 +47,7 @@ export function findOutcome(view: ZooKeeperView): ResizeOutcome {
   const ledger = new Ledger(header.cluster, lists.committedAtFirst());
   const sids = sidsOf(header.cluster.servers);
   const drops: ResizeOutcome["drops"][number][] = [];
-  /** The quorum of each leader's latest commit. */
-  const quorums = new Map<Origin, OwnSupport>();
-  /** Leaders that committed a write that `rival`, a later leader, lacked. */
-  const late: { quorum: OwnSupport; rival: Origin }[] = [];
+  const commits: Commits = { quorums: new Map(), late: [] };
   const splits: Split[] = [];
   const riskAt = (step: number, moment: number) => {
     const unsafe = lists.findUnsafePair(moment);
@@ -63,14 +60,8 @@ export function findOutcome(view: ZooKeeperView): ResizeOutcome {
     for (const sid of parseSidList(step?.action["wipe"])) ledger.wipe(sid);
     for (const [at, event] of events.entries()) {
       ledger.add(event);
-      const origin = event.type === "commit" && ledger.originOf(event.sid);
-      if (!origin) continue;
-      const quorum = lists.supportFor(event.sid, event.servers, from + at);
-      quorums.set(origin, quorum);
-      for (const rival of ledger.origins.slice(ledger.origins.indexOf(origin) + 1)) {
-        // A late ACK can also commit a write that the next leader has taken over.
-        if (!containsZxid(rival.inherited.get(origin) ?? emptyLog, event.zxid)) late.push({ quorum, rival });
-      }
+      if (event.type === "commit")
+        addCommit(commits, event, lists.supportFor(event.sid, event.servers, from + at), ledger);
     }
     for (const [at, sid] of sids.entries()) {
       const log = findDropped(before[at] ?? new Map(), ledger.writesOf(sid));
@@ -85,20 +76,46 @@ export function findOutcome(view: ZooKeeperView): ResizeOutcome {
     risk ??= riskAt(number, to);
   }
 
-  const [both] = late.flatMap(({ quorum, rival }): Split[] => {
-    const other = quorums.get(rival);
-    if (!other) return [];
-    const pair = [quorum, other].sort((a, b) => a.sid - b.sid);
-    const seen = splits.find((split) => sidsOf(split.quorums).join() === sidsOf(pair).join());
-    return [{ step: undefined, quorums: pair, ...seen, bothCommit: true }];
-  });
   const { leader, leaders = leader === null ? [] : [leader] } = result as ResultEvent;
   return {
     ...{ lists, leaders, drops, risk },
-    split: both ?? splits[0],
+    split: findCommittingSplit(commits, splits) ?? splits[0],
     missing: findMissing(ledger, leaders, view),
     hasAcknowledged: ledger.origins.some(({ acknowledged }) => acknowledged.length > 0),
   };
+}
+
+interface Commits {
+  /** The quorum of each leader's latest commit. */
+  readonly quorums: Map<Origin, OwnSupport>;
+  /** Leaders that committed a write that `rival`, a later leader, lacked. */
+  readonly late: { readonly quorum: OwnSupport; readonly rival: Origin }[];
+}
+
+function addCommit(
+  commits: Commits,
+  { sid, zxid }: { sid: number; zxid: bigint },
+  quorum: OwnSupport,
+  ledger: Ledger,
+): void {
+  const origin = ledger.originOf(sid);
+  if (!origin) return;
+  commits.quorums.set(origin, quorum);
+  for (const rival of ledger.origins.slice(ledger.origins.indexOf(origin) + 1)) {
+    // A late ACK can also commit a write that the next leader has taken over.
+    if (!containsZxid(rival.inherited.get(origin) ?? emptyLog, zxid)) commits.late.push({ quorum, rival });
+  }
+}
+
+function findCommittingSplit({ quorums, late }: Commits, splits: readonly Split[]): Split | undefined {
+  for (const { quorum, rival } of late) {
+    const other = quorums.get(rival);
+    if (!other) continue;
+    const pair = [quorum, other].sort((a, b) => a.sid - b.sid);
+    const seen = splits.find((split) => sidsOf(split.quorums).join() === sidsOf(pair).join());
+    return { step: seen?.step, quorums: seen?.quorums ?? pair, bothCommit: true };
+  }
+  return undefined;
 }
 
 function findDropped(before: Writes, after: Writes): TransactionLog {

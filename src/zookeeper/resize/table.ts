@@ -8,6 +8,7 @@ import { groupBy, sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 import { timelineOf } from "../timeline/timeline.ts";
 import { buildChapters, type Frame, splitFirstRound, votesIn } from "../views/election-table/build-rows.ts";
+import type { CellState } from "../views/election-table/cells.ts";
 import { createHeaderJoiner } from "../views/election-table/render.ts";
 import { buildElectionTable } from "../views/election-table/render-rows.ts";
 import { chooseElectionTableNotation } from "../views/notation.ts";
@@ -154,6 +155,13 @@ function hasNewList(lists: readonly string[], shown: readonly string[]): boolean
   return shown.length === 0 ? lists.some((list) => list !== "-") : !isOneList && lists.join() !== shown.join();
 }
 
+/** Returns the leader or candidate that the server supports. */
+function choiceOf(sid: number, cell: CellState): number | null {
+  if (cell.kind === "vote") return cell.vote.leader;
+  if (cell.kind === "follows") return cell.leader;
+  return cell.kind === "leads" || cell.kind === "elected" ? sid : null;
+}
+
 /** Counts the followers of each leader and the votes for each candidate, by the list of that leader or candidate. */
 function countSupport(
   { cellStates, moment }: Frame,
@@ -162,9 +170,7 @@ function countSupport(
   { signs, isSlide }: ResizeTableOptions,
 ) {
   const choices = [...cellStates].flatMap(([sid, cell]) => {
-    const isLeading = cell.kind === "leads" || cell.kind === "elected";
-    const choice =
-      cell.kind === "vote" ? cell.vote.leader : cell.kind === "follows" ? cell.leader : isLeading ? sid : null;
+    const choice = choiceOf(sid, cell);
     return choice === null ? [] : [{ sid, choice, isVote: cell.kind === "vote" }];
   });
   const counts = groupBy(choices, ({ choice, isVote }) => `${choice} ${isVote}`).flatMap((same) => {

@@ -47,16 +47,18 @@ export function describeOutcome(
 
 /** Returns one paragraph for the quorums, and one for the writes. */
 export function explainOutcome({ split, missing, leaders, risk }: ResizeOutcome, { words, texts }: Wording): string[] {
-  const quorums = split
-    ? [texts.whySplit(split.step, split.quorums), ...(split.bothCommit ? [] : [texts.canCommit])]
-    : risk
-      ? [texts.risk(risk.step, risk.lists.map(formatList))]
-      : [];
-  const writes = [
-    ...missing.slice(0, maxMissing).map((writes) => texts.missing(writes, listWrites(writes.log))),
-    ...(missing.length > maxMissing ? [texts.moreMissing] : []),
-    ...(leaders.length > 1 ? [texts.stillSplit(leaders)] : split ? [texts.sentence(texts.leads(leaders[0]))] : []),
-  ];
+  const quorums: string[] = [];
+  if (split) {
+    quorums.push(texts.whySplit(split.step, split.quorums));
+    if (!split.bothCommit) quorums.push(texts.canCommit);
+  } else if (risk) {
+    quorums.push(texts.risk(risk.step, risk.lists.map(formatList)));
+  }
+
+  const writes = missing.slice(0, maxMissing).map((each) => texts.missing(each, listWrites(each.log)));
+  if (missing.length > maxMissing) writes.push(texts.moreMissing);
+  if (leaders.length > 1) writes.push(texts.stillSplit(leaders));
+  else if (split) writes.push(texts.sentence(texts.leads(leaders[0])));
   return [quorums, writes].filter(({ length }) => length > 0).map(words.sentences);
 }
 
