@@ -28,6 +28,9 @@ interface Props {
   readonly onAfterLast: (() => void) | undefined;
 }
 
+/** A phone shows one of these at a time. */
+const panels = ["cluster", "table"] as const;
+
 export function Stage({ animation, index, messages, isPlaying, server, notice, ...on }: Props) {
   const { scenes, columns } = animation;
   const [isQuiz, setQuiz] = useState(false);
@@ -35,6 +38,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
   const [verdict, setVerdict] = useState<{ readonly at: Scene | undefined; readonly isRight: boolean }>();
   const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
+  const [panel, setPanel] = useState<(typeof panels)[number]>("cluster");
   const playButton = useRef<HTMLButtonElement>(null);
   const scene = scenes[index] as Scene;
   const shown = useArrivalDelay(scene, scenes[index - 1]);
@@ -92,7 +96,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
 
   return (
     <>
-      <main class="stage">
+      <main class="stage" data-panel={panel}>
         <div class="narration">
           <p class="caption" aria-live="polite">
             {verdict?.at === scene && !question && (
@@ -160,6 +164,13 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
           value={index + 1}
           onInput={({ currentTarget }) => goTo(currentTarget.valueAsNumber - 1)}
         />
+        <span class="switch">
+          {panels.map((one) => (
+            <button key={one} type="button" data-panel={one} aria-pressed={one === panel} onClick={() => setPanel(one)}>
+              {messages[one]}
+            </button>
+          ))}
+        </span>
         <span class="quiet count">
           {index + 1} / {last + 1}
         </span>

@@ -7,6 +7,7 @@ export function findOverlaps() {
   const problems = scrollWidth > clientWidth + 1 ? [`the page is ${scrollWidth} px wide`] : [];
   const measure = (elements) =>
     [...elements]
+      .filter((element) => element.checkVisibility({ visibilityProperty: true }))
       .map((element) => ({
         name: element.textContent.trim() || element.ariaLabel,
         box: element.getBoundingClientRect(),

@@ -33,7 +33,7 @@ export function ClusterView({ animation, scene, shown, messages, marked, canPick
   );
   const index = animation.scenes.indexOf(scene);
   return (
-    <>
+    <div class="cluster-view">
       <div class="cluster" ref={area}>
         {size && layout && (
           // biome-ignore lint/a11y/noSvgWithoutTitle: the surrounding section has the label, and each server has its own
@@ -56,7 +56,7 @@ export function ClusterView({ animation, scene, shown, messages, marked, canPick
         )}
       </div>
       <FlightLegend {...{ scene, messages }} />
-    </>
+    </div>
   );
 }
 

@@ -17,6 +17,7 @@ export const texts = {
 
   // The cluster.
   cluster: "Cluster",
+  table: "Table",
   electionTable: "Election table: the state of each server, step by step",
   zxidMeaning: "The zxid below a server is its last write.",
   arrowMeaning: "“→” points to the leader that a server follows.",
@@ -44,7 +45,7 @@ export const texts = {
   wrong: "Wrong.",
 
   // Changing the scenario.
-  tryIt: "Click a server to change what happens to it at this point in the run.",
+  tryIt: "Click a server to change what happens to it now.",
   start: "Start {name}",
   fail: "Fail {name}",
   restart: "Restart {name}",

@@ -15,6 +15,7 @@ export const texts: PageMessages = {
   keys: "← → 或 PageUp、PageDown 翻页，Home、End 到首尾，空格播放，p 先提问",
 
   cluster: "集群",
+  table: "过程表",
   electionTable: "过程表：每一步各服务器的状态",
   zxidMeaning: "服务器下方的 zxid 是它的最后一次写入。",
   arrowMeaning: "“→”指向它跟随的 Leader。",

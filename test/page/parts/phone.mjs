@@ -1,22 +1,46 @@
-// Checks that the table's current row is on the screen of a phone in every scene, without scrolling.
-import { phone, readScene } from "../session.mjs";
+// Checks that a phone shows either the whole cluster or the table with its current row, without scrolling.
+import { findOverlaps } from "../overlaps.mjs";
+import { load, phone, readScene } from "../session.mjs";
+
+const landscape = { width: phone.height, height: phone.width };
 
 export async function run(session) {
   let count = 0;
-  for (const viewport of [phone, { width: 375, height: 667 }]) {
-    const page = await session.open(`${session.playground}#show=partition&scene=1`, { viewport });
-    const scenes = Number((await readScene(page)).position.split("/")[1]);
-    for (let scene = 1; scene <= scenes; scene++, count++) {
-      session.check(await page.evaluate(isCurrentRowVisible), `scene ${scene} at ${viewport.height} px hides its row`);
-      await page.keyboard.press("ArrowRight");
+  for (const viewport of [phone, landscape]) {
+    const page = await session.newPage({ viewport });
+    for (const name of ["five-server-restart", "deposed-leader", "far-behind", "empty-disks", "partition"]) {
+      await load(page, `${session.playground}#show=${name}&scene=1`);
+      const scenes = Number((await readScene(page)).position.split("/")[1]);
+      for (const [panel, key] of [
+        ["cluster", "ArrowRight"],
+        ["table", "ArrowLeft"],
+      ]) {
+        await page.click(`.switch [data-panel="${panel}"]`);
+        for (let scene = 1; scene <= scenes; scene++, count++) {
+          const problems = [...(await page.evaluate(findHiddenParts, panel)), ...(await page.evaluate(findOverlaps))];
+          const { position } = await readScene(page);
+          session.checkEqual(problems, [], `the ${panel} of ${name}, scene ${position}, at ${viewport.width} px`);
+          await page.keyboard.press(key);
+        }
+      }
     }
   }
-  return `the current row is in view in ${count} scenes`;
+  return `nothing is hidden in ${count} views, in portrait and landscape`;
 }
 
-function isCurrentRowVisible() {
+function findHiddenParts(panel) {
   const boxOf = (selector) => document.querySelector(selector).getBoundingClientRect();
+  const isVisible = (selector) => document.querySelector(selector).checkVisibility({ visibilityProperty: true });
   const { bottom } = boxOf(".election-table-rows > :last-child");
   const rowHeight = 33;
-  return bottom <= boxOf("footer").top && bottom - rowHeight >= boxOf(".election-table-headings").bottom;
+  const checks = {
+    "the page scrolls": document.documentElement.scrollHeight > innerHeight,
+    "the wrong panel is visible":
+      isVisible(".cluster") !== (panel === "cluster") || isVisible(".election-table-rows") !== (panel === "table"),
+    "the current row is out of view":
+      bottom > boxOf(".election-table-scroller").bottom ||
+      bottom - rowHeight < boxOf(".election-table-headings").bottom,
+    "the table is a sliver": boxOf(".election-table-scroller").height < 200,
+  };
+  return Object.keys(checks).filter((problem) => checks[problem]);
 }
