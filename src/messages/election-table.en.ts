@@ -25,7 +25,7 @@ const writes = (count: number) => plural(count, "write");
 const them = (count: number) => pluralForm(count, "it", "them");
 
 /** `text` lists the zxids, such as "9 and 10". */
-interface WriteList {
+export interface WriteList {
   readonly text: string;
   readonly count: number;
 }

@@ -25,8 +25,8 @@ export function ElectionTableView({ animation, rowCount, messages }: Props) {
   const first = Math.max(0, rowCount - Math.max(minRows, Math.floor(maxCells / columns.length)));
   const rows = animation.rows.slice(first, rowCount);
   const drawing = useMemo(
-    () => size && drawElectionTable(animation, rows, size.width),
-    [animation, rowCount, size?.width],
+    () => size && drawElectionTable(animation, rows, size.width, size.height),
+    [animation, rowCount, size],
   );
   useLayoutEffect(() => scroller.current?.scrollTo({ top: scroller.current.scrollHeight }), [drawing, size]);
   return (
@@ -99,6 +99,9 @@ export interface ElectionTableDrawing {
 
 /** All sizes in this file are in px. */
 const rowHeight = 33;
+const headingHeight = 28;
+/** A cell's outline reaches this far below its row. */
+const borderWidth = 2;
 const gaps = { plain: 10, taken: 46, elected: 54 };
 const labels = { width: 150, size: 13, lineHeight: 16 };
 /** With narrower columns, a row's label goes above the row. */
@@ -126,6 +129,7 @@ function drawElectionTable(
   animation: Animation,
   rows: readonly ElectionTableRow[],
   available: number,
+  panelHeight: number,
 ): ElectionTableDrawing {
   const count = animation.columns.length;
   const minWidth = requiredColumnWidth(animation);
@@ -137,7 +141,9 @@ function drawElectionTable(
     cellWidth: Math.min(134, columnWidth - (columnWidth < minColumnWidthForComparisons ? 4 : 12)),
   };
   let y = 0;
+  const tops: number[] = [];
   const markup = rows.map((row, at) => {
+    tops.push(y);
     const above = rows[at - 1];
     const cuts = findNewCuts(row, above);
     const arrows = above && row.elected ? gaps.elected : above && row.taken ? gaps.taken : gaps.plain;
@@ -170,9 +176,15 @@ function drawElectionTable(
   });
   return {
     width,
-    headings: { markup: headings.join(""), height: 28 },
-    rows: { markup: markup.join(""), height: y + 8 },
+    headings: { markup: headings.join(""), height: headingHeight },
+    rows: { markup: markup.join(""), height: padToWholeRows(y + 8, tops, panelHeight - headingHeight) },
   };
+}
+
+/** Adds space below the rows, so that scrolling to the end cuts no row in half at the top. */
+function padToWholeRows(height: number, tops: readonly number[], visibleHeight: number): number {
+  const top = tops.find((one) => height - one <= visibleHeight);
+  return top ? top + borderWidth + visibleHeight : height;
 }
 
 function drawLabelLine({ within }: ElectionTableRow, line: string, y: number): string {

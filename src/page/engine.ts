@@ -48,7 +48,7 @@ const engine: Engine = (description, requested) => {
     const view = new TraceView(trace());
     const title = changes.length > 0 ? messages.changedRun : titleOf(view.trace.header, language);
     const wording = { words, signs: symbolsFor(false), title };
-    if (hasOwnLists(cluster)) return buildResizeAnimation(view, { ...wording, texts });
+    if (hasOwnLists(cluster)) return buildResizeAnimation(view, { ...wording, texts, messages });
     return buildElectionAnimation(view, { ...wording, messages });
   };
   const animations: Record<string, Animation> = {};

@@ -11,7 +11,7 @@ interface Props {
   readonly onZxid: ((name: string, zxid: string) => boolean) | undefined;
 }
 
-/** With more columns, "→" is explained on every screen, and otherwise only on phones. */
+/** With more columns or with strips, "→" is explained on every screen, and otherwise only on phones. */
 const maxWideColumns = 6;
 
 export function ServerDetails({ animation, scene, selected, messages, onZxid }: Props) {
@@ -64,7 +64,9 @@ export function ServerDetails({ animation, scene, selected, messages, onZxid }: 
           {animation.rule.replace(/\([^()]{1,20}\)/g, (vote) => vote.replaceAll(" ", "\u00a0"))}{" "}
           {scene.writes && messages.zxidMeaning}{" "}
           {scene.follows && (
-            <span class={animation.columns.length > maxWideColumns ? "" : "phone-only"}>{messages.arrowMeaning}</span>
+            <span class={animation.columns.length > maxWideColumns || scene.strips ? "" : "phone-only"}>
+              {messages.arrowMeaning}
+            </span>
           )}
         </p>
       )}

@@ -93,16 +93,22 @@ function Copyable({ name, heading, text, messages }: CopyableProps) {
 const margin = 16;
 const captionHeight = 56;
 
-/** Saves the caption, the cluster and the election table, at double resolution. */
+/** Saves the caption, the cluster, the strips and the election table, at double resolution. */
 async function savePng(title: string, caption: string): Promise<void> {
   const theme = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
-  const pictures = [...document.querySelectorAll<SVGSVGElement>("svg.picture")];
-  const [cluster, headings, rows] = await Promise.all(pictures.map((picture) => toImage(picture, theme === "dark")));
+  const [cluster, strips, headings, rows] = await Promise.all(
+    [".cluster > svg", ".strips > svg", ".election-table-headings", ".election-table-rows"].map((selector) => {
+      const picture = document.querySelector<SVGSVGElement>(selector);
+      return picture ? toImage(picture, theme === "dark") : undefined;
+    }),
+  );
   const canvas = document.createElement("canvas");
   const context = canvas.getContext("2d");
   if (!cluster || !headings || !rows || !context) return;
-  const width = cluster.width + rows.width + 3 * margin;
-  const height = captionHeight + Math.max(cluster.height, headings.height + rows.height) + margin;
+  const tableLeft = Math.max(cluster.width, strips?.width ?? 0) + 2 * margin;
+  const width = tableLeft + rows.width + margin;
+  const height =
+    captionHeight + Math.max(cluster.height + (strips?.height ?? 0), headings.height + rows.height) + margin;
   Object.assign(canvas, { width: width * 2, height: height * 2 });
   context.scale(2, 2);
   context.fillStyle = colours.background[theme];
@@ -111,8 +117,9 @@ async function savePng(title: string, caption: string): Promise<void> {
   context.font = "700 20px system-ui, sans-serif";
   context.fillText(caption, margin, 36, width - 2 * margin);
   context.drawImage(cluster, margin, captionHeight);
-  context.drawImage(headings, cluster.width + 2 * margin, captionHeight);
-  context.drawImage(rows, cluster.width + 2 * margin, captionHeight + headings.height);
+  if (strips) context.drawImage(strips, margin, captionHeight + cluster.height);
+  context.drawImage(headings, tableLeft, captionHeight);
+  context.drawImage(rows, tableLeft, captionHeight + headings.height);
   saveAs(`${toSafeFileName(title)}.png`, canvas.toDataURL("image/png"));
 }
 

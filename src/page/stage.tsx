@@ -1,9 +1,10 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Animation, Scene, Tally } from "../render/animation.ts";
+import type { Animation, Fate, Scene, Tally } from "../render/animation.ts";
 import type { PageMessages } from "../render/html/messages.en.ts";
 import { ActionBar, canPick, type PendingSelection, sidOf, toInsertedStep } from "./action-bar.tsx";
 import type { Change } from "./changes.ts";
 import { ClusterView } from "./cluster/cluster-view.tsx";
+import { StripsView } from "./cluster/strips.tsx";
 import { ElectionTableView } from "./election-table.tsx";
 import { prefersReducedMotion, useKeys } from "./hooks.ts";
 import { createSceneQuestion } from "./prediction.ts";
@@ -129,6 +130,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
             canPick={(other) => canPick(picking, other, scene)}
             onPick={pick}
           />
+          {shown.strips && <StripsView animation={animation} strips={shown.strips} messages={messages} />}
           {on.onChange && (
             <ActionBar
               {...{ columns, scene, selected, picking, messages, notice }}
@@ -193,14 +195,16 @@ function readingMs({ caption }: Scene): number {
 /** Must match the CSS animation `fly` in page.css. */
 const flightMs = 900;
 
-/** A server changes its vote only when the animated message reaches it. Until then, this returns `previous`. */
+const effectiveFates: readonly Fate[] = ["adopted", "copied", "synchronizes"];
+
+/** A server changes its vote or log only when the message reaches it. Until then, this returns `previous`. */
 function useArrivalDelay(scene: Scene, previous: Scene | undefined): Scene {
   const visited = useRef({ before: scene, now: scene });
   const [arrived, setArrived] = useState<object | undefined>(undefined);
   if (visited.current.now !== scene) visited.current = { before: visited.current.now, now: scene };
   const visit = visited.current;
-  const isDelayed =
-    visit.before === previous && scene.flights?.some(({ fate }) => fate === "adopted") && !prefersReducedMotion();
+  const changesReceiver = scene.flights?.some(({ fate }) => effectiveFates.includes(fate));
+  const isDelayed = visit.before === previous && changesReceiver && !prefersReducedMotion();
   useEffect(() => {
     const timer = isDelayed ? setTimeout(() => setArrived(visit), flightMs) : undefined;
     return () => clearTimeout(timer);

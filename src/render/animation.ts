@@ -40,8 +40,36 @@ export interface Scene {
   readonly source?: string;
   /** Each server's last zxid as text, or "" to hide it. Set only for simulations of ZooKeeper's own election. */
   readonly writes?: readonly string[];
+  /** Set in all scenes of a run or in none. */
+  readonly strips?: Strips;
   readonly presence?: readonly Presence[];
   readonly moment?: Moment;
+}
+
+/** The end of each server's log. A write is in the same slot on every server. */
+export interface Strips {
+  readonly slots: readonly StripSlot[];
+  /** One per column. `earlier` counts the server's writes before the first slot. */
+  readonly rows: readonly { readonly earlier: number; readonly cells: readonly StripCell[] }[];
+  /** The last trace line that the strips show. */
+  readonly line: number;
+}
+
+/** One write, or a run of writes with the same history. `first` and `last` are the counters of their zxids. */
+export interface StripSlot {
+  readonly epoch: number;
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface StripCell {
+  readonly slot: number;
+  /** `unknown`: the write is older than the run, and may have been committed then. */
+  readonly status: "committed" | "uncommitted" | "unknown" | "deleted";
+  /** The newest leader lacks the write. */
+  readonly isOmitted: boolean;
+  /** The caption is about this cell. */
+  readonly isChanged: boolean;
 }
 
 /** A point in a simulated run at which the user can insert a step. */
@@ -59,8 +87,11 @@ export interface Focus {
   readonly vote: string;
 }
 
-/** `sent`: still travelling. `counted`: the receiver has the same vote. `reply`: it says who already leads. */
-export type Fate = "sent" | "adopted" | "rejected" | "counted" | "reply" | "lost";
+/**
+ * `sent`: still travelling. `counted`: the receiver has the same vote. `reply`: it says who already leads. `copied` and
+ * `synchronizes` are not votes: they change the receiver's log.
+ */
+export type Fate = "sent" | "adopted" | "rejected" | "counted" | "reply" | "lost" | "copied" | "synchronizes";
 
 /** A message on its way. `from` and `to` are column indexes. */
 export interface Flight {

@@ -14,7 +14,7 @@ import { hasOwnLists } from "../trace/cluster/member-lists.ts";
 import type { TraceCluster } from "../trace/format/events.ts";
 import { isHeader } from "../trace/format/protocol-events.ts";
 import { createMeasuredRuns } from "./measure.ts";
-import { createResizePrinter, explainResize } from "./resize/print.ts";
+import { createResizePrinter, explainResize, type StillOptions } from "./resize/print.ts";
 import { simulate } from "./simulation/simulate.ts";
 import { createDiagramPrinter, createElectionTablePrinter } from "./views/election-table/print.ts";
 
@@ -28,12 +28,14 @@ export const zookeeper: ProtocolService = {
   measured: createMeasuredRuns,
 };
 
-/** A run in which each server has its own member list gets other views. Only the trace's header tells which it is. */
+/** A run in which each server has its own member list gets other tables. Only the trace's header tells which it is. */
 async function createTracePrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
-  let printer = await createOneListPrinter(options, style);
+  const { format } = options;
+  if (format === "animation") return (await import("./views/animation/print.ts")).createAnimationPrinter();
+  let printer = await createOneListPrinter({ ...options, format }, style);
   return {
     add: (line) => {
-      if (isHeader(line) && hasOwnLists(line.cluster)) printer = createResizePrinter(options, style);
+      if (isHeader(line) && hasOwnLists(line.cluster)) printer = createResizePrinter({ ...options, format }, style);
       return printer.add(line);
     },
   };
@@ -59,9 +61,8 @@ async function peekCluster(source: Source): Promise<{ source: Source; cluster: C
   return { source: { ...source, lines: lines() }, cluster: header && isHeader(header) ? header.cluster : undefined };
 }
 
-async function createOneListPrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
+async function createOneListPrinter(options: StillOptions, style: () => Style): Promise<TracePrinter> {
   const { format } = options;
-  if (format === "animation") return (await import("./views/animation/print.ts")).createAnimationPrinter();
   if (format === "mermaid") return createDiagramPrinter(options, style);
   if (format !== "csv" && (format === "svg" || !showsMessages(options)))
     return createElectionTablePrinter(options, format, style);

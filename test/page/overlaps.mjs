@@ -34,7 +34,8 @@ export function findOverlaps() {
       if (box.left < frame.left - 2 || box.right > frame.right + 2) problems.push(`"${name}" is cut off`);
     }
   }
-  const blocks = "h1, select, button, .caption, .meter p, .bar span, .legend span, .actions p, dl div, .details p";
+  const blocks =
+    "h1, select, button, .caption, .meter p, .bar span, .legend span, .strip-legend > *, .actions p, dl div, .details p";
   compare(measure([...document.querySelectorAll(blocks)].filter((element) => !element.closest("footer, dialog"))));
   compare(measure(document.querySelectorAll("footer > *")));
   const servers = [...document.querySelectorAll(".server > circle:nth-child(2)")].map((circle) =>

@@ -22,8 +22,9 @@ test.each(
     counted: ({ outcome, by }) => outcome === "kept" && by === "equal",
     reply: ({ type, state }) => type === "receive" && state !== "LOOKING",
   };
+  const notVotes = ["lost", "copied", "synchronizes"];
   for (const { flights = [], caption } of scenes) {
-    for (const { from, to, fate, short } of flights.filter((flight) => flight.fate !== "lost")) {
+    for (const { from, to, fate, short } of flights.filter((flight) => !notVotes.includes(flight.fate))) {
       const onLink = trace.filter((line) => {
         const ends = line.type === "send" ? [line.sid, line.to] : [line.from, line.sid];
         return `S${ends[0]} S${ends[1]} ${line.vote?.leader}` === `${columns[from]} ${columns[to]} ${short}`;
@@ -74,7 +75,7 @@ test("a server that starts late gets replies that name the leader", () => {
 
 test("each scene shows the servers' last writes at the time of that scene", () => {
   const writes = scenesOf("partition").map((scene) => scene.writes?.join(""));
-  expect([writes[0], writes[1], writes.at(-1)]).toEqual(["88888", "99888", "88888"]);
+  expect([...writes.slice(0, 3), writes.at(-1)]).toEqual(["88888", "98888", "99888", "88888"]);
 });
 
 test("the heading and the rule do not name the winner, and the run is over only from its last row", () => {

@@ -30,6 +30,8 @@ const messageStyles: Readonly<Record<Fate, MessageStyle>> = {
   rejected: { colour: "quiet", end: "bar" },
   counted: { colour: "leader", onColour: "onLeader", end: "arrow" },
   reply: { colour: "leader", end: "arrow" },
+  copied: { colour: "changed", end: "arrow" },
+  synchronizes: { colour: "changed", end: "arrow" },
   lost: { colour: "fault", end: "cross" },
 };
 

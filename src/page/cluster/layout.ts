@@ -1,5 +1,5 @@
 /** Sizes are in px. */
-import { type Flight, maxLinkedServers } from "../../render/animation.ts";
+import { type Fate, type Flight, maxLinkedServers } from "../../render/animation.ts";
 import type { CutLink } from "../../render/election-table/table.ts";
 import { emWidth } from "../../render/picture/svg.ts";
 
@@ -80,11 +80,11 @@ function placeServers(count: number, area: Box, radius: number, isGrid: boolean)
     const angle = (2 * Math.PI * at) / count + turn;
     return { x: Math.sin(angle), y: -Math.cos(angle) };
   });
-  // A ring may become an oval, but at most 1.45 times as wide as the available height.
+  // A ring may become an oval, but at most twice as wide as the available height.
   const xs = spread(
     shape.map(({ x }) => x),
     area.x,
-    isGrid ? width : Math.min(width, height * 1.45),
+    isGrid ? width : Math.min(width, height * 2),
   );
   const ys = spread(
     shape.map(({ y }) => y),
@@ -137,6 +137,9 @@ const labelPositions = {
   arrived: [0.66, 0.58, 0.5, 0.74, 0.42, 0.34, 0.26, 0.18],
 };
 
+/** Their labels stay near the sender, which leaves the arrowhead free. */
+const nearSender: readonly Fate[] = ["sent", "copied", "synchronizes"];
+
 /** With more messages at once, arrows are thinner, and one label that is too long shortens all labels. */
 export const maxUncrowdedFlights = 12;
 
@@ -168,7 +171,9 @@ export function placeFlights(
     const placed: PlacedFlight[] = [];
     for (const path of paths) {
       const { flight, start, end } = path;
-      const places = labelPositions[flight.fate === "sent" ? "sent" : "arrived"].map((part) => along(start, end, part));
+      const places = labelPositions[nearSender.includes(flight.fate) ? "sent" : "arrived"].map((part) =>
+        along(start, end, part),
+      );
       const texts = flight.fate === "lost" && isCrowded ? [] : forms.flatMap((form) => flight[form] ?? []);
       const labels = texts.flatMap((text) => places.map((place) => ({ text, box: labelBox(text, place) })));
       const dot = { text: "", box: labelBox("", flight.fate === "lost" ? end : (places[0] ?? end)) };

@@ -2,14 +2,21 @@ import { type Animation, type Scene, splitIntoCaptions } from "../../render/anim
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
 import { labelWithCount } from "../../render/election-table/table.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import type { AnimationMessages } from "../views/animation/messages.en.ts";
+import { holdPicture } from "../views/animation/scene.ts";
+import { WriteNarrator } from "../views/animation/write-scenes.ts";
 import { describeStepResult } from "./explanation.ts";
 import { findOutcome } from "./outcome.ts";
 import { buildResizeTable, type ResizeTableOptions } from "./table.ts";
 import { describeOutcome, describeStep, explainOutcome } from "./verdict.ts";
 
+type Options = ResizeTableOptions & { readonly messages: AnimationMessages };
+
 /** Each step gets a scene for each thing that follows from it. */
-export function buildResizeAnimation(view: ZooKeeperView, options: ResizeTableOptions): Animation {
-  const { words, texts, title } = options;
+export function buildResizeAnimation(view: ZooKeeperView, options: Options): Animation {
+  const { words, texts, messages, title } = options;
+  const narrator = WriteNarrator.create({ view, words, messages, notation: { split: true, withEpoch: false } });
+  const wording = { ...options, drawsWrites: narrator !== undefined };
   const outcome = findOutcome(view);
   const { table, rows } = buildResizeTable(view, outcome, options);
   const networkAt = trackNetwork(view);
@@ -26,16 +33,21 @@ export function buildResizeAnimation(view: ZooKeeperView, options: ResizeTableOp
       moment: { steps: segment?.number ?? 0 },
     };
     const story = segment
-      ? words.sentences(describeStepResult(segment, view, outcome, options).map(texts.sentence))
+      ? words.sentences(describeStepResult(segment, view, outcome, wording).map(texts.sentence))
       : "";
     const label = segment?.step ? describeStep(segment.step.action, options) : row.label;
-    return [
+    const plain = [
       { ...scene, caption: texts.sentence(labelWithCount({ ...row, label })), begins: label },
       ...splitIntoCaptions(story).map((caption) => ({ ...scene, caption })),
     ];
+    if (!narrator) return plain;
+    // A write or a wipe is drawn at once. Synchronization comes after the election that the story tells.
+    const isDataStep = segment?.step?.action["write"] !== undefined || segment?.step?.action["wipe"] !== undefined;
+    const drawnAt = isDataStep ? 0 : plain.length - 1;
+    return plain.flatMap((one, at) => narrator.narrate(one, at === drawnAt ? (segment?.to ?? 0) : 0, at === 0));
   });
   const headline = describeOutcome(outcome, options);
-  const { begins: _, ...last }: Scene = scenes.at(-1) ?? { caption: "", cells: [], rowCount };
+  const last: Scene = scenes.at(-1) ?? { caption: "", cells: [], rowCount };
   const notes = [texts.sentence(headline), ...explainOutcome(outcome, options)].flatMap(splitIntoCaptions);
   return {
     subject: title,
@@ -43,6 +55,6 @@ export function buildResizeAnimation(view: ZooKeeperView, options: ResizeTableOp
     rule: texts.legend,
     columns: table.columns,
     rows: addNetwork(table, networkAt).rows,
-    scenes: [...scenes, ...notes.map((caption): Scene => ({ ...last, caption, isOver: true }))],
+    scenes: [...scenes, ...notes.map((caption): Scene => ({ ...holdPicture(last, caption), isOver: true }))],
   };
 }

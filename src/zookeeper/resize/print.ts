@@ -1,5 +1,5 @@
 import { addFileToError, InputError } from "../../errors/input-error.ts";
-import { createMessageLookup, type Language, languages } from "../../messages/languages.ts";
+import { createMessageLookup, type Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import {
   checkStep,
@@ -17,7 +17,6 @@ import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { simulate } from "../simulation/simulate.ts";
 import { collectView } from "../views/election-table/print.ts";
-import { buildResizeAnimation } from "./animation.ts";
 import { renderResizeExplanation } from "./explanation.ts";
 import { renderResizeJson } from "./json.ts";
 import * as en from "./messages.en.ts";
@@ -26,7 +25,7 @@ import { findOutcome } from "./outcome.ts";
 import { renderResizeTable } from "./table.ts";
 import { describeOutcome } from "./verdict.ts";
 
-const resizeMessagesOf = createMessageLookup({ en, "zh-CN": zh });
+export const resizeMessagesOf = createMessageLookup({ en, "zh-CN": zh });
 
 function wordingFor(view: ZooKeeperView, language: Language, ascii: boolean) {
   const title = titleOf(view.trace.header, language);
@@ -51,16 +50,11 @@ function refuseOptions<Options>(options: Options, names: readonly (keyof Options
   if (given) throw refusal(`--${given}`);
 }
 
-export function createResizePrinter(options: TableOptions, style: () => Style): TracePrinter {
+export type StillOptions = TableOptions & { readonly format: Exclude<TableOptions["format"], "animation"> };
+
+export function createResizePrinter(options: StillOptions, style: () => Style): TracePrinter {
   const { format, full, step, command } = options;
   if (format === "csv" || format === "mermaid") throw refusal(`--format ${format}`);
-  if (format === "animation") {
-    const animate = (view: ZooKeeperView, language: Language) =>
-      buildResizeAnimation(view, wordingFor(view, language, false));
-    return collect((view) =>
-      JSON.stringify(Object.fromEntries(languages.map((language) => [language, animate(view, language)]))),
-    );
-  }
   if (format !== "svg") refuseOptions(options, ["messages", "phases", "rounds", "server"]);
   return collect((view) => {
     checkStep(step, view);

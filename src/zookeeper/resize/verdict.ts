@@ -13,6 +13,8 @@ import type { ResizeMessages, WriteList } from "./messages.en.ts";
 import type { ResizeOutcome } from "./outcome.ts";
 
 export interface Wording {
+  /** The page gives commits and drops scenes of their own. */
+  readonly drawsWrites?: boolean;
   readonly words: ElectionTableMessages;
   readonly texts: ResizeMessages;
   readonly signs: Symbols;
@@ -69,8 +71,7 @@ export function describeStep(action: StepAction, { words, texts }: Wording): str
   return text;
 }
 
-/** What a step does to the writes, and whether it never ends. */
-export function describeEffects(segment: ZooKeeperSegment, { drops }: ResizeOutcome, { texts }: Wording): string[] {
+function describeCommitsAndDrops(segment: ZooKeeperSegment, { drops }: ResizeOutcome, { texts }: Wording): string[] {
   const commits = segment.events.filter((event) => event.type === "commit");
   const committed = groupBy(commits, ({ sid }) => String(sid)).map((same) => {
     const ranges = same.map(({ zxid, count }) => rangeOf(zxid, count));
@@ -79,10 +80,20 @@ export function describeEffects(segment: ZooKeeperSegment, { drops }: ResizeOutc
   const dropped = drops.flatMap(({ step, sid, log }) =>
     step === segment.number ? [{ sid, writes: listWrites(log) }] : [],
   );
+  return [
+    ...committed,
+    ...groupBy(dropped, ({ writes }) => writes.ranges.join()).map((same) => texts.drops(sidsOf(same), same[0].writes)),
+  ];
+}
+
+/** What a step does to the writes, and whether it never ends. */
+export function describeEffects(segment: ZooKeeperSegment, outcome: ResizeOutcome, wording: Wording): string[] {
+  const { texts, drawsWrites } = wording;
+  const isUncommitted = segment.step?.action["write"] && !segment.events.some(({ type }) => type === "commit");
   const { repeats, replying } = segment.settled?.event ?? {};
   return [
-    ...(committed.length === 0 && segment.step?.action["write"] ? [texts.notCommitted] : committed),
-    ...groupBy(dropped, ({ writes }) => writes.ranges.join()).map((same) => texts.drops(sidsOf(same), same[0].writes)),
+    ...(isUncommitted ? [texts.notCommitted] : []),
+    ...(drawsWrites ? [] : describeCommitsAndDrops(segment, outcome, wording)),
     ...(repeats === undefined ? [] : [replying ? texts.replyLoop(replying) : texts.livelock(repeats)]),
   ];
 }

@@ -8,6 +8,7 @@ export async function run(session) {
     [`${playground}#scene=7&server=4`],
     [`${playground}#show=partition&scene=9&lang=zh-CN`, "split"],
     [`${playground}#changes=fail-1@0,nonsense`, "share"],
+    [`${playground}#show=deposed-leader&scene=13`],
     [`${playground}#show=3`],
     [`${playground}#show=3&part=questions`],
     [session.pageOf("explain", "raft-stale-leader")],
@@ -34,5 +35,11 @@ export async function run(session) {
   await page.getByRole("button", { name: /^S4\s*\(2, 8\)/ }).press("Enter");
   await page.getByRole("button", { name: "Fail S4" }).press("Space");
   session.check((await readScene(page)).servers.includes("S4 down"), "a server cannot be failed with the keyboard");
+  await load(page, `${playground}#show=deposed-leader&scene=9999`);
+  session.checkEqual(
+    await page.getByRole("list", { name: "Logs of writes" }).getByRole("listitem").nth(2).textContent(),
+    "S3: zxid 1:1–7 (committed); zxid 1:8 (committed); zxid 1:9 (deleted); zxid 1:10 (deleted)",
+    "the strip of S3, as a screen reader gets it",
+  );
   return `axe-core finds no violation in ${2 * views.length} views`;
 }

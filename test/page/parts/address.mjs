@@ -8,7 +8,7 @@ export async function run(session) {
     "The network leaves leader S1 in the minority",
     "a link without a scene",
   );
-  await load(page, `${session.playground}#show=partition&scene=10&server=4&lang=en`);
+  await load(page, `${session.playground}#show=partition&scene=11&server=4&lang=en`);
   session.checkEqual(
     [await readLeaders(page), await page.textContent(".details h2")],
     [["S1", "S5"], "S4 FOLLOWING S5"],

@@ -32,7 +32,7 @@ export async function run(session) {
   );
 
   await load(page, `${session.playground}#scene=4`);
-  await page.click("footer [aria-pressed]");
+  await page.click("footer > [aria-pressed]");
   await page.keyboard.press("ArrowRight");
   session.checkEqual(
     (await readScene(page)).caption,

@@ -31,7 +31,8 @@ export async function run(session) {
 function findHiddenParts(panel) {
   const boxOf = (selector) => document.querySelector(selector).getBoundingClientRect();
   const isVisible = (selector) => document.querySelector(selector).checkVisibility({ visibilityProperty: true });
-  const { bottom } = boxOf(".election-table-rows > :last-child");
+  // The table is still empty in the first scene of a cold start.
+  const bottom = document.querySelector(".election-table-rows > :last-child")?.getBoundingClientRect().bottom;
   const rowHeight = 33;
   const checks = {
     "the page scrolls": document.documentElement.scrollHeight > innerHeight,

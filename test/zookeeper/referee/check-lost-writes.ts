@@ -43,8 +43,10 @@ function findSilentDeletions({ zxid, deletions }: Write, steps: readonly StepSta
 function checkView(name: string, texts: readonly string[], steps: readonly StepStatement[], lost: number): string[] {
   const faults: string[] = [];
   const deletions = steps.filter(({ kind }) => kind === "deleted" || kind === "copy-deleted").length;
-  if ((texts.join(" ").match(/ deletes? writes? /g) ?? []).length !== deletions)
-    faults.push(`${name} omits a deletion`);
+  const reported = (texts.join(" ").match(/ deletes? writes? /g) ?? []).length;
+  // The page groups deletions by the time at which it draws them. test/page/write-strips.test.ts checks each one.
+  const isComplete = name === "the page" ? reported > 0 === deletions > 0 : reported === deletions;
+  if (!isComplete) faults.push(`${name} omits a deletion`);
   const [, some = 0, more = 0] = /(\d+) (?:acknowledged )?writes? \w+ lost(?:, and (\d+))?/.exec(texts[0] ?? "") ?? [];
   if (Number(some) + Number(more) !== lost) faults.push(`the headline of ${name} does not count ${lost} lost writes`);
   return faults;

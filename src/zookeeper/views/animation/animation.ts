@@ -13,11 +13,12 @@ import { buildChapters, type Chapter, type Frame, votesIn } from "../election-ta
 import { describeNotes, type Note } from "../election-table/footer.ts";
 import { describeOutcome, describeSubject, renderLegend } from "../election-table/header.ts";
 import { buildElectionTable, type RowContext } from "../election-table/render-rows.ts";
-import type { Wording } from "../notation.ts";
 import { chooseElectionTableNotation, formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
 import type { AnimationMessages, CaptionStatement } from "./messages.en.ts";
-import { buildLabelScene, type PlannedScene, type SceneContext, trackOwnVotes } from "./scene.ts";
+import { buildLabelScene, holdPicture, type PlannedScene, type SceneContext, trackOwnVotes } from "./scene.ts";
+import type { CaptionContext } from "./write-captions.ts";
+import { WriteNarrator } from "./write-scenes.ts";
 
 type Writes = ReadonlyMap<number, { readonly zxid: bigint }>;
 
@@ -69,14 +70,11 @@ export function buildElectionAnimation(view: ZooKeeperView, { words, messages, s
   const { columns, rows } = addNetwork(dropShortOnlyRows(buildElectionTable(frames, context)), trackNetwork(view));
   const failures = buildFailedExpectationBlocks(view.trace, words.expected).filter((block) => "text" in block);
   const notes: Note[] = [...describeNotes(view, chapters, context), ...failures];
-  const scenes = planScenes(view, chapters, context, messages).flatMap((planned, at, all): Scene[] => {
-    const { label: _label, statement: _statement, t: _t, ...rest } = planned;
-    const [step, next] = [planned.moment?.steps, all[at + 1]];
-    const caption = renderCaption(planned, { words, messages, notation });
-    const scene: Scene = { caption, ...rest, ...(!next && { isOver: true }) };
-    if (next && next.moment?.steps === step) return [scene];
-    const due = notes.filter((note) => (note.step ? note.step === step : !next));
-    return [scene, ...due.flatMap(({ text }) => splitIntoCaptions(text)).map((text) => buildNoteScene(text, scene))];
+  const scenes = renderScenes(planScenes(view, chapters, context, messages), notes, {
+    view,
+    words,
+    messages,
+    notation,
   });
   const subject = title ?? describeSubject(view, chapters, words);
   return {
@@ -89,12 +87,31 @@ export function buildElectionAnimation(view: ZooKeeperView, { words, messages, s
   };
 }
 
-/** A note is shown with the last picture of its step. */
-function buildNoteScene(caption: string, last: Scene): Scene {
-  const { cells, rowCount, follows = [], network, writes, presence, moment, isOver } = last;
-  const simulated = writes && presence && moment && { writes, presence, moment };
-  const settled = cells.map(({ changed: _, ...cell }) => cell);
-  return { caption, cells: settled, rowCount, network, follows, ...(isOver && { isOver }), ...simulated };
+/** A note that no scene draws is shown with the last picture of its step. */
+function renderScenes(plan: readonly PlannedScene[], notes: readonly Note[], context: CaptionContext): Scene[] {
+  const narrator = WriteNarrator.create(context, notes);
+  return plan.flatMap((planned, at) => {
+    const { label: _label, statement: _statement, t: _t, index, ...rest } = planned;
+    const step = planned.moment?.steps;
+    const next = plan[at + 1];
+    const endsStep = !next || next.moment?.steps !== step;
+    const scene: Scene = { caption: renderCaption(planned, context), ...rest, ...(!next && { isOver: true }) };
+    const beginsStep = plan[at - 1]?.moment?.steps !== step;
+    const scenes = narrator?.narrate(scene, findNextActivity(context.view, index, endsStep), beginsStep) ?? [scene];
+    if (!endsStep) return scenes;
+    const due = (narrator?.notes ?? notes).filter((note) => (note.step ? note.step === step : !next));
+    const last = scenes.at(-1) ?? scene;
+    return [...scenes, ...due.flatMap(({ text }) => splitIntoCaptions(text)).map((text) => holdPicture(last, text))];
+  });
+}
+
+/** The index of the event that ends the picture at `from`. The last picture of a step lasts until the next step. */
+function findNextActivity({ trace: { events } }: ZooKeeperView, from: number, endsStep: boolean): number {
+  for (let index = from; index < events.length; index++) {
+    const type = events[index]?.type;
+    if (type === "step" || (!endsStep && (type === "state" || type === "vote"))) return index;
+  }
+  return events.length;
 }
 
 /** The legend has no example vote, which could reveal the winner. */
@@ -138,11 +155,7 @@ function compareWithLeader(leader: number, writes: Writes) {
   };
 }
 
-interface Context extends Wording {
-  readonly messages: AnimationMessages;
-}
-
-function renderCaption({ label, statement }: PlannedScene, context: Context): string {
+function renderCaption({ label, statement }: PlannedScene, context: CaptionContext): string {
   const { words } = context;
   return words.sentences([
     ...(label === undefined ? [] : [words.ends(label)]),
@@ -150,7 +163,7 @@ function renderCaption({ label, statement }: PlannedScene, context: Context): st
   ]);
 }
 
-function renderStatement(statement: CaptionStatement, { messages, notation }: Context): string {
+function renderStatement(statement: CaptionStatement, { messages, notation }: CaptionContext): string {
   switch (statement.kind) {
     case "initial":
       return messages.initial(statement, formatElectionTableZxid(statement.zxid, notation));

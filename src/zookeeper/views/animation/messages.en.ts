@@ -1,3 +1,4 @@
+import type { WriteList } from "../../../messages/election-table.en.ts";
 import { duration, plural, pluralForm, servers } from "../../../messages/grammar.en.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
@@ -49,6 +50,12 @@ type Claim<Kind> = CaptionClaim & { readonly kind: Kind };
 const withVerb = (sids: readonly number[], one: string, many: string) =>
   `${servers(sids)} ${pluralForm(sids, one, many)}`;
 
+/** Whether clients were told that lost writes succeeded. */
+export type Acknowledgement = "told" | "maybe" | "never";
+
+const writes = ({ text, count }: WriteList) => `${pluralForm(count, "write", "writes")} ${text}`;
+const them = ({ count }: WriteList) => pluralForm(count, "it", "them");
+
 /** The captions of the animation on the HTML page. Each has at most 25 words. */
 export const texts = {
   initial({ leader, behind, ahead, isSame }: Claim<"initial">, zxid: string): string {
@@ -88,6 +95,29 @@ export const texts = {
       ...(followers.length > 0 ? [`${withVerb(followers, "follows", "follow")} it.`] : []),
       ...(rivals.length > 0 ? [`${withVerb(rivals, "is", "are")} LEADING too.`] : []),
     ].join(" "),
+  proposed: (leader: number, added: WriteList) => `Leader S${leader} adds ${writes(added)} to its log.`,
+  logged: (leader: number, sids: readonly number[], added: WriteList) =>
+    `${withVerb(sids, "gets", "get")} ${writes(added)} from S${leader}, and ${pluralForm(sids, "logs", "log")} ${them(added)}.`,
+  committed: (leader: number, list: WriteList) =>
+    `A quorum has logged ${writes(list)}, so S${leader} commits ${them(list)}.`,
+  served: (leader: number, list: WriteList) =>
+    `A quorum now has the log of S${leader}, so ${writes(list)} ${pluralForm(list.count, "is", "are")} committed.`,
+  omitted: (leader: number, holders: readonly number[], list: WriteList) =>
+    `The newest leader, S${leader}, does not have ${writes(list)}. Only ${withVerb(holders, "has", "have")} ${them(list)}.`,
+  deleted: (leader: number, sids: readonly number[], removed: WriteList) =>
+    `${withVerb(sids, "deletes", "delete")} ${writes(removed)}, because leader S${leader} lacks ${them(removed)}.`,
+  replaced: (leader: number, sids: readonly number[], added: WriteList, removed: WriteList) =>
+    `${withVerb(sids, "gets", "get")} ${writes(added)} in a snapshot from S${leader}, and ${pluralForm(sids, "deletes", "delete")} ${writes(removed)}, which S${leader} lacks.`,
+  unsaved: (sids: readonly number[], removed: WriteList) =>
+    `${servers(sids)} had not saved ${writes(removed)} to disk yet, so the crash leaves no copy there.`,
+  acknowledgement(told: Acknowledgement, count: number): string {
+    const they = pluralForm(count, "it", "they");
+    return {
+      told: `Clients had been told that ${they} succeeded.`,
+      maybe: `Clients may have been told that ${they} succeeded.`,
+      never: `${pluralForm(count, "It was", "They were")} never committed, so no client was told that ${they} succeeded.`,
+    }[told];
+  },
   fields: { epoch: "epoch", zxid: "last write (zxid)", sid: "id (sid)" },
   notCompared: "not compared",
   duration,

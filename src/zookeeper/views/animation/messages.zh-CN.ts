@@ -34,6 +34,21 @@ export const texts: AnimationMessages = {
       : `S${sid} 再等 ${duration(ms)}，没有收到更优的选票。`,
   leading: ({ leader, followers, rivals }) =>
     `S${leader} 当选${followers.length > 0 ? `，${servers(followers)} 跟随它` : ""}。${rivals.length > 0 ? `${servers(rivals)} 也处于 LEADING。` : ""}`,
+  proposed: (leader, { text }) => `Leader S${leader} 把事务 ${text} 写入自己的日志。`,
+  logged: (leader, sids, { text }) => `${servers(sids)} 从 S${leader} 收到事务 ${text}，写入日志。`,
+  committed: (leader, { text }) => `过半服务器已记录事务 ${text}，S${leader} 于是提交。`,
+  served: (leader, { text }) => `过半服务器已与 S${leader} 的日志一致，事务 ${text} 因此已提交。`,
+  omitted: (leader, holders, { text }) => `最新的 Leader S${leader} 没有事务 ${text}，只有 ${servers(holders)} 有。`,
+  deleted: (leader, sids, { text }) => `${servers(sids)} 删除事务 ${text}，因为 Leader S${leader} 没有。`,
+  replaced: (leader, sids, added, removed) =>
+    `${servers(sids)} 通过 S${leader} 的快照得到事务 ${added.text}，并删除 S${leader} 没有的事务 ${removed.text}。`,
+  unsaved: (sids, { text }) => `${servers(sids)} 还没把事务 ${text} 存到磁盘，宕机后就没有了。`,
+  acknowledgement: (told) =>
+    ({
+      told: "此前已向客户端确认过。",
+      maybe: "此前可能已向客户端确认过。",
+      never: "此前从未提交，也从未向客户端确认过。",
+    })[told],
   fields: { epoch: "epoch", zxid: "最后一次写入（zxid）", sid: "ID（sid）" },
   notCompared: "不比较",
   duration,

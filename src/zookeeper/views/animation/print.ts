@@ -3,6 +3,9 @@ import { electionTableMessagesOf } from "../../../messages/translations.ts";
 import type { TracePrinter } from "../../../protocols/service.ts";
 import { titleOf } from "../../../render/headings.ts";
 import { symbolsFor } from "../../../render/style.ts";
+import { hasOwnLists } from "../../../trace/cluster/member-lists.ts";
+import { buildResizeAnimation } from "../../resize/animation.ts";
+import { resizeMessagesOf } from "../../resize/print.ts";
 import { collectView } from "../election-table/print.ts";
 import { buildElectionAnimation } from "./animation.ts";
 import * as en from "./messages.en.ts";
@@ -15,12 +18,14 @@ export function createAnimationPrinter(): TracePrinter {
     (type) => type !== "timeout",
     (view) => {
       const inLanguages = languages.map((language) => {
-        const words = {
+        const options = {
           words: electionTableMessagesOf(language),
           messages: animationMessagesOf(language),
           signs: symbolsFor(false),
+          title: titleOf(view.trace.header, language),
         };
-        return [language, buildElectionAnimation(view, { ...words, title: titleOf(view.trace.header, language) })];
+        if (!hasOwnLists(view.trace.header.cluster)) return [language, buildElectionAnimation(view, options)];
+        return [language, buildResizeAnimation(view, { ...options, texts: resizeMessagesOf(language) })];
       });
       return JSON.stringify(Object.fromEntries(inLanguages));
     },

@@ -25,6 +25,8 @@ export interface PlannedScene extends Omit<Scene, "caption"> {
   readonly label?: string;
   readonly statement?: CaptionStatement;
   readonly t: number;
+  /** The scene shows the states just before the event at this index. */
+  readonly index: number;
 }
 
 export type Snapshot = Pick<Frame, "cellStates" | "moment">;
@@ -53,6 +55,7 @@ export function buildScene(
   });
   const scene = {
     ...{ cells, rowCount, follows, network: networkAt(cells), t: findLastChangeTime(view, moment) },
+    index: moment,
     tallies: buildTallies(countVotes(cellStates, moment, view), rows.words),
   };
   // Logs do not record every write.
@@ -66,6 +69,22 @@ export function buildScene(
       return voteHasOtherZxid ? "" : formatElectionTableZxid(zxid, rows.notation);
     }),
     presence: sids.map((sid) => view.servers.of(sid, moment)?.presence ?? "off"),
+  };
+}
+
+/** The servers as in `scene`, without its messages, counts and highlighted votes. */
+export function holdPicture(scene: Scene, caption: string): Scene {
+  const { cells, rowCount, follows = [], network, writes, strips, presence, moment, isOver } = scene;
+  return {
+    caption,
+    cells: cells.map(({ changed: _, ...cell }) => cell),
+    rowCount,
+    network,
+    follows,
+    ...(isOver && { isOver }),
+    ...(writes && { writes }),
+    ...(strips && { strips }),
+    ...(presence && moment && { presence, moment }),
   };
 }
 

@@ -2,6 +2,7 @@ import type { ElectionTableMessages } from "../../../messages/election-table.en.
 import type { Block } from "../../../render/document.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import type { WriteStatement } from "../../explain/short/statements.ts";
 import { findWriteStatements } from "../../explain/short/writes.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import type { Wording } from "../notation.ts";
@@ -51,6 +52,7 @@ export interface Note {
   readonly text: string;
   /** Undefined for a note on the whole run. */
   readonly step?: number | undefined;
+  readonly about?: WriteStatement;
 }
 
 /** `before` is the earlier part of the trace, if only one step is shown. Notes about that part are left out. */
@@ -96,7 +98,7 @@ export function describeNotes(
 
 function describeWrites(view: ZooKeeperView, context: Wording): Note[] {
   const statements = selectWriteNotes(findWriteStatements(timelineOf(view)));
-  return statements.flatMap((one) => describeWrite(one, context).map((text) => ({ text, step: one.step })));
+  return statements.flatMap((one) => describeWrite(one, context).map((text) => ({ text, step: one.step, about: one })));
 }
 
 /** For a slide: how votes are compared, or why the best vote lost. */

@@ -61,7 +61,11 @@ export function describeRanges(
   }
 }
 
-function listWrites(ranges: readonly ZxidRange[], words: ElectionTableMessages, format: (zxid: bigint) => string) {
+export function listWrites(
+  ranges: readonly ZxidRange[],
+  words: ElectionTableMessages,
+  format: (zxid: bigint) => string,
+) {
   const texts = ranges.flatMap(([first, last]) => {
     if (first === last) return [format(first)];
     return last === first + 1n ? [format(first), format(last)] : [words.range(format(first), format(last))];
