@@ -19,7 +19,7 @@ import { formatLinks, formatNetwork } from "./links.en.ts";
 import { texts as service } from "./outages.en.ts";
 import { describeStuck, describeWeights } from "./quorum.en.ts";
 import { extractNumbers, formatCrashPoint, parseLinkNames, parseWriteStep } from "./scenario-steps.ts";
-import { type CandidateCount, isOneVoteEach } from "./vote-counts.ts";
+import { type CandidateCount, isOneVoteEach, selectCounts } from "./vote-counts.ts";
 
 const writes = (count: number) => plural(count, "write");
 const them = (count: number) => pluralForm(count, "it", "them");
@@ -114,9 +114,11 @@ function lostWritesText({ acknowledged, possibly }: LostWriteCounts): string {
 }
 
 const leftoverText = (left: readonly number[]) =>
-  left.length === 0 ? "" : ` A leftover copy remains only on ${shortServers(left)}.`;
+  left.length === 0 ? "" : ` In the end, a copy remains only on ${shortServers(left)}.`;
 
 const write = ({ text, count }: WriteList) => `write${pluralForm(count, "", "s")} ${text}`;
+
+const inElection = (epoch: number | undefined) => (epoch === undefined ? "" : `, election ${epoch}`);
 
 const moments = {
   "epoch-accepted": ", new epoch accepted",
@@ -189,12 +191,13 @@ export const texts = {
   itself: "itself",
   votesHeading: "votes",
   /** `counts` is sorted, with the highest count first. */
-  count: (counts: readonly CandidateCount[], maxCandidates: number, check: string) => {
+  count: (counts: readonly CandidateCount[], check: string) => {
     if (isOneVoteEach(counts)) return "1 each";
-    const texts = counts.slice(0, maxCandidates).map(({ vote, have, unit, isEnough }) => {
-      return `S${vote.leader}: ${unit === "groups" ? plural(have, "group") : have}${isEnough ? ` ${check}` : ""}`;
-    });
-    return `${texts.join(", ")}${counts.length > maxCandidates ? " …" : ""}`;
+    const { listed, others, isCut } = selectCounts(counts);
+    const amount = ({ have, unit }: CandidateCount) => (unit === "groups" ? plural(have, "group") : have);
+    const texts = listed.map((one) => `S${one.vote.leader}: ${amount(one)}${one.isEnough ? ` ${check}` : ""}`);
+    if (others) texts.push(`others: ${amount(others)}`);
+    return `${texts.join(", ")}${isCut ? " …" : ""}`;
   },
 
   votes: ({ have, of: total, unit, guessed }: Support) =>
@@ -223,8 +226,8 @@ export const texts = {
     from === to ? `step ${from} is not shown` : `steps ${from} to ${to} are not shown`,
   someMessages: (drawn: number, total: number) => `${drawn} of ${total} messages are drawn (use --full to draw all)`,
   /** `newElectionEpoch` is set if a new election starts in this round. */
-  round: (round: number, newElectionEpoch?: number) =>
-    `round ${round}${newElectionEpoch === undefined ? "" : `, election ${newElectionEpoch}`}`,
+  round: (round: number, newElectionEpoch?: number) => `round ${round}${inElection(newElectionEpoch)}`,
+  votesAfter: (ms: number, newElectionEpoch?: number) => `after ${duration(ms)}${inElection(newElectionEpoch)}`,
   elected: (leader: number) => `S${leader} is elected`,
   withFirstRound: (label: string) => `${label}, round 1`,
   firstVotes: (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "votes", "vote")} too`,
@@ -432,13 +435,14 @@ export const texts = {
   committedLost: (written: WriteList, wiped: readonly number[]) =>
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded. ${shortServers(wiped)} had ${them(written.count)}, but ${pluralForm(wiped, "its disk was", "their disks were")} erased.`,
   kept: "Every write that reached a majority is kept.",
-  inStep: (step: number, note: string) => `Step ${step}: ${note}`,
+  stepLabel: (step: number) => `Step ${step}`,
   ends: (text: string) => `${capitalize(text)}.`,
   expected: (leader: number | null) =>
     leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,
   noService: (outages: readonly Outage[]) => `${capitalize(service.noService(outages))}.`,
-  noServiceNow: "Clients cannot write now.",
-  noServiceAnyMore: "In the end, clients cannot write.",
+  noServiceNow: (canRead: boolean) => `Clients ${canRead ? "cannot write" : "can neither read nor write"} now.`,
+  noServiceAnyMore: (canRead: boolean) =>
+    `In the end, clients ${canRead ? "cannot write" : "can neither read nor write"}.`,
 };
 
 export type ElectionTableMessages = typeof texts;

@@ -2,12 +2,22 @@ import type { StepAction } from "../trace/format/events.ts";
 import type { ElectionTableMessages, LostWriteCounts, PassedOverReason } from "./election-table.en.ts";
 import { formatSpan } from "./format-numbers.ts";
 import { serverLabel } from "./format-server-lists.ts";
-import { duration, explainUnknownQuorum, list, servers } from "./grammar.zh-CN.ts";
+import {
+  duration,
+  explainUnknownQuorum,
+  formatShare,
+  formatShortfall,
+  list,
+  padBeforeChinese,
+  servers,
+} from "./grammar.zh-CN.ts";
 import { linksText, networkText } from "./links.zh-CN.ts";
 import { texts as service } from "./outages.zh-CN.ts";
 import { describeStuck, describeWeights } from "./quorum.zh-CN.ts";
 import { extractNumbers, formatCrashPoint, parseLinkNames, parseWriteStep } from "./scenario-steps.ts";
-import { isOneVoteEach } from "./vote-counts.ts";
+import { type CandidateCount, isOneVoteEach, selectCounts } from "./vote-counts.ts";
+
+const inElection = (epoch: number | undefined) => (epoch === undefined ? "" : `，选举 ${epoch}`);
 
 const moments = {
   "epoch-accepted": "刚接受新 epoch 就",
@@ -69,7 +79,7 @@ function lostWritesText({ acknowledged, possibly }: LostWriteCounts): string {
   return `丢失了 ${acknowledged} 次已确认的写入${possibly === 0 ? "" : `，以及 ${possibly} 次可能已确认的写入`}`;
 }
 
-const leftoverText = (left: readonly number[]) => (left.length === 0 ? "" : `只有 ${servers(left)} 还留着。`);
+const leftoverText = (left: readonly number[]) => (left.length === 0 ? "" : `最终只有 ${servers(left)} 还留着。`);
 
 const staysLeader = "只有 Leader 宕机或失去过半支持，才会重新选举。";
 
@@ -94,7 +104,7 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
     case "slow":
       return `S${sid} 的选票要 ${formatSpan(why.latency, " 至 ")} ms 才能送到 S${leader}，S${leader} 没有等到就当选了。`;
     case "side":
-      return `它被网络分区隔开，所在一侧只有 ${why.side.have}/${why.side.of} ${why.side.unit === "votes" ? "票" : "组"}。`;
+      return `它被网络分区隔开，所在一侧${formatShortfall(why.side)}。`;
   }
 }
 
@@ -114,15 +124,16 @@ export const texts: ElectionTableMessages = {
   },
   itself: "投自己",
   votesHeading: "得票",
-  count: (counts, maxCandidates) => {
+  count: (counts) => {
     if (isOneVoteEach(counts)) return "各 1 票";
-    const texts = counts.slice(0, maxCandidates).map(({ vote, have, unit, isEnough }) => {
-      return `S${vote.leader}: ${have}${unit === "groups" ? " 组" : ""}${isEnough ? " 过半" : ""}`;
-    });
-    return `${texts.join(", ")}${counts.length > maxCandidates ? " …" : ""}`;
+    const { listed, others, isCut } = selectCounts(counts);
+    const amount = ({ have, unit }: CandidateCount) => (unit === "groups" ? `${have} 组` : have);
+    const texts = listed.map((one) => `S${one.vote.leader}: ${amount(one)}${one.isEnough ? " 过半" : ""}`);
+    if (others) texts.push(`其余各 ${amount(others)}`);
+    return `${texts.join(", ")}${isCut ? " …" : ""}`;
   },
 
-  votes: ({ have, of, unit, guessed }) => (guessed ? `${have} 票` : `${have}/${of} ${unit === "votes" ? "票" : "组"}`),
+  votes: formatShare,
   waited: (ms) => [`再等 ${duration(ms)}：`, "没有更优的选票"],
 
   filled: { leader: "实心蓝色：最终的 Leader。", comparison: "实心橙色：epoch、zxid 或 sid 差距最小的一次比较。" },
@@ -135,8 +146,8 @@ export const texts: ElectionTableMessages = {
   moreSteps: (from, to) => `第 ${from === to ? from : `${from} 到 ${to}`} 步从略（--full 可全部显示）`,
   omittedSteps: (from, to) => `第 ${from === to ? from : `${from} 到 ${to}`} 步从略`,
   someMessages: (drawn, of) => `共 ${of} 条消息，只画出 ${drawn} 条（--full 可全部显示）`,
-  round: (round, newElectionEpoch) =>
-    `第 ${round} 轮交换${newElectionEpoch === undefined ? "" : `，选举 ${newElectionEpoch}`}`,
+  round: (round, newElectionEpoch) => `第 ${round} 轮交换${inElection(newElectionEpoch)}`,
+  votesAfter: (ms, newElectionEpoch) => `开始 ${padBeforeChinese(duration(ms))}后${inElection(newElectionEpoch)}`,
   elected: (leader) => `S${leader} 当选`,
   withFirstRound: (label) => `${label}，第 1 轮交换`,
   firstVotes: (sids) => `${servers(sids)} 也投票`,
@@ -291,10 +302,10 @@ export const texts: ElectionTableMessages = {
   committedLost: ({ text }, wiped) =>
     `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：${servers(wiped)} 原本有，但磁盘已被清空。`,
   kept: "过半服务器已有的写入，都没有丢失。",
-  inStep: (step, note) => `第 ${step} 步：${note}`,
+  stepLabel: (step) => `第 ${step} 步`,
   ends: (text) => `${text}。`,
   expected: (leader) => `预期的是${leader === null ? "没有 Leader" : ` S${leader}`}。`,
   noService: (outages) => `${service.noService(outages)}。`,
-  noServiceNow: "此时客户端无法写入。",
-  noServiceAnyMore: "最终客户端无法写入。",
+  noServiceNow: (canRead) => `此时客户端无法${canRead ? "写入" : "读写"}。`,
+  noServiceAnyMore: (canRead) => `最终客户端无法${canRead ? "写入" : "读写"}。`,
 };

@@ -24,6 +24,18 @@ export function formatSupport({ have, of, unit, guessed }: Support): string {
   return unit === "votes" ? `${have}/${of}` : `${have}/${of} 组`;
 }
 
+/** "1/3 票" would read as a third of the votes. */
+export function formatShare({ have, of, unit, guessed }: Support): string {
+  const noun = unit === "votes" ? "票" : "组";
+  return guessed ? `${have} 票` : `${of} ${noun}中的 ${have} ${noun}`;
+}
+
+/** Such as "在 3 票中只有 1 票". It follows its subject. */
+export function formatShortfall({ have, of, unit, guessed }: Support): string {
+  const noun = unit === "votes" ? "票" : "组";
+  return guessed ? `只有 ${have} 票` : `在 ${of} ${noun}中只有 ${have} ${noun}`;
+}
+
 export function formatNeededSupport(support: Support): string {
   if (support.guessed) return `至少 ${support.need} 票`;
   return formatSupport({ ...support, have: support.need });

@@ -36,7 +36,8 @@ export const texts = {
   noService: (outages: readonly Outage[]) => {
     const { timed, revived } = splitOutages(outages);
     const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
-    return `clients could not write ${texts.join(", and again ")}`;
+    const verbs = outages.some(({ hadReads }) => hadReads) ? "write" : "read or write";
+    return `clients could not ${verbs} ${texts.join(", and again ")}`;
   },
   outage: (outage: Outage, patience?: SyncTimeout) =>
     `${texts.noService([outage])}: ${formatOutagePhases(outage, patience, parts).join(", ")}`,

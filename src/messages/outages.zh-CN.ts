@@ -36,7 +36,7 @@ export const texts: OutageMessages = {
   noService: (outages) => {
     const { timed, revived } = splitOutages(outages);
     const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
-    return `服务${texts.join("；又")}`;
+    return `${outages.some(({ hadReads }) => hadReads) ? "写入" : "读写"}${texts.join("；又")}`;
   },
   outage: (outage, patience) =>
     `${texts.noService([outage])}：${formatOutagePhases(outage, patience, parts).join("，")}`,

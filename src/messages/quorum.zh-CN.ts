@@ -1,7 +1,7 @@
 import { type GroupSupport, listHeavyVoters } from "../trace/cluster/quorum.ts";
 import type { TraceServer } from "../trace/format/events.ts";
 import type { Stuck } from "../trace/trackers/stuck-servers.ts";
-import { servers } from "./grammar.zh-CN.ts";
+import { formatShortfall, servers } from "./grammar.zh-CN.ts";
 
 export function describeWeights(all: readonly TraceServer[]): string {
   const texts = listHeavyVoters(all).map(({ sids, weight }) => `${servers(sids)} 的权重为 ${weight}`);
@@ -30,8 +30,8 @@ export function describeStuck({ sids, obstacle }: Stuck): string {
       const { have, need, of } = obstacle.support;
       const who = `${obstacle.kind === "side" ? "所在一侧" : ""}正在运行的服务器`;
       return obstacle.groups
-        ? `${stays}${who}只在 ${have}/${of} 组中权重过半，需要 ${need} 组${describeGroups(obstacle.groups)}。`
-        : `${stays}${who}只有 ${have}/${of} 票，需要 ${need} 票。`;
+        ? `${stays}${who}在 ${of} 组中只有 ${have} 组的权重过半，需要 ${need} 组${describeGroups(obstacle.groups)}。`
+        : `${stays}${who}${formatShortfall(obstacle.support)}，需要 ${need} 票。`;
     }
   }
 }

@@ -26,8 +26,8 @@ test.each([
   const { zookeeper } = await compareByProtocol(`leader: 5, steps: ${steps}`, "--protocols", "zookeeper");
   const files = { "c.yaml": `{ servers: 5, leader: 5, steps: ${steps} }` };
   const { out } = await run(["simulate", "c.yaml"], { files });
-  const [, times = "1", ms = "0"] = /could not write (?:(\d+) times, )?for ([\d,]+) ms(?! in total)/.exec(out) ?? [];
-  expect(zookeeper?.withoutServiceMs).toBe(Number(times) * Number(ms.replace(",", "")));
+  const outages = [...out.matchAll(/could not (?:read or )?write for ([\d,]+) ms/g)];
+  expect(zookeeper?.withoutServiceMs).toBe(outages.reduce((sum, [, ms = ""]) => sum + Number(ms.replace(",", "")), 0));
 });
 
 test("a leader that has lost its majority does not count as serving", async () => {

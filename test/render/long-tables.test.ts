@@ -12,7 +12,7 @@ test.each(protocols)("a long %s table keeps its only election, and names the ste
   const hidden = [...out.matchAll(/steps (\d+) to (\d+) are hidden/g)].map(
     ([, from, to]) => Number(to) - Number(from) + 1,
   );
-  expect(out).toMatch(/^ (leader )?S3 fails.*\n {3}\S/m);
+  expect(out).toMatch(/^ (\d+\. )?(leader )?S3 fails.*\n {3}\S/m);
   expect(hidden).toHaveLength(2);
   const shown = rows.filter((row) => /10 ms pass|S3 fails/.test(row)).length;
   expect(shown + hidden.reduce((sum, count) => sum + count)).toBe(steps.length);

@@ -116,5 +116,5 @@ test.each([
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const texts = (await renderSlide(["--servers", String(count), "--start", sids.join()])).map(({ text }) => text);
   expect(texts).toContain(`S${Math.floor(count / 2) + 1} is elected`);
-  expect(texts.some((text) => text.startsWith(`S${count} starts`))).toBe(true);
+  expect(texts.some((text) => text.startsWith(`${count}. S${count} starts`))).toBe(true);
 });

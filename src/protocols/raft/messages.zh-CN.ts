@@ -149,7 +149,7 @@ const words: FactMessages<RaftFact> = {
     return `S${candidate} ${what}发出的${pre ? "预投票（pre-vote）" : "拉票"}请求现在才到。${agree}${refuse}`;
   },
   "won-late": ({ sid, term, votes, of }) =>
-    `S${sid} 现在有了 term ${term} 的 ${votes.length}/${of} 票（${servers(votes)}），成为 Leader。`,
+    `S${sid} 现在有了 term ${term} 的 ${of} 票中的 ${votes.length} 票（${servers(votes)}），成为 Leader。`,
   "steps-down": ({ sid, was, term, from }) =>
     `S${sid} 原是 term ${was} 的 Leader，现在从 S${from} 得知 term ${term}，于是退位：以 term 高的为准（Raft 论文 §5.1）。`,
   "loses-quorum": ({ sid, term, ms, need }) =>

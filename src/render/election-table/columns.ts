@@ -91,7 +91,6 @@ export function shortenCells(electionTable: ElectionTable, form: CellForm): Elec
   const rows = electionTable.rows.map((row) => ({
     ...row,
     cells: row.cells.map((cell) => ({ ...cell, text: cellForms[form](cell) ?? cell.text })),
-    ...(row.shortCount !== undefined && { count: row.shortCount }),
   }));
   return { ...electionTable, rows };
 }

@@ -21,10 +21,12 @@ export interface ElectionTableRow {
   readonly label: string;
   /** An indented detail of a scenario step, such as one round of votes. */
   readonly within?: boolean;
+  /** The label starts with the number of a step, so its further lines are indented. */
+  readonly isNumbered?: boolean;
   /** Empty if the row has only a label. */
   readonly cells: readonly ElectionTableCell[];
+  /** A narrow table continues it on the next line, after a comma. */
   readonly count?: string;
-  readonly shortCount?: string;
   /** A row that is needed only if votes are shortened, such as the zxids when `(1, 8)` becomes `S1`. */
   readonly onlyShort?: boolean;
   /** The count is enough to decide the election. */

@@ -18,6 +18,8 @@ interface TableLayout {
   /** Explains the abbreviations in the cells. */
   readonly legend?: string | undefined;
   readonly maxHeadWidth?: number;
+  /** Gives the labels less room, so that no count continues on the next line. */
+  readonly keepsCountsWhole?: true;
 }
 
 /** To fit the terminal, tries smaller gaps, abbreviated cells and merged columns, and last splits the table. */
@@ -32,7 +34,7 @@ export function electionTableToText(electionTable: ElectionTable, join: HeaderJo
     ...withGapVariants(withoutExtraRows),
     ...withGapVariants(shortenCells(withoutExtraRows, "tight"), tight),
   ];
-  const best = drawShortestLayout(complete, style);
+  const best = drawShortestLayout(complete.flatMap(withCountVariants), style);
   if (best) return best;
   const candidates: TableLayout[] = [
     ...(narrow === undefined ? [] : withGapVariants(shortenCells(withoutExtraRows, "narrow"), narrow)),
@@ -50,7 +52,8 @@ export function electionTableToText(electionTable: ElectionTable, join: HeaderJo
     { electionTable: shortenCells(mergedWithoutExtraRows, "short"), gap: margin, legend: short },
   ];
   const fitting = candidates.find((candidate) => requiredWidth(candidate) <= style.width);
-  if (fitting) return drawLayout(fitting, style);
+  const drawn = fitting && drawShortestLayout(withCountVariants(fitting), style);
+  if (drawn) return drawn;
   const wide = candidates.at(-1)?.electionTable ?? electionTable;
   // The heading of a merged column lists many servers, and can be wider than the terminal.
   const maxHeadWidth = Math.max(minLabelWidth, style.width - requiredLabelWidth(wide) - margin - countWidth(wide));
@@ -83,6 +86,10 @@ function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle
   return best?.lines;
 }
 
+function withCountVariants(layout: TableLayout): TableLayout[] {
+  return [{ ...layout, keepsCountsWhole: true }, layout];
+}
+
 /** Offers a gap of one space only if neighbouring cells would not run together. */
 function withGapVariants(electionTable: ElectionTable, legend?: string): TableLayout[] {
   const widths = columnWidths({ electionTable, gap: margin });
@@ -106,15 +113,31 @@ function columnWidths(candidate: TableLayout): number[] {
   );
 }
 
-function countWidth({ counts, rows }: ElectionTable, gap = margin): number {
+function countWidth({ counts, rows }: ElectionTable, gap = margin, isWhole = false): number {
   if (counts === undefined) return 0;
-  return gap + maxOf([counts, ...rows.map(({ count }) => count ?? "")].map(widthOf));
+  const texts = rows.flatMap(({ count = "" }) => wrapCount(count, isWhole ? Number.POSITIVE_INFINITY : 0));
+  return gap + maxOf([counts, ...texts].map(widthOf));
+}
+
+/** Breaks only between two candidates. */
+function wrapCount(count: string, width: number): string[] {
+  const lines: string[] = [];
+  for (const item of count.split(/(?<=,) /)) {
+    const joined = `${lines.at(-1)} ${item}`;
+    if (lines.length > 0 && widthOf(joined) <= width) lines[lines.length - 1] = joined;
+    else lines.push(item);
+  }
+  return lines;
+}
+
+function cellsWidth(candidate: TableLayout): number {
+  return columnWidths(candidate).reduce((sum, width) => sum + width + candidate.gap, 0);
 }
 
 /** The width of everything except the labels. */
 function bodyWidth(candidate: TableLayout): number {
-  const { electionTable, gap } = candidate;
-  return columnWidths(candidate).reduce((sum, width) => sum + width + gap, 0) + countWidth(electionTable, gap);
+  const { electionTable, gap, keepsCountsWhole } = candidate;
+  return cellsWidth(candidate) + countWidth(electionTable, gap, keepsCountsWhole);
 }
 
 function requiredWidth(candidate: TableLayout): number {
@@ -146,6 +169,7 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
   );
   const pad = (text: string, to: number) => text + " ".repeat(Math.max(0, to - widthOf(text)));
   const spaces = " ".repeat(gap);
+  const countsStart = labels + cellsWidth(candidate) + gap;
   const heads = headLines(candidate);
   const head = Array.from({ length: Math.max(1, ...heads.map(({ length }) => length)) }, (_, line) => {
     const columns = heads.map((texts, column) => spaces + pad(texts[line] ?? "", widths[column] ?? 0));
@@ -156,7 +180,7 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
     // With a gap of one space, the label could touch the `*` that marks a changed vote.
-    const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
+    const wrapped = wrapRowLabel(row, labels - indent.length - (margin - gap));
     // A label of more than two lines goes above the cells, at full width.
     const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];
     const [first = "", ...rest] = above.length > 0 ? [] : wrapped;
@@ -165,11 +189,21 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
       const space = " ".repeat(gap - 1);
       return `${space}${mark}${colourCell(cell, chalk)}${" ".repeat(Math.max(0, (widths[column] ?? 0) - widthOf(cell.text)))}`;
     });
-    const count = row.count === undefined ? "" : spaces + (row.decides ? chalk.green(row.count) : row.count);
-    const line = `${pad(indent + first, labels)}${cells.join("")}${count}`;
-    return [...above.map((text) => indent + text), line.trimEnd(), ...rest.map((more) => `${indent}${more}`)];
+    const colourCount = (text: string) => (row.decides ? chalk.green(text) : text);
+    const [count = "", ...moreCounts] = row.count ? wrapCount(row.count, width - countsStart).map(colourCount) : [];
+    const line = `${pad(indent + first, labels)}${cells.join("")}${spaces}${count}`;
+    const below = Array.from({ length: Math.max(rest.length, moreCounts.length) }, (_, at) => {
+      return pad(indent + (rest[at] ?? ""), countsStart) + (moreCounts[at] ?? "");
+    });
+    return [...above.map((text) => indent + text), ...[line, ...below].map((text) => text.trimEnd())];
   });
   return [...(legend === undefined ? [] : wrap(legend, width)), ...head, ...body];
+}
+
+function wrapRowLabel({ label, isNumbered }: ElectionTableRow, width: number): string[] {
+  const lines = wrapLabel(label, width);
+  const hanging = lines.map((line, at) => (at > 0 ? `   ${line}` : line));
+  return isNumbered && hanging.every((line) => widthOf(line) <= width) ? hanging : lines;
 }
 
 function colourCell({ text, tone, changed }: ElectionTableCell, chalk: Style["chalk"]): string {

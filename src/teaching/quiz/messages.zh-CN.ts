@@ -25,7 +25,7 @@ export const texts: QuizMessages = {
     ].join(""),
   needed: (voters, up) => `集群配置了 ${voters} 台服务器，其中 ${up} 台在运行。当选 Leader 需要几票？`,
   decision: (sid, { have, of, unit }) =>
-    `S${sid} 统计到 ${have}/${of} ${unit === "votes" ? "票" : "组"}投给自己。它什么时候成为 Leader？`,
+    `S${sid} 统计到 ${of} ${unit === "votes" ? "票" : "组"}中有 ${have} ${unit === "votes" ? "票" : "组"}投给自己。它什么时候成为 Leader？`,
   epoch: (leader, accepted) => `S${leader} 当选。它和跟随者知道的最新 epoch 是 ${accepted}。现在开始的是哪个 epoch？`,
   clock(sid, was, changes, newer) {
     const changed = changes === 0 ? "没有改投过" : `改投了 ${changes} 次`;

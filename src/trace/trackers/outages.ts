@@ -23,6 +23,8 @@ export interface Outage {
   readonly began: number;
   readonly ended: number;
   readonly ms: number;
+  /** True if some server had not noticed the failure at once, and so may have answered reads for part of the time. */
+  readonly hadReads: boolean;
   /** The number (from 1) of the scenario step that ended the outage. Null if the cluster recovered by itself. */
   readonly endedBy: number | null;
   /**
@@ -83,6 +85,7 @@ export class OutageTracker {
   /** True if a scenario step ended while the outage was still going on. */
   #needsScenarioStep = false;
   #hadWaitStep = false;
+  #hadReads = false;
   #changed = true;
   #reachChanged = false;
 
@@ -205,7 +208,10 @@ export class OutageTracker {
       const before = this.#servingLeader;
       this.#servingLeader = [...this.#serving].find((sid) => this.#serves(sid));
       const isNew = before !== undefined && this.#servingLeader === undefined;
-      if (isNew) this.#outageStart = { at: now, t: this.#t };
+      if (isNew) {
+        this.#outageStart = { at: now, t: this.#t };
+        this.#hadReads = this.#following.size > 0;
+      }
       if (this.#outageStart !== undefined && (isNew || this.#reachChanged)) this.#updateQuorumPossible(now, isNew);
       if (this.#outageStart !== undefined && this.#servingLeader !== undefined)
         this.#endOutage(this.#outageStart, this.#servingLeader, now);
@@ -246,15 +252,18 @@ export class OutageTracker {
       at = Math.min(Math.max(at, moment), now);
       return at - begun;
     });
+    const reason = this.#noticed?.reason;
     this.#outages.push({
       leader,
       decided: decidedAt,
       began: outageStart.t,
       ended: this.#t,
       ms: now - outageStart.at,
+      // Logs show only the timeout, and the servers answered reads until then.
+      hadReads: this.#hadReads || reason === "leader-silent" || reason === "quorum-lost",
       endedBy: step?.number ?? null,
       ...(recoveryStep && { revival: { action: recoveryStep.action, ms: now - recoveryStep.at } }),
-      reason: this.#noticed?.reason,
+      reason,
       noticedMs,
       tooFewMs,
       vainMs,

@@ -1,11 +1,15 @@
+import type { LostWriteCounts } from "../../messages/election-table.en.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import { condenseThreshold, initialServerStates } from "../../trace/cluster/servers.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import { RoundLogBuilder } from "../rounds/history.ts";
+import { WriteLedger } from "../rounds/write-ledger.ts";
+import { findWriteOutcomes } from "../rounds/write-outcomes.ts";
 import { ElectionTracker } from "../timeline/election-tracker.ts";
 import { ConclusionTracker } from "./conclusion.ts";
 import { EventIndex } from "./event-index.ts";
 import type { Explanation } from "./explanation.ts";
+import { countLostWrites } from "./lost-writes.ts";
 import { buildPart, type PartContext } from "./parts.ts";
 import { TransactionTracker } from "./transaction-tracker.ts";
 import { buildAnswer } from "./why-leader-won.ts";
@@ -81,16 +85,23 @@ export class Explainer {
   }
 }
 
-/** For `explain --brief`. It stores no events, so it can handle a trace of any length. */
+/** For `explain --brief`. It stores no votes, so it can handle a trace of any length. */
 export class BriefExplainer {
   readonly #elections: ElectionTracker;
+  readonly #ledger: WriteLedger | undefined;
 
   constructor(header: Header) {
     this.#elections = new ElectionTracker(header);
+    this.#ledger = header.source === "simulation" ? new WriteLedger(header.cluster) : undefined;
   }
 
   add(event: TraceEvent, line: number): void {
     this.#elections.add(event, line);
+    this.#ledger?.add(event, line);
+  }
+
+  get lostWrites(): LostWriteCounts | undefined {
+    return this.#ledger && countLostWrites(findWriteOutcomes(this.#ledger));
   }
 
   finish(result: ResultEvent | undefined, line: number): Pick<Explanation, "answer" | "unknown"> {

@@ -62,7 +62,7 @@ export async function clusterOf(
 
 export async function buildBriefExplanation(source: Source) {
   const { sink, result, line } = await feed(source, (header) => new BriefExplainer(header));
-  return { ...sink.finish(result, line), expect: result?.expect };
+  return { ...sink.finish(result, line), lostWrites: sink.lostWrites, expect: result?.expect };
 }
 
 interface EventSink {

@@ -1,12 +1,11 @@
+import type { LostWriteCounts } from "../../messages/election-table.en.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { WriteOutcome } from "../rounds/write-outcomes.ts";
+import { countWrites } from "../rounds/zxid-set.ts";
 import type { Fate, ZabFact } from "./facts.ts";
 
-/** Returns undefined if the writes were wiped in a run that never had a leader. */
-export function toLostFate(outcome: WriteOutcome, lastLeader: number | undefined): Fate | undefined {
-  const { range, isCommitted, mayBeConfirmed, omission, holders, had, left, deletions, wipes } = outcome;
-  const leader = omission?.serving.event.sid ?? deletions.at(-1)?.leader ?? lastLeader;
-  if (leader === undefined) return undefined;
+export function toLostFate(outcome: WriteOutcome): Fate {
+  const { range, leader, isCommitted, mayBeConfirmed, holders, had, left, deletions, wipes } = outcome;
   const fate = { range, leader, sids: holders, dropped: sortUnique(sidsOf(deletions)), left };
   const events = linesOfLoss(outcome);
   if (!isCommitted) return { kind: "lost", ...fate, had, ...(mayBeConfirmed && { mayBeConfirmed }), events };
@@ -43,4 +42,12 @@ export function toLossFact({ kind, range, sids, mayBeConfirmed, byEpoch, events 
 /** True if clients were told that the lost writes succeeded, or may have been. */
 export function mayBeAcknowledged({ isLost, isCommitted, mayBeConfirmed }: WriteOutcome): boolean {
   return isLost && (isCommitted || mayBeConfirmed !== undefined);
+}
+
+/** Returns undefined if no write is lost that clients were told about, or may have been. */
+export function countLostWrites(outcomes: readonly WriteOutcome[]): LostWriteCounts | undefined {
+  const lost = outcomes.filter(mayBeAcknowledged);
+  const count = (isCommitted: boolean) =>
+    countWrites(lost.filter((one) => one.isCommitted === isCommitted).map(({ range }) => range));
+  return lost.length === 0 ? undefined : { acknowledged: count(true), possibly: count(false) };
 }

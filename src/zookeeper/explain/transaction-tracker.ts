@@ -98,10 +98,9 @@ export class TransactionTracker {
   /** Whether a write is lost is known only at the end: a late ACK or a later leader can still commit it. */
   finish(): TransactionReport {
     const outcomes = this.#ledger ? findWriteOutcomes(this.#ledger) : [];
-    const losses = outcomes.flatMap((outcome) => {
-      const fate = outcome.isLost && toLostFate(outcome, this.#ledger?.leader);
-      return fate ? [{ outcome, fate: this.#withTrees(fate) }] : [];
-    });
+    const losses = outcomes
+      .filter(({ isLost }) => isLost)
+      .map((outcome) => ({ outcome, fate: this.#withTrees(toLostFate(outcome)) }));
     const serious = losses.filter(({ outcome }) => mayBeAcknowledged(outcome));
     const keptUntil = Math.min(...serious.map(({ outcome, fate }) => outcome.omission?.serving.line ?? lastLine(fate)));
     const facts = [
@@ -114,8 +113,7 @@ export class TransactionTracker {
       ...outcomes.flatMap(toOpenFate),
       ...(serious.length === 0 ? this.#kept() : []),
     ];
-    const reported = new Set(losses.map(({ outcome }) => outcome));
-    return { facts, fates, outcomes: outcomes.filter((one) => !one.isLost || reported.has(one)) };
+    return { facts, fates, outcomes };
   }
 
   #withTrees({ events, ...fate }: Fate): Fate {

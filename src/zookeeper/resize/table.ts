@@ -131,7 +131,7 @@ function planSteps(view: ZooKeeperView, wording: Wording): PlannedRow[] {
 function planRounds(view: ZooKeeperView, options: ResizeTableOptions): PlannedRow[] {
   const chapters = buildChapters(view).filter(({ segment }) => segment.number === (options.step ?? segment.number));
   return chapters.flatMap(({ segment, frames }) =>
-    frames.flatMap(splitFirstRound).map(({ lateCounts: _, ...frame }) => ({
+    frames.flatMap(splitFirstRound).map(({ support: _, ...frame }) => ({
       frame: { ...frame, counts: [] },
       segment: frame.cause.kind === "first" ? undefined : segment,
       ...(frame.cause.kind === "step" && { label: labelStep(segment.number, frame.cause.action, options) }),

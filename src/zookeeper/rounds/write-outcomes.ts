@@ -11,10 +11,12 @@ export interface WriteOutcome {
   readonly range: ZxidRange;
   /** The newest leader lacks them, or no server has them. */
   readonly isLost: boolean;
+  /** The leader that left them out or had them deleted. Otherwise the last leader. */
+  readonly leader: number;
   readonly isCommitted: boolean;
   /** For writes from before the trace that are not known to be committed. */
   readonly mayBeConfirmed: PossibleConfirmation | undefined;
-  /** Undefined for writes from before the trace. Only the first, if there are several. */
+  /** Undefined for writes from before the trace. For committed writes, it is the proposal of the first. */
   readonly proposal: WriteLedger["proposals"][number] | undefined;
   /** The last leader that left them out. */
   readonly omission: Omission | undefined;
@@ -34,6 +36,7 @@ export function findWriteOutcomes(ledger: WriteLedger): WriteOutcome[] {
   const outcomes: WriteOutcome[] = [];
   for (const ids of splitByHistory(ledger)) {
     const outcome = findOutcome(ids, ledger);
+    if (!outcome) continue;
     const isOpen = outcome.proposal !== undefined && !outcome.isCommitted;
     if (!outcome.isLost && !isOpen && outcome.deletions.length === 0) continue;
     const before = outcomes.at(-1);
@@ -59,13 +62,16 @@ function splitByHistory(ledger: WriteLedger): ZxidRange[] {
     .filter((ids) => wanted.has(ids));
 }
 
-function findOutcome(ids: ZxidRange, ledger: WriteLedger): WriteOutcome {
+/** Returns undefined for writes that were wiped in a run that never had a leader. */
+function findOutcome(ids: ZxidRange, ledger: WriteLedger): WriteOutcome | undefined {
   const left = sortUnique(findServersWithRange(ledger.disks, ids));
   const isCommitted = ledger.committed.has(ids);
   const proposal = ledger.proposals.find(({ ids: [first, last] }) => first <= ids[0] && ids[0] <= last);
   const isCurrent = ledger.current.has(ids);
   const omission = isCurrent ? undefined : ledger.omissions.findLast((one) => one.ids.has(ids));
   const deletions = ledger.deletions.filter((one) => one.ids.has(ids));
+  const leader = omission?.serving.event.sid ?? deletions.at(-1)?.leader ?? ledger.leader ?? proposal?.event.sid;
+  if (leader === undefined) return undefined;
   const holders = omission ? findHolders(ids, omission, deletions) : left;
   const lostLine = omission?.serving.line ?? Number.POSITIVE_INFINITY;
   const atFirst = findServersWithRange(ledger.atFirst, ids);
@@ -73,6 +79,7 @@ function findOutcome(ids: ZxidRange, ledger: WriteLedger): WriteOutcome {
   return {
     range: toZxidRange(ids),
     isLost: !isCurrent || left.length === 0,
+    leader,
     isCommitted,
     mayBeConfirmed: isInDoubt ? findPossibleConfirmation(ledger.cluster, atFirst, ledger.wipes.length > 0) : undefined,
     proposal,

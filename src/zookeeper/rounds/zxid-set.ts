@@ -107,3 +107,7 @@ export function mergeRanges(ranges: readonly ZxidRange[]): ZxidRange[] {
   }
   return found;
 }
+
+export function countWrites(ranges: readonly ZxidRange[]): number {
+  return Number(ranges.reduce((sum, [first, last]) => sum + last - first + 1n, 0n));
+}

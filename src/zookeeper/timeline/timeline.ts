@@ -14,7 +14,7 @@ import type {
 } from "../../trace/format/events.ts";
 import type { Occurrence, Span } from "../../trace/leaderships.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
-import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 import { type Outage, OutageTracker } from "../../trace/trackers/outages.ts";
 import { findSilentServers } from "../../trace/trackers/silent-servers.ts";
 import { findServersAhead, findStuckServers, type Stuck } from "../../trace/trackers/stuck-servers.ts";
@@ -198,6 +198,14 @@ export class Timeline {
     if (isElectionUnfinished(view)) return { kind: "open" };
     return { kind: isPossible ? "unknown" : "none" };
   }
+}
+
+/**
+ * Whether an outage that `ended` at this time is over within a step. If it ends on the boundary of two steps, it belongs
+ * to the earlier one if that has a `decide` or `phase` event there.
+ */
+export function hasEndedBy({ end, events }: ZooKeeperSegment, ended: number): boolean {
+  return ended < end || ended === events.findLast(({ type }) => type === "phase" || type === "decide")?.t;
 }
 
 const timelines = new WeakMap<ZooKeeperView, Timeline>();

@@ -88,12 +88,18 @@ async function explainShort(source: Source, options: ExplainOptions, { style }: 
 }
 
 async function explainBrief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
-  const { answer, unknown, expect } = await buildBriefExplanation(source);
+  const { answer, unknown, lostWrites, expect } = await buildBriefExplanation(source);
   const met = expect !== "failed";
   if (options.format === "json") return { text: renderExplanationJson({ answer, unknown }), met };
   const { messages } = style();
   const words = explainMessagesOf(messages.language);
-  const texts = [renderHeadline({ answer, unknown }, words), ...unknown.map((what) => describeUnknown(what, words))];
+  const table = electionTableMessagesOf(messages.language);
+  const loss = lostWrites ? [table.ends(table.lostWrites(lostWrites))] : [];
+  const texts = [
+    renderHeadline({ answer, unknown }, words),
+    ...loss,
+    ...unknown.map((what) => describeUnknown(what, words)),
+  ];
   return { text: `${words.paragraph(texts)}\n`, met };
 }
 

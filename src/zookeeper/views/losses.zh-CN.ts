@@ -1,6 +1,6 @@
 import { formatSpan } from "../../messages/format-numbers.ts";
+import { formatShortfall } from "../../messages/grammar.zh-CN.ts";
 import type { LossStatement } from "../explain/why-others-lost.ts";
-import { votesOf } from "./votes.zh-CN.ts";
 
 export function describeLoss(
   { reason, own, ahead, better, latency, side }: LossStatement,
@@ -40,7 +40,7 @@ export function describeLoss(
     case "partition":
       return "网络不通，其他服务器收不到选票";
     case "side":
-      return side ? `所在一侧只有 ${votesOf(side.support)}` : "所在一侧票数不够";
+      return side ? `所在一侧${formatShortfall(side.support)}` : "所在一侧票数不够";
     case "link":
       return "发给 Leader 的消息无法送达";
     case "pause":

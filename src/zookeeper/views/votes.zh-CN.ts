@@ -1,5 +1,4 @@
-import { formatSupport, list } from "../../messages/grammar.zh-CN.ts";
-import type { Support } from "../../trace/cluster/quorum.ts";
+import { list } from "../../messages/grammar.zh-CN.ts";
 import type { VoteText } from "./votes.en.ts";
 
 const labelData = ({ zxid, epoch }: VoteText) => `zxid ${zxid}${epoch === undefined ? "" : `，epoch ${epoch}`}`;
@@ -20,8 +19,4 @@ export function formatLabelledVote(vote: VoteText): string {
 
 export function formatLabelledPairs(votes: readonly VoteText[]): string {
   return `(sid, zxid${votes[0]?.epoch === undefined ? "" : ", epoch"}) = ${list(votes.map(({ pair }) => pair))}`;
-}
-
-export function votesOf(support: Support): string {
-  return `${formatSupport(support)}${support.unit === "votes" && !support.guessed ? " 票" : ""}`;
 }

@@ -7,6 +7,7 @@ import type { Header, ResultEvent, ServerState, TraceEvent, Vote } from "../../.
 import type { FooterStatement, OutcomeStatement } from "../../../src/zookeeper/views/election-table/summary.ts";
 import type { VoteChangeReason } from "../../../src/zookeeper/views/election-table/vote-change-reasons.ts";
 import { checkStuck, Moment } from "./check-reasons.ts";
+import { checkCount, checkJoins, checkLabel } from "./check-rows.ts";
 import { RawTrace as TraceReader } from "./raw-trace.ts";
 
 export interface RawTrace {
@@ -19,6 +20,8 @@ export interface RawTrace {
 /** Everything that an unshortened election table claims: its rows, its outcome, and the sentences below it. */
 export interface ElectionTableClaims {
   readonly rows: readonly ElectionTableRow[];
+  /** As in the table without `--full`. */
+  readonly hidesDetours: boolean;
   readonly outcome: OutcomeStatement;
   readonly statements: readonly FooterStatement[];
   readonly reasons: readonly VoteChangeReason[];
@@ -40,8 +43,11 @@ export function findFalseElectionTableClaims(trace: RawTrace, claims: ElectionTa
   const proofs = [claims.outcome, ...claims.statements, ...claims.reasons];
   const isLine = (line: number) => line >= 1 && line <= trace.events.length + 2;
   return [
-    ...rows.flatMap((row, at) => checkRow(trace, row, rows[at - 1]).map((fault) => `row "${row.label}": ${fault}`)),
+    ...rows.flatMap((row, at) =>
+      checkRow(trace, row, rows[at - 1], claims.hidesDetours).map((fault) => `row "${row.label}": ${fault}`),
+    ),
     ...checkCompleteness(trace, rows),
+    ...(claims.hidesDetours ? checkJoins(read(trace), rows) : []),
     ...checkOutcome(trace, claims.outcome),
     ...checkOverlaps(trace, claims.statements),
     ...claims.statements.flatMap((statement) => checkStatement(trace, statement)),
@@ -89,7 +95,14 @@ function serversAfter({ header, events }: RawTrace, line: number): Map<number, S
   return servers;
 }
 
-const read = ({ header, events, result }: RawTrace) => new TraceReader([header, ...events, result]);
+const readers = new WeakMap<RawTrace, TraceReader>();
+
+function read(trace: RawTrace): TraceReader {
+  const reader = readers.get(trace) ?? new TraceReader([trace.header, ...trace.events, trace.result]);
+  readers.set(trace, reader);
+  return reader;
+}
+
 const endOf = (trace: RawTrace) => serversAfter(trace, trace.events.length + 1);
 const eventOn = (trace: RawTrace, line: number) => trace.events[line - 2];
 const isLog = ({ header }: RawTrace) => header.source === "log";
@@ -128,7 +141,12 @@ function isTrueCell(trace: RawTrace, sid: number, server: Server, text: string, 
   );
 }
 
-function checkRow(trace: RawTrace, row: ElectionTableRow, above: ElectionTableRow | undefined): string[] {
+function checkRow(
+  trace: RawTrace,
+  row: ElectionTableRow,
+  above: ElectionTableRow | undefined,
+  hidesDetours: boolean,
+): string[] {
   const line = row.cells[0]?.line ?? 0;
   const servers = [...serversAfter(trace, line)];
   const faults: string[] = [];
@@ -136,10 +154,13 @@ function checkRow(trace: RawTrace, row: ElectionTableRow, above: ElectionTableRo
   servers.forEach(([sid, server], column) => {
     const { text = "", changed = false, line: own } = row.cells[column] ?? {};
     if (own !== line) faults.push(`S${sid} is shown at another moment`);
-    if (!isTrueCell(trace, sid, server, text, line)) faults.push(`S${sid} is ${server.state}, not ${text}`);
+    const shown = hidesDetours ? skipDetour(read(trace), sid, line, server) : [];
+    if (![server, ...shown].some((one) => isTrueCell(trace, sid, one, text, line)))
+      faults.push(`S${sid} is ${server.state}, not ${text}`);
     const before = above?.cells[column]?.text ?? "";
     const differs = /^\(\d/.test(before) && /^\(\d/.test(text) && before !== text;
-    if (/^round (?!1$)/.test(row.label) ? changed !== differs : changed) faults.push(`S${sid} has the wrong mark`);
+    if (/^(round (?!1$)|after )/.test(row.label) ? changed !== differs : changed)
+      faults.push(`S${sid} has the wrong mark`);
   });
   const byLabel = new Map(servers);
   const [, elected] = /^S(\d+) is elected/.exec(row.label) ?? [];
@@ -149,41 +170,22 @@ function checkRow(trace: RawTrace, row: ElectionTableRow, above: ElectionTableRo
   if (elected && !isNew) faults.push("that server did not become LEADING since the row above");
   const [, who = "", leader] = /^(.*) (?:joins?|chooses?) S(\d+)$/.exec(row.label) ?? [];
   for (const sid of sidsIn(who)) if (byLabel.get(sid)?.leader !== Number(leader)) faults.push(`S${sid} chose another`);
-  return [...faults, ...checkCount(trace, row)];
+  const sids = servers.map(([sid]) => sid);
+  const leaders = new Map(servers.map(([sid, { leader }]) => [sid, leader]));
+  return [...faults, ...checkLabel(read(trace), row, above), ...checkCount(read(trace), row, sids, leaders)];
 }
 
-/**
- * Checks a table row's vote count by counting the votes in its cells, as a reader would. Quorums by weight or after a
- * reconfiguration are not checked.
- */
-function checkCount({ header, events }: RawTrace, { label, count, cells }: ElectionTableRow): string[] {
-  const voters = header.cluster.servers.filter(({ role }) => role === "participant");
-  const isPlain = voters.every(({ group, weight = 1 }) => group === undefined && weight === 1);
-  if (count === undefined || !isPlain || events.some(({ type }) => type === "members")) return [];
-  const votes = cells.map(({ text }) => text).filter((text) => /^\(\d/.test(text));
-  const tallies = [...new Set(votes)].map((vote) => ({ vote, n: votes.filter((other) => other === vote).length }));
-  // If servers start under a leader, the count begins with that leader and its followers, and has no check mark.
-  const [, leader, settled, own = ""] = /^S(\d+): (\d+), (.*)$/.exec(count) ?? [];
-  const leaderCell = cells[header.cluster.servers.findIndex(({ sid }) => sid === Number(leader))];
-  if (/ starts?$/.test(label) && leaderCell?.text.includes("LEADING")) {
-    const followers = cells.filter(({ text }) => text === "FOLLOWING" || text === `FOLLOWING S${leader}`);
-    const [, sid, n] = /^S(\d+): (\d+)( …)?$/.exec(own) ?? [];
-    const isOwnTrue = tallies.some((one) => one.vote.startsWith(`(${sid},`) && one.n === Number(n));
-    return isOwnTrue && Number(settled) === followers.length + 1 ? [] : [`the count ${count} does not fit the row`];
+/** Returns how else a server may be shown: with its own vote on its way to a sitting leader, or as a LOOKING observer. */
+function skipDetour(raw: TraceReader, sid: number, line: number, server: Server): Server[] {
+  if (server.state === "OBSERVING") {
+    const givesUp = raw.all("state", sid).find((one) => one.line > line)?.reason === "leader-unreachable";
+    return givesUp ? [{ ...server, state: "LOOKING" }] : [];
   }
-  if (count === "1 each") return tallies.every(({ n }) => n === 1) ? [] : ["some candidate has more than one vote"];
-  const shown = [...count.matchAll(/S(\d+): (\d+)( ✔)?/g)];
-  const isSplit =
-    JSON.stringify([header.cluster["steps"], header.cluster["network"]]).match(/"partition"|"cut"|"loss":1\b/) !== null;
-  const isGuessed = voters.some(({ inferred = [] }) => inferred.includes("role") || inferred.includes("weight"));
-  const isTrue = shown.every(([, sid, n, check]) => {
-    const isMajority = Number(n) * 2 > voters.length;
-    const isMarkRight = check ? isMajority && !isGuessed : !isMajority || isSplit || isGuessed;
-    return isMarkRight && tallies.some((one) => one.vote.startsWith(`(${sid},`) && one.n === Number(n));
-  });
-  const isComplete = count.endsWith("…") || shown.length === tallies.length;
-  const isHighestFirst = Number(shown[0]?.[2]) === Math.max(...tallies.map(({ n }) => n));
-  return isTrue && isComplete && isHighestFirst ? [] : [`the count ${count} does not fit ${votes.join(" ")}`];
+  const decision = raw.all("decide", sid).find((one) => one.line > line);
+  const isJoining = decision !== undefined && raw.hasServed(decision.leader, decision.line);
+  const since = raw.last("state", sid, line)?.line ?? 0;
+  const votes = raw.all("vote", sid).filter((one) => one.line > since && one.line <= line);
+  return isJoining ? votes.map(({ vote }) => ({ ...server, vote })) : [];
 }
 
 /** Checks that every leadership has a row, and that the last row shows the end. */
@@ -281,6 +283,39 @@ function winningField(a: Vote, b: Vote): string | undefined {
   return (a.leader ?? -1) > (b.leader ?? -1) ? "sid" : undefined;
 }
 
+function mayServe(raw: TraceReader, line: number): boolean {
+  return raw.sids.some((sid) => ["LEADING", "FOLLOWING", "OBSERVING"].includes(raw.stateAt(sid, line)));
+}
+
+/** Whether a server still follows or leads at the end of the millisecond in which an outage begins. */
+function answersReads(raw: TraceReader, began: number, ended: number): boolean {
+  const states = raw.all("state").filter(({ t }) => t <= began);
+  return ended > began && !raw.isLog && mayServe(raw, states.at(-1)?.line ?? 1);
+}
+
+function isInItsStep(statement: FooterStatement, raw: TraceReader): boolean {
+  const { step, events } = statement;
+  if (step === undefined) return true;
+  switch (statement.kind) {
+    case "outages": {
+      const [start = 0, end = raw.result.t] = raw
+        .all("step")
+        .slice(step - 1, step + 1)
+        .map(({ t }) => t);
+      return statement.outages.every(({ ended }) => start <= ended && ended <= end);
+    }
+    case "overlap":
+      return (
+        raw.isLog ||
+        raw.overlaps().some(({ sids, from }) => String(sids) === String(statement.sids) && raw.stepAt(from) === step)
+      );
+    case "late-votes":
+      return raw.on("vote", events).every(({ line }) => raw.stepAt(line) === step);
+    default:
+      return raw.stepAt(events.at(-1) ?? 1) === step;
+  }
+}
+
 export function checkStatement(trace: RawTrace, statement: FooterStatement): string[] {
   const cited = statement.events.map((line) => ({ line, event: eventOn(trace, line) }));
   const votes = cited.flatMap(({ line, event }) => (event?.type === "vote" ? [{ ...event, line }] : []));
@@ -341,9 +376,10 @@ export function checkStatement(trace: RawTrace, statement: FooterStatement): str
       case "repeats":
         return cited.some(({ event }) => event?.type === "settled" && event.repeats === statement.ms);
       case "no-service":
-        return trace.result.leader === null;
+        return trace.result.leader === null && (statement.canRead || !mayServe(read(trace), trace.events.length + 1));
       case "outages":
-        return statement.outages.every(({ leader, began, ended, ms }) => {
+        return statement.outages.every(({ leader, began, ended, ms, hadReads }) => {
+          if (!hadReads && answersReads(read(trace), began, ended)) return false;
           const line = trace.events.findLastIndex(({ t }) => t <= ended) + 2;
           const hasLed = (event: TraceEvent) =>
             event.type === "state" && event.sid === leader && event.to === "LEADING";
@@ -359,11 +395,11 @@ export function checkStatement(trace: RawTrace, statement: FooterStatement): str
   };
   const stepOf = (line: number) => trace.events.slice(0, line - 1).filter(({ type }) => type === "step").length;
   const isPlaced =
-    !("step" in statement) ||
+    !("t" in statement) ||
     (statement.events.every((line) => stepOf(line) === statement.step) &&
       statement.t === cited[0]?.event?.t &&
       statement.until.t === cited.at(-1)?.event?.t);
-  return isTrue() && isPlaced
+  return isTrue() && isPlaced && isInItsStep(statement, read(trace))
     ? []
     : [`false statement: ${JSON.stringify(statement, (_, v) => (typeof v === "bigint" ? `${v}` : v))}`];
 }

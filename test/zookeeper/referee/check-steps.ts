@@ -51,11 +51,13 @@ function findReportedLines(statement: StepStatement, raw: RawTrace): readonly nu
       return [overlap?.from ?? 1];
     }
     case "wait-broken":
+      return raw.on(statement.isOfEarlierStep ? "vote" : "tally", events).map(({ line }) => line);
+    case "snapshot-zxid":
+      return raw.on("phase", events).map(({ line }) => line);
     case "waited":
     case "serves":
     case "outage":
     case "no-quorum":
-    case "snapshot-zxid":
     case "lost":
     case "undone":
     case "survived":
@@ -161,11 +163,19 @@ export function checkStepClaim(statement: StepStatement, before: readonly StepSt
     case "joins": {
       const { sids, leader, observes } = statement;
       const via = statement.kind === "joins" ? "joined" : "quorum";
+      const isSitting = (line: number) => statement.kind === "joins" && raw.hasServed(leader, line);
+      const isBetter = (sid: number) => {
+        const own = raw.all("vote", sid).findLast((one) => one.by === "initial" && one.line < last);
+        const won = raw.last("decide", leader, last);
+        return own !== undefined && won !== undefined && winningField(own.vote, won.vote) !== undefined;
+      };
       const leaderState = statement.kind === "follows" ? statement.leaderState : undefined;
       return {
         "these servers decided": haveSameServers(sids, decisions),
         "they chose this other server":
-          !sids.includes(leader) && decisions.every((one) => one.leader === leader && one.via === via),
+          !sids.includes(leader) &&
+          decisions.every((one) => one.leader === leader && (one.via === via || isSitting(one.line))),
+        "their votes were better": statement.kind !== "joins" || statement.better.every(isBetter),
         "they took this role": decisions.every(({ sid, line }) => {
           return raw.all("state", sid).find((one) => one.line > line)?.to === (observes ? "OBSERVING" : "FOLLOWING");
         }),

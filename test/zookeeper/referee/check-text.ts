@@ -35,13 +35,27 @@ export function checkPrintedPlaces(items: readonly Printed[], raw: RawTrace): st
     const start = raw.all("step")[step - 1]?.t ?? 0;
     const isHere = ({ line, t }: { line: number; t: number }) =>
       raw.stepAt(line) === step && from <= t - start && t - start <= to;
-    const [, voters = "", candidate] = /^([^.:]*) changes? (?:its vote|their votes) to S(\d+)/.exec(text) ?? [];
+    const [, voters = "", candidate] = /^([^.:]*) change[sd]? (?:its vote|their votes) to S(\d+)/.exec(text) ?? [];
     const [, learners = "", leader] = /^([^.:]*) lacked the .* from S(\d+)\.$/.exec(text) ?? [];
     const hasVoted = (sid: number) =>
       raw.all("vote", sid).some((one) => one.vote.leader === Number(candidate) && isHere(one));
     const hasSynced = (sid: number) =>
       raw.all("phase", sid).some((one) => one.detail.leader === Number(leader) && one.detail.received && isHere(one));
-    const isTrue = sidsIn(voters).every(hasVoted) && sidsIn(learners).every(hasSynced);
+    const [, seer, favourite] = /^S(\d+) sees a quorum of votes for S(\d+)/.exec(text) ?? [];
+    const hasSeen = (sid: number) =>
+      raw.all("tally", sid).some((one) => one.quorum && one.vote.leader === Number(favourite) && isHere(one));
+    const [, deleters = ""] = /^([^.:]*) deletes? writes? /.exec(text) ?? [];
+    const [, restored = ""] = /^([^.:]*) got zxid \S+ from a snapshot/.exec(text) ?? [];
+    const hasSyncedBy = (modes: string) => (sid: number) =>
+      raw.all("phase", sid).some((one) => one.detail.mode && modes.includes(one.detail.mode) && isHere(one));
+    const [, late = ""] = /^The votes? of (.*) change[sd]? nothing/.exec(text) ?? [];
+    const isTrue =
+      sidsIn(voters).every(hasVoted) &&
+      sidsIn(learners).every(hasSynced) &&
+      (seer === undefined || hasSeen(Number(seer))) &&
+      sidsIn(deleters).every(hasSyncedBy("TRUNC SNAP")) &&
+      sidsIn(restored).every(hasSyncedBy("SNAP")) &&
+      sidsIn(late).every((sid) => raw.all("vote", sid).some(isHere));
     return isTrue ? [] : [`printed at the wrong step or time: ${text}`];
   });
 }

@@ -12,13 +12,16 @@ import { runOf } from "../simulation/arbitrary.ts";
 import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-election-table.ts";
 import { claimsOf, findElectionTableFaults, toTrace } from "./election-table.ts";
 import { listShortenedVersions, seeds, simulateScenario } from "./runs.ts";
-import { randomScenario } from "./scenarios.ts";
+import { randomDiskScenario, randomScenario } from "./scenarios.ts";
 
-test("the election table of a random run matches its trace", async () => {
+test.each([
+  ["a random run", randomScenario],
+  ["a random run with empty, wiped and diverged disks", randomDiskScenario],
+])("the election table of %s matches its trace", async (_, drawScenario) => {
   const faults: string[] = [];
   for (const seed of sample(seeds, 10)) {
     faults.push(
-      ...findElectionTableFaults(await simulateScenario(randomScenario(seed))).map((fault) => `seed ${seed}: ${fault}`),
+      ...findElectionTableFaults(await simulateScenario(drawScenario(seed))).map((fault) => `seed ${seed}: ${fault}`),
     );
   }
   expect(faults.slice(0, 20)).toEqual([]);

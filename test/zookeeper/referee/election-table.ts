@@ -3,6 +3,7 @@ import { texts as en } from "../../../src/messages/election-table.en.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/trace-view.ts";
+import { withoutDetours } from "../../../src/zookeeper/timeline/detours.ts";
 import { buildChapters } from "../../../src/zookeeper/views/election-table/build-rows.ts";
 import { renderElectionTable } from "../../../src/zookeeper/views/election-table/render.ts";
 import {
@@ -23,12 +24,13 @@ export function toTrace(lines: readonly TraceLine[]): RawTrace {
 }
 
 /** Renders the election table of a trace, and returns everything that the table states. */
-export function claimsOf(trace: RawTrace): ElectionTableClaims {
-  const view = new TraceView(trace);
+export function claimsOf(trace: RawTrace, hidesDetours = false): ElectionTableClaims {
+  const view = hidesDetours ? withoutDetours(new TraceView(trace)) : new TraceView(trace);
   const blocks = renderElectionTable(view, { words: en, signs: symbolsFor(false), title: undefined, full: true });
   const chapters = buildChapters(view);
   return {
     rows: blocks.flatMap((block) => (block.kind === "election-table" ? block.electionTable.rows : [])),
+    hidesDetours,
     outcome: findOutcomeStatement(view, chapters),
     statements: [...findElectionStatements(view, chapters), ...findServiceStatements(view)],
     reasons: findVoteChangeReasons(chapters),
@@ -37,5 +39,5 @@ export function claimsOf(trace: RawTrace): ElectionTableClaims {
 
 export function findElectionTableFaults(lines: readonly TraceLine[]): string[] {
   const trace = toTrace(lines);
-  return findFalseElectionTableClaims(trace, claimsOf(trace));
+  return [false, true].flatMap((hidesDetours) => findFalseElectionTableClaims(trace, claimsOf(trace, hidesDetours)));
 }

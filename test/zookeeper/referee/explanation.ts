@@ -11,6 +11,7 @@ import { Explainer } from "../../../src/zookeeper/explain/explainer.ts";
 import { describeWhatHappened } from "../../../src/zookeeper/explain/short/main-events.ts";
 import { describeAnswer } from "../../../src/zookeeper/explain/short/who-leads.ts";
 import { groupLosses } from "../../../src/zookeeper/explain/why-others-lost.ts";
+import { withoutDetours } from "../../../src/zookeeper/timeline/detours.ts";
 import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
 import { buildElectionAnimation, planScenes } from "../../../src/zookeeper/views/animation/animation.ts";
 import { animationMessagesOf } from "../../../src/zookeeper/views/animation/print.ts";
@@ -37,7 +38,7 @@ export function explainLines(lines: readonly TraceLine[]) {
   const tracker = new ConclusionTracker(raw.header);
   for (const [at, event] of lines.slice(1, -1).entries()) tracker.add(event as TraceEvent, at + 2);
   const conclusion = tracker.finish(raw.result, raw.lastLine);
-  const timeline = timelineOf(view);
+  const timeline = timelineOf(withoutDetours(view));
   const words = { words: shortExplanationMessagesOf("en"), electionTable: electionTableMessagesOf("en") };
   const blocks = renderShortExplanation(view, conclusion, { ...words, step: undefined, unknown: [] });
   const entries = blocks.flatMap((block) => (block.kind === "entry" ? [{ ...block, label: block.label ?? "" }] : []));
@@ -63,10 +64,12 @@ export function explainLines(lines: readonly TraceLine[]) {
 /** Returns the notes under the table, and the captions of the page. */
 function readNotes(view: ZooKeeperView): { table: Printed[]; page: Printed[] } {
   const [words, signs] = [electionTableMessagesOf("en"), symbolsFor(false)];
+  // A note without a label is in the step of the note above it. Text outside the steps has step 0.
+  let step = Math.min(1, view.steps.length);
   const notes = renderElectionTable(view, { words, signs, title: undefined }).flatMap((block) => {
-    if (block.kind !== "line") return [];
-    const [, step = view.steps.length, text = ""] = /^(?:Step (\d+): )?(.*)/.exec(block.text) ?? [];
-    return [{ text, step: Number(step) }];
+    if (block.kind === "entry" && block.label) step = Number(block.label.replace("Step ", ""));
+    if (block.kind !== "line" && block.kind !== "entry") return [];
+    return [{ text: block.text, step: block.kind === "line" && view.steps.length > 1 ? 0 : step }];
   });
   const { title, scenes } = buildElectionAnimation(view, {
     words,

@@ -14,6 +14,8 @@ import { read } from "../../trace/helpers.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { configOf, logsOf, traceLogs } from "../replay/support/trace-logs.ts";
 import { checkCaptions } from "./check-captions.ts";
+import { findFalseElectionTableClaims } from "./check-election-table.ts";
+import { claimsOf, toTrace } from "./election-table.ts";
 import { captionsOf, type Explained, explainLines, findExplanationFaults } from "./explanation.ts";
 
 async function simulate(flags: string): Promise<TraceLine[]> {
@@ -167,4 +169,46 @@ test("a note on writes is printed at its own step, and the referee rejects the l
   }));
   expect(inStatement).toMatch(/caught-up .* not true that it happens in this step/);
   expect(judge(lines, () => ({ printed: [{ text, step: 2 }] }))).toBe(`printed at the wrong step or time: ${text}`);
+});
+
+test("the referee catches this fault: a deleted write is not reported", async () => {
+  const lines = await simulate("--zxid 1:15,0,0 --start 2+3,1");
+  const faults = judge(lines, ({ steps, views }) => ({
+    steps: steps.filter(({ kind }) => kind !== "deleted"),
+    fates: [],
+    views: { ...views, "the table": ["S3 becomes and stays the leader."] },
+  }));
+  expect(faults).toContain("S1 silently deletes write");
+  expect(faults).toContain("the JSON omits the lost write");
+  expect(faults).toContain("the headline of the table does not count 15 lost writes");
+});
+
+test("the referee catches this fault: no client is said to have been told, although a disk is empty", async () => {
+  const faults = judge(await simulate("--zxid 1:15,0,1:7 --start 2+3,1"), ({ steps }) => ({
+    steps: steps.map((one) => (one.kind === "deleted" ? { ...one, doubt: undefined } : one)),
+  }));
+  expect(faults).toMatch(/^deleted .* not true that the run proves it$/m);
+});
+
+test("a quorum has the time at which it was seen, and the referee rejects the time at which it was lost", async () => {
+  const { lines } = await traceLogs(logsOf("leader-crash"), { config: configOf("leader-crash") });
+  const faults = judge(lines, ({ steps }) => ({
+    steps: steps.map((one) => (one.kind === "wait-broken" ? { ...one, t: one.t + one.ms } : one)),
+  }));
+  expect(faults).toMatch(/^wait-broken .* not true that it happens at this time/m);
+});
+
+test("the referee catches this fault: the votes column leaves out a leader and its followers", async () => {
+  const trace = toTrace(await simulate("--servers 3 --leader 3 --fail 3 --restart 3"));
+  const claims = claimsOf(trace, true);
+  expect(findFalseElectionTableClaims(trace, claims)).toEqual([]);
+  const rows = claims.rows.map((row) => (row.count === "S2: 2, S3: 1" ? { ...row, count: "S3: 1" } : row));
+  expect(findFalseElectionTableClaims(trace, { ...claims, rows }).join()).toContain("the count S3: 1 does not fit");
+});
+
+test("the referee catches this fault: a returning server is shown with the old votes that it adopts", async () => {
+  const trace = toTrace(await simulate("--servers 3 --leader 3 --write 3 --fail 3 --wipe 3 --restart 3"));
+  expect(findFalseElectionTableClaims(trace, { ...claimsOf(trace), hidesDetours: true })).toEqual([
+    "S3 takes a detour",
+  ]);
 });

@@ -14,13 +14,13 @@ interface Example {
 }
 
 const firstPair = (zxid: number) => `
-  S1 starts     | ?               | off           | off           |
+  1. S1 starts  | ?               | off           | off           |
   round 1       | (1, ${zxid})    | off           | off           | S1: 1
-  S2 starts     | ?               | ?             | off           |
+  2. S2 starts  | ?               | ?             | off           |
   round 1       | (1, ${zxid})    | (2, ${zxid})  | off           | 1 each
   round 2       | *(2, ${zxid})   | (2, ${zxid})  | off           | S2: 2 ✔
   S2 is elected | F               | L             | off           |
-  S3 starts     | F               | L             | (3, ${zxid})  | S2: 2, S3: 1
+  3. S3 starts  | F               | L             | (3, ${zxid})  | S2: 2, S3: 1
   S3 joins S2   | F               | L             | F             |`;
 
 const examples: readonly Example[] = [
@@ -28,18 +28,18 @@ const examples: readonly Example[] = [
     name: "five-server-cold-start",
     flags: "--servers 5 --start 1,2,3,4,5",
     rows: `
-      S1 starts     | ?       | off     | off    | off    | off    |
+      1. S1 starts  | ?       | off     | off    | off    | off    |
       round 1       | (1, 0)  | off     | off    | off    | off    | S1: 1
-      S2 starts     | ?       | ?       | off    | off    | off    |
+      2. S2 starts  | ?       | ?       | off    | off    | off    |
       round 1       | (1, 0)  | (2, 0)  | off    | off    | off    | 1 each
       round 2       | *(2, 0) | (2, 0)  | off    | off    | off    | S2: 2
-      S3 starts     | ?       | ?       | ?      | off    | off    |
+      3. S3 starts  | ?       | ?       | ?      | off    | off    |
       round 1       | (2, 0)  | (2, 0)  | (3, 0) | off    | off    | S2: 2, S3: 1
       round 2       | *(3, 0) | *(3, 0) | (3, 0) | off    | off    | S3: 3 ✔
       S3 is elected | F       | F       | L      | off    | off    |
-      S4 starts     | F       | F       | L      | (4, 0) | off    | S3: 3, S4: 1
+      4. S4 starts  | F       | F       | L      | (4, 0) | off    | S3: 3, S4: 1
       S4 joins S3   | F       | F       | L      | F      | off    |
-      S5 starts     | F       | F       | L      | F      | (5, 0) | S3: 4, S5: 1
+      5. S5 starts  | F       | F       | L      | F      | (5, 0) | S3: 4, S5: 1
       S5 joins S3   | F       | F       | L      | F      | F      |`,
   },
   {
@@ -87,11 +87,11 @@ const examples: readonly Example[] = [
     name: "late-joiner",
     flags: "--zxid 8,8,8,8,9 --start 1+2+3+4,5",
     rows: `
-      S1-S4 start   | ?       | ?       | ?       | ?      | off    |
+      1. S1-S4 start | ?       | ?       | ?       | ?      | off    |
       round 1       | (1, 8)  | (2, 8)  | (3, 8)  | (4, 8) | off    | 1 each
       round 2       | *(4, 8) | *(4, 8) | *(4, 8) | (4, 8) | off    | S4: 4 ✔
       S4 is elected | F       | F       | F       | L      | off    |
-      S5 starts     | F       | F       | F       | L      | (5, 9) | S4: 4, S5: 1
+      2. S5 starts  | F       | F       | F       | L      | (5, 9) | S4: 4, S5: 1
       S5 joins S4   | F       | F       | F       | L      | F      |
       last zxid     | 8       | 8       | 8       | 8      | 8      |`,
   },
@@ -168,7 +168,7 @@ test.each([
 
 test("the election table says why a late server's own vote changes nothing", async () => {
   const { out } = await run(["simulate", "five-server-cold-start"]);
-  expect(out).toContain("The votes of S4 and S5 change nothing, because S3 is already the leader.");
+  expect(out).toContain("Step 4  The vote of S4 changes nothing, because S3 is already the leader.");
 });
 
 test.each([

@@ -7,7 +7,7 @@ import { run } from "../../cli/fake-io.ts";
 
 async function runSimulate(flags: string, files: Record<string, string> = {}): Promise<string> {
   const { out } = await run(["simulate", ...flags.split(" ")], { files });
-  return out.replaceAll("\n", " ");
+  return out.replace(/\s+/g, " ");
 }
 
 const unconfirmed = "no client was told";
@@ -67,6 +67,7 @@ test("every view reports the writes that a quorum of empty disks deletes, and be
   expect(table).toMatch(new RegExp(`^S3 becomes and stays the leader; ${lost}`));
   const explanation = await runExplain(emptyQuorum);
   expect(explanation).toContain(`${lost}. What happened`);
+  expect(await runExplain(`${emptyQuorum} --brief`)).toContain(lost);
   const page = await runSimulate(`${emptyQuorum} -f html`);
   for (const text of [table, explanation, page]) expect(text).toContain("S1 deletes writes 1 to 15.");
   expect(JSON.parse(await runExplain(`${emptyQuorum} --json`)).transactions).toMatchObject([

@@ -54,8 +54,8 @@ test("a single step is described as if the scenario ended with it", property, ()
 test("a single step omits the title and the writes and outages of other steps, in every format", async () => {
   const first = await runCommand("simulate deposed-leader --step 1");
   expect(first).toContain("Only S3 gets 2 writes: S3 stays the leader.");
-  expect(first).not.toMatch(/deletes|could not write|S5 becomes/);
-  expect(await runCommand("simulate empty-disks --step 1")).toContain("Clients cannot write now.");
+  expect(first).not.toMatch(/deletes|could not|S5 becomes/);
+  expect(await runCommand("simulate empty-disks --step 1")).toContain("Clients can neither read nor write now.");
   for (const format of ["svg", "mermaid", "markdown"]) {
     expect(await runCommand(`simulate deposed-leader --step 1 -f ${format}`)).not.toMatch(/and returns|deletes/);
   }

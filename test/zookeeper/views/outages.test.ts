@@ -16,7 +16,7 @@ const runSimulate = async (steps: string, ...more: string[]) => {
 async function findOutageSentences(trace: string, ...more: string[]): Promise<[string | undefined, string[]]> {
   const { out: electionTable } = await run(["table", ...more], { stdin: trace });
   const { out: explanation } = await run(["explain", ...more], { stdin: trace });
-  const service = [...inOneLine(explanation).matchAll(/Clients could not write.*?\./g)].map(([text]) => text);
+  const service = [...inOneLine(explanation).matchAll(/Clients could not .*?\./g)].map(([text]) => text);
   return [
     inOneLine(electionTable)
       .match(/(Clients could not|In the end, clients) .*?\./)?.[0]
@@ -34,14 +34,22 @@ test("an outage caused by a pause is broken down, including the detection timeou
   ]);
 });
 
-test("several outages are listed in the explanation and summarised in the election table", async () => {
-  expect(await findOutageSentences(await runSimulate("[{ fail: [5] }, { fail: [4] }]", "--json"))).toEqual([
-    "Clients could not write 2 times, for 207 ms each time.",
+test("clients cannot even read if every server notices the failure at once", async () => {
+  const trace = await runSimulate("[{ fail: [5] }, { fail: [4] }]", "--json");
+  const [, explained] = await findOutageSentences(trace);
+  expect(explained).toEqual(
     [4, 3].map(
       (leader) =>
-        `Clients could not write for 207 ms: 2 ms voting, 200 ms waiting for a better vote, 5 ms until S${leader} served clients.`,
+        `Clients could not read or write for 207 ms: 2 ms voting, 200 ms waiting for a better vote, 5 ms until S${leader} served clients.`,
     ),
-  ]);
+  );
+  const { out } = await run(["table"], { stdin: trace });
+  expect(inOneLine(out)).toMatch(/(Step \d .*? Clients could not read or write for 207 ms\. ){2}$/);
+});
+
+test("many outages are summed up in the election table", async () => {
+  const steps = [5, 4, 5, 4, 5].map((sid) => `{ fail: [${sid}] }, { write: 1 }, { restart: [${sid}] }`);
+  expect(await runSimulate(`[${steps}]`)).toContain("Clients could not read or write 5 times, for 207 ms each time.");
 });
 
 test("an outage that ends without an election is reported", async () => {
@@ -57,7 +65,7 @@ test("no duration is given for an outage whose end is not in the trace", async (
   const cut = whole.slice(0, whole.indexOf('{"type":"decide"'));
   expect(await findOutageSentences(cut)).toEqual([undefined, []]);
   expect(await findOutageSentences(await runSimulate("[{ fail: [3, 4, 5] }]", "--json"))).toEqual([
-    "In the end, clients cannot write.",
+    "In the end, clients can neither read nor write.",
     [],
   ]);
 });

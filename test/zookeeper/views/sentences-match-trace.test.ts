@@ -36,7 +36,7 @@ test("a follower of a server that died before leading becomes LOOKING again only
     runCommand("explain", "c.yaml", { "c.yaml": `{ servers: 3, leader: 1, steps: ${steps} }` });
   const isBackInTime = "[{ fail: [1], for: 100 }, { fail: [3], for: 200 }, { restart: [1, 3] }]";
   expect(await after(isBackInTime)).toContain(
-    "S2 sees a quorum of votes for S3 and becomes FOLLOWING, but S3 is down. step 3",
+    "S2 has seen a quorum of votes for S3 and becomes FOLLOWING, but S3 is down. step 3",
   );
   const isGone = "[{ fail: [1], for: 100 }, { fail: [3] }]";
   expect(await after(isGone)).toContain("S2 cannot connect to its chosen leader, S3, and becomes LOOKING again.");

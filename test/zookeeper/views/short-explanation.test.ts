@@ -45,8 +45,8 @@ describe("the short explanation of any simulation", () => {
 test("a better vote that arrives during the wait for a decision is reported", async () => {
   const servers = [8, 8, 9].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await explainScenario({ servers, steps: [{ start: [1, 2], for: 100 }, { start: [3] }] });
-  expect(text).toMatch(
-    /S\d sees a quorum of votes for S2\. But \d+ ms later, before S\d decides, a better vote arrives/,
+  expect(text).toContain(
+    "+1 ms S1 has had a quorum of votes for S2 for 100 ms. But before S1 decides, a better vote arrives.",
   );
 });
 

@@ -7,8 +7,8 @@ import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
 import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { votersOf } from "../../timeline/history.ts";
-import type { LeaderOverlap, LeaderTerm, Timeline } from "../../timeline/timeline.ts";
-import { describeElection, findElectingDecision, findWait } from "./how-elected.ts";
+import { hasEndedBy, type LeaderOverlap, type LeaderTerm, type Timeline } from "../../timeline/timeline.ts";
+import { describeElection, findElectingDecision, findWait, hadBetterVote } from "./how-elected.ts";
 import { type DraftItem, mergeInto, mergeWindowMs, StatementList, VoteChanges } from "./statement-list.ts";
 import type { StepClaim, StepStatement, TwoLeadersClaim } from "./statements.ts";
 import { findWriteStatements } from "./writes.ts";
@@ -140,7 +140,7 @@ class StepNarrator {
   #add(event: TraceEvent, index: number, segment: ZooKeeperSegment): void {
     // Handle votes first, without allocating any objects here: a large election can have half a million votes.
     if (event.type === "vote") {
-      this.#vote(event, index);
+      this.#vote(event, index, segment.from);
       return;
     }
     const place = { index, line: this.#view.lineOf(index) };
@@ -211,7 +211,7 @@ class StepNarrator {
     this.#quorums.delete(sid);
   }
 
-  #vote(event: VoteEvent, index: number): void {
+  #vote(event: VoteEvent, index: number, stepStart: number): void {
     const { sid, vote, was, t } = event;
     if (vote.leader === null || !votersOf(this.#view.clusterAt(index)).has(sid)) return;
     const looking = this.#looking.get(sid);
@@ -227,9 +227,11 @@ class StepNarrator {
       quorum && t > quorum.event.t && event.by !== "electionEpoch" && isBetterVote(vote, quorum.event.vote);
     if (isBroken && !this.#hasListedBrokenWait && quorum.event.vote.leader !== null) {
       this.#hasListedBrokenWait = true;
-      const occurrence = this.#view.occurrence(index);
-      const claim = { kind: "wait-broken", sid, candidate: quorum.event.vote.leader, ms: t - quorum.event.t } as const;
-      this.#addItem(claim, occurrence, [quorum.line, occurrence.line]);
+      const cast = this.#view.occurrence(index);
+      const isOfEarlierStep = quorum.index < stepStart;
+      const candidate = quorum.event.vote.leader;
+      const claim = { kind: "wait-broken", sid, candidate, ms: t - quorum.event.t, isOfEarlierStep } as const;
+      this.#addItem(claim, isOfEarlierStep ? cast : quorum, [quorum.line, cast.line]);
     }
     this.#quorums.delete(sid);
     this.#tallies.delete(sid);
@@ -270,7 +272,8 @@ class StepNarrator {
     // The state change is the event right after the decision.
     const observes = this.#timeline.stateAt(sid, occurrence.index + 2) === "OBSERVING";
     if (via === "joined") {
-      this.#addOrMergeItem({ kind: "joins", sids: [sid], leader, observes }, occurrence);
+      const item = this.#addOrMergeItem({ kind: "joins", sids: [sid], leader, observes, better: [] }, occurrence);
+      if (hadBetterVote(occurrence, this.#timeline)) item.better.push(sid);
       return;
     }
     if (!observes && (this.#isLeaderAboutToLead(occurrence, segment) || this.#addFollower(occurrence))) return;
@@ -332,12 +335,9 @@ class StepNarrator {
   }
 
   #finish(segment: ZooKeeperSegment): void {
-    const { to, end, settled, events } = segment;
+    const { to, settled } = segment;
     const isLast = to === this.#timeline.end;
-    // An outage that ends on the boundary of two steps belongs to the earlier one if that has a `decide` or `phase`
-    // event there.
-    const lastT = events.findLast(({ type }) => type === "phase" || type === "decide")?.t;
-    this.#endOutages(to, segment, (ended) => isLast || ended < end || ended === lastT);
+    this.#endOutages(to, segment, (ended) => isLast || hasEndedBy(segment, ended));
     this.#changes.flush(this.#list);
     const { statements } = this.#list;
     const hasVoted = statements.some(({ kind }) => kind === "looking" || kind === "vote-changed");

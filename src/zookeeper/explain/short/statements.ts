@@ -45,7 +45,14 @@ export type StepClaim =
   /** Replaces the individual changes if there are too many to list. */
   | { readonly kind: "votes-changed"; readonly sids: readonly number[] }
   /** A server had a quorum for `candidate`, but a better vote arrived `ms` later, before the server decided. */
-  | { readonly kind: "wait-broken"; readonly sid: number; readonly candidate: number; readonly ms: number }
+  | {
+      readonly kind: "wait-broken";
+      readonly sid: number;
+      readonly candidate: number;
+      readonly ms: number;
+      /** If the quorum is from an earlier step, the statement has the time of the better vote, and not of the quorum. */
+      readonly isOfEarlierStep: boolean;
+    }
   | { readonly kind: "waited"; readonly sid: number; readonly ms: number }
   | {
       readonly kind: "elected";
@@ -69,7 +76,14 @@ export type StepClaim =
       readonly isCounted: boolean;
     }
   /** Servers learn of an existing leader, without an election. */
-  | { readonly kind: "joins"; readonly sids: readonly number[]; readonly leader: number; readonly observes: boolean }
+  | {
+      readonly kind: "joins";
+      readonly sids: readonly number[];
+      readonly leader: number;
+      readonly observes: boolean;
+      /** Those of `sids` whose own vote would have beaten the vote that elected the leader. */
+      readonly better: readonly number[];
+    }
   /** For the cluster's first leader, `afterMs` is the time since the election began. */
   | { readonly kind: "serves"; readonly leader: number; readonly afterMs: number | undefined }
   /** `isResumed` is true if the outage ended because the paused leader resumed. */

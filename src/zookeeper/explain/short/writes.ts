@@ -1,15 +1,15 @@
 /** The effect of a run on the servers' data. */
 import type { LostWriteCounts } from "../../../messages/election-table.en.ts";
-import type { PhaseEvent, TraceCluster, ZxidRange } from "../../../trace/format/events.ts";
+import type { PhaseEvent, TraceCluster } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/leaderships.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { epochOf, isEpochStart } from "../../../zxid.ts";
 import type { WriteOutcome } from "../../rounds/write-outcomes.ts";
-import { mergeRanges, toValidRanges } from "../../rounds/zxid-set.ts";
+import { countWrites, mergeRanges, toValidRanges } from "../../rounds/zxid-set.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import type { Fate } from "../facts.ts";
-import { mayBeAcknowledged } from "../lost-writes.ts";
+import { countLostWrites } from "../lost-writes.ts";
 import { type TransactionReport, TransactionTracker } from "../transaction-tracker.ts";
 import { findLastWonElection } from "./how-elected.ts";
 import { type FateClaim, place, stepAt, type WriteStatement } from "./statements.ts";
@@ -29,12 +29,8 @@ export function reportTransactions(view: ZooKeeperView): TransactionReport {
   return report;
 }
 
-/** Returns undefined if no write is lost that clients were told about, or may have been. */
 export function countAcknowledgedLosses(view: ZooKeeperView): LostWriteCounts | undefined {
-  const lost = reportTransactions(view).outcomes.filter(mayBeAcknowledged);
-  const count = (isCommitted: boolean) =>
-    countWrites(lost.filter((one) => one.isCommitted === isCommitted).map(({ range }) => range));
-  return lost.length === 0 ? undefined : { acknowledged: count(true), possibly: count(false) };
+  return countLostWrites(reportTransactions(view).outcomes);
 }
 
 export function findWriteStatements(timeline: Timeline): WriteStatement[] {
@@ -58,15 +54,29 @@ function findFailedStarts(view: ZooKeeperView): WriteStatement[] {
   });
 }
 
-/** Only the last such zxid is explained, at the last vote that has it. */
+/** The note is repeated for this many steps at most. */
+const maxSnapshotNotes = 2;
+
+/** Only the last such zxid that a server votes with is explained, at the snapshots that gave it. */
 function findSnapshotZxids({ facts }: TransactionReport, view: ZooKeeperView): WriteStatement[] {
   const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
   const last = votes.at(-1);
   if (!last) return [];
   const { leader, zxid } = last;
-  const same = votes.filter((vote) => vote.zxid === zxid && vote.leader === leader);
-  const proof = same.flatMap(({ events }) => events);
-  return [{ kind: "snapshot-zxid", sids: sidsOf(same), leader, zxid, ...place(view, last.events.slice(-1), proof) }];
+  const snapshots = votes
+    .filter((vote) => vote.zxid === zxid && vote.leader === leader)
+    .map(({ sid, events }) => ({ sid, events, index: events[0] ?? 0 }))
+    .sort((a, b) => a.index - b.index);
+  const steps = groupBy(snapshots, ({ index }) => String(stepAt(view, index)));
+  return steps.slice(-maxSnapshotNotes).map((same) => {
+    const proof = same.flatMap(({ events }) => events);
+    const when = place(
+      view,
+      same.map(({ index }) => index),
+      proof,
+    );
+    return { kind: "snapshot-zxid", sids: sortUnique(sidsOf(same)), leader, zxid, ...when };
+  });
 }
 
 function findFates({ fates, outcomes }: TransactionReport, view: ZooKeeperView): WriteStatement[] {
@@ -83,8 +93,6 @@ function findFates({ fates, outcomes }: TransactionReport, view: ZooKeeperView):
     }
     // "stays-in-tree" tells this story.
     if (claim.kind === "lost" && !claim.doubt && inTree && left.length === 0) return [];
-    // `left` is true at the end of the run, so it cannot be said at an earlier step.
-    if ("left" in claim && when.step < view.steps.length) return [{ ...claim, left: [], ...when }];
     return [{ ...claim, ...when }];
   });
 }
@@ -190,10 +198,6 @@ function isSaved({ event: { sid, detail }, index }: Sync, view: ZooKeeperView): 
     return zxid === undefined ? isWritten : toValidRanges(detail.received).every(([, last]) => last <= zxid);
   }
   return isWritten;
-}
-
-export function countWrites(ranges: readonly ZxidRange[]): number {
-  return Number(ranges.reduce((sum, [first, last]) => sum + last - first + 1n, 0n));
 }
 
 /** Only synchronizations in one step and with one leader share a group. */

@@ -8,6 +8,7 @@ import type { Symbols } from "../../../render/style.ts";
 import { sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { counterOf } from "../../../zxid.ts";
+import { withoutDetours } from "../../timeline/detours.ts";
 import { trackLastWrites } from "../../timeline/history.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "../election-table/build-rows.ts";
 import { describeNotes, type Note } from "../election-table/footer.ts";
@@ -62,7 +63,8 @@ function momentOf({ t }: PlannedScene, { segment }: Chapter, isLast: boolean): M
   return isLast && settled ? { steps } : { steps, ms: Math.max(0, (isLast ? end : t) - start) };
 }
 
-export function buildElectionAnimation(view: ZooKeeperView, { words, messages, signs, title }: Options): Animation {
+export function buildElectionAnimation(trace: ZooKeeperView, { words, messages, signs, title }: Options): Animation {
+  const view = withoutDetours(trace);
   const chapters = buildChapters(view);
   const frames = chapters.flatMap((chapter) => chapter.frames);
   const notation = chooseElectionTableNotation(view, frames.map(votesIn));

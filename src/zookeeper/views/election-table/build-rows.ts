@@ -4,8 +4,10 @@ import type { CandidateCount } from "../../../messages/vote-counts.ts";
 import type { StateReason, StepAction, Vote } from "../../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
+import { leadsQuorum } from "../../timeline/detours.ts";
+import { votersOf } from "../../timeline/history.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
-import { type CellState, countSettledVotes, countVotes, isSameCellState, type VoteCount } from "./cells.ts";
+import { type CellState, countSupport, countVotes, isSameCellState, type VoteCount } from "./cells.ts";
 import {
   dropRepeatedElections,
   type Election,
@@ -33,8 +35,13 @@ interface CollapsedResults {
 /** Determines the row's label. */
 export type FrameCause =
   | { readonly kind: "first" }
-  /** `leader` leads when the step begins. */
-  | ({ readonly kind: "step"; readonly action: StepAction; readonly leader: number | undefined } & CollapsedResults)
+  /** `leader` leads when the step begins. The only step of a run has no `number`. */
+  | ({
+      readonly kind: "step";
+      readonly number: number | undefined;
+      readonly action: StepAction;
+      readonly leader: number | undefined;
+    } & CollapsedResults)
   /** Stands for the steps `from` to `to` (1-based), which a long table leaves out. */
   | { readonly kind: "left-out"; readonly from: number; readonly to: number }
   /** `ahead` have a newer epoch or newer data than their leader. `givingUp` timed out before they could serve. */
@@ -44,6 +51,8 @@ export type FrameCause =
   | { readonly kind: "first-votes"; readonly sids: readonly number[] }
   /** `newElectionEpoch` is set if servers adopted a higher one in this round. */
   | { readonly kind: "round"; readonly round: number; readonly newElectionEpoch: number | undefined }
+  /** Changes of votes that are not one round of the trace. The row shows the votes `ms` after the election began. */
+  | { readonly kind: "votes"; readonly ms: number; readonly newElectionEpoch: number | undefined }
   | { readonly kind: "elected"; readonly leader: number }
   /** Servers choose a leader, which is undefined if they disagree. `isJoin` is true if it was elected earlier. */
   | {
@@ -76,13 +85,13 @@ export interface Frame {
   readonly cellStates: ReadonlyMap<number, CellState>;
   /** Empty if the row shows no voting round. */
   readonly counts: readonly VoteCount[];
-  /** For servers that start under a leader: the votes that the leader already has, and then their own votes. */
-  readonly lateCounts?: readonly CandidateCount[];
+  /** For the votes column. Unlike `counts`, it includes leaders and their followers. */
+  readonly support?: readonly CandidateCount[];
   readonly changes: readonly VoteChange[];
   /** True if the row shows both what started an election and its first votes. */
   readonly isFirstRound?: true;
   readonly election?: Election;
-  /** The trace's number for this round. The table numbers its rounds itself. */
+  /** The trace's round of the row's first change. */
   readonly traceRound?: number;
   /** Each server's last zxid, for an extra row below this one. */
   readonly lastWrites?: ReadonlyMap<number, bigint>;
@@ -101,6 +110,19 @@ export interface Chapter {
   readonly frames: readonly Frame[];
   readonly elections: readonly Election[];
   readonly repetition?: Repetition;
+}
+
+type StepCause = Extract<FrameCause, { kind: "step" }>;
+
+/** What surrounds a group of events. */
+interface RowPlace {
+  readonly time: RowTime;
+  /** Set if the group shares its row with the step. */
+  readonly stepCause: StepCause | undefined;
+  readonly above: Frame | undefined;
+  readonly next: EventGroup | undefined;
+  /** All groups of the same election in which votes change. */
+  readonly changeGroups: readonly EventGroup[];
 }
 
 /** A reaction to a step within this time is shown in the step's own row. */
@@ -123,7 +145,7 @@ export function splitFirstRound(frame: Frame): Frame[] {
   return [withoutVotes(row), { ...row, cause: { kind: "round", round: 1, newElectionEpoch: undefined } }];
 }
 
-function withoutVotes(frame: Frame): Frame {
+function withoutVotes({ support: _, ...frame }: Frame): Frame {
   const cellStates = new Map(frame.cellStates);
   for (const [sid, { kind, line }] of cellStates) {
     if (kind === "vote") cellStates.set(sid, { kind: "looking", ...(line !== undefined && { line }) });
@@ -187,74 +209,86 @@ class FrameBuilder {
   }
 
   #framesOf(segment: ZooKeeperSegment, eventGroups: readonly EventGroup[]): Frame[] {
-    const { step, from, to, start } = segment;
     const frames: Frame[] = [];
     // The step's row already shows the crashes that it causes.
-    const rest = eventGroups.slice(step && eventGroups[0]?.kind === "down" ? 1 : 0);
+    const rest = eventGroups.slice(segment.step && eventGroups[0]?.kind === "down" ? 1 : 0);
     const [next] = rest;
-    let stepCause: Extract<FrameCause, { kind: "step" }> | undefined = step && {
-      ...{ kind: "step", action: step.action, joins: [] },
-      leader: this.#view.leadersAt(from)[0]?.sid,
-    };
-    const isAtOnce = next !== undefined && next.first.t - start <= maxReactionMs;
-    // The row of a partition has no cells, so it cannot show a join.
-    const canJoin = !step?.action["partition"];
-    if (stepCause && !(isAtOnce && (next.kind === "begin" || (canJoin && isJoin(next))))) {
-      const frame = this.#snapshot(stepCause, next?.from ?? to);
-      // A step such as `heal` can make LOOKING servers change their votes. Its row then shows the old votes, as round
-      // 1.
-      frames.push(next?.kind === "change" ? this.#asFirstRound({ ...frame, ...electionOf(next) }) : frame);
+    let stepCause = this.#stepCause(segment);
+    if (stepCause && !sharesStepRow(next, segment)) {
+      const frame = this.#snapshot(stepCause, next?.from ?? segment.to);
+      // A step such as `heal` can make LOOKING servers change their votes. Its row then shows the old votes.
+      frames.push(next?.kind === "change" ? this.#withCounts({ ...frame, ...electionOf(next) }) : frame);
       stepCause = undefined;
     }
-    const contested = new Set(eventGroups.flatMap(({ kind, election }) => (kind === "change" ? [election] : [])));
-    let round = 1;
-    let sinceMs = start;
-    rest.forEach((eventGroup, at) => {
-      const { kind, first, election } = eventGroup;
+    let sinceMs = segment.start;
+    for (const [at, group] of rest.entries()) {
+      const { first, election } = group;
       const time: RowTime = { afterMs: first.t - sinceMs, ...(first.at !== undefined && { at: first.at }) };
-      const above = frames.at(-1);
-      const snapshot = (cause: FrameCause): Frame => ({
-        ...this.#snapshot(cause, eventGroup.to),
-        ...electionOf(eventGroup),
-      });
-      if (kind === "begin") {
-        const continues = above?.election === election && above?.cause.kind !== "step" && time.afterMs <= maxGapMs;
-        if (
-          continues &&
-          above?.counts.length &&
-          !eventGroup.states.some(({ reason }) => giveUpReasons.includes(reason))
-        ) {
-          frames.push(this.#withCounts(snapshot({ kind: "first-votes", sids: sortUnique(eventGroup.sids) })));
-        } else {
-          const frame = snapshot(stepCause ?? lookingCause(eventGroup, time));
-          const onlyJoins = election && isJoinOnly(election) && !contested.has(election);
-          frames.push(onlyJoins ? this.#withLateCounts(frame) : this.#asFirstRound(frame));
-          round = 1;
-        }
-      } else if (kind === "change") {
-        const frame = snapshot({ kind: "round", round: round + 1, newElectionEpoch: eventGroup.newEpoch });
-        const changes = this.#changesBetween(above ?? this.#snapshot({ kind: "first" }, eventGroup.from), frame);
-        // A server may change its vote and change it back.
-        if (changes.length === 0) return;
-        round++;
-        frames.push({ ...this.#withCounts(frame), changes, ...(first.type === "vote" && { traceRound: first.round }) });
-      } else if (kind === "decide") {
-        frames.push(
-          snapshot(stepCause ? { ...stepCause, joins: sidsOf(eventGroup.decisions) } : decisionCause(eventGroup, time)),
-        );
-      } else if (first.type === "members") {
-        const sids = sortUnique([...first.voters, ...(first.observers ?? [])]);
-        frames.push(this.#snapshot({ kind: "members", sids, at: first.at, index: eventGroup.from }, eventGroup.to));
-      } else {
-        // If an election starts right afterwards, its row shows the servers as down.
-        const reaction = rest[at + 1];
-        if (reaction?.kind === "begin" && reaction.first.t - eventGroup.lastMs <= maxGapMs) return;
-        frames.push(this.#snapshot({ kind: "states", down: sortUnique(eventGroup.sids), ...time }, eventGroup.to));
-      }
+      const changeGroups = rest.filter((other) => other.kind === "change" && other.election === election);
+      const frame = this.#frameOf(group, { time, stepCause, above: frames.at(-1), next: rest[at + 1], changeGroups });
+      if (!frame) continue;
+      frames.push(frame);
       stepCause = undefined;
-      sinceMs = eventGroup.lastMs;
-    });
+      sinceMs = group.lastMs;
+    }
     return frames;
+  }
+
+  #stepCause({ step, number, from }: ZooKeeperSegment): StepCause | undefined {
+    if (!step) return undefined;
+    const leader = this.#view.leadersAt(from)[0]?.sid;
+    const isOnlyStep = this.#view.steps.length === 1;
+    return { kind: "step", number: isOnlyStep ? undefined : number, action: step.action, leader, joins: [] };
+  }
+
+  #frameOf(group: EventGroup, place: RowPlace): Frame | undefined {
+    const { kind, first, from, to, lastMs } = group;
+    const { time, stepCause, next } = place;
+    if (kind === "begin") return this.#beginFrame(group, place);
+    if (kind === "change") return this.#changeFrame(group, place);
+    if (kind === "decide") {
+      const cause = stepCause ? { ...stepCause, joins: sidsOf(group.decisions) } : decisionCause(group, time);
+      return this.#snapshotAfter(group, cause);
+    }
+    if (first.type === "members") {
+      const sids = sortUnique([...first.voters, ...(first.observers ?? [])]);
+      return this.#snapshot({ kind: "members", sids, at: first.at, index: from }, to);
+    }
+    // If an election starts right afterwards, its row shows the servers as down.
+    if (next?.kind === "begin" && next.first.t - lastMs <= maxGapMs) return undefined;
+    return this.#snapshot({ kind: "states", down: sortUnique(group.sids), ...time }, to);
+  }
+
+  #beginFrame(group: EventGroup, { time, stepCause, above, next, changeGroups }: RowPlace): Frame | undefined {
+    const { election, states, sids } = group;
+    const continues = above?.election === election && above?.cause.kind !== "step" && time.afterMs <= maxGapMs;
+    if (continues && above?.counts.length && !states.some(({ reason }) => giveUpReasons.includes(reason))) {
+      const voters = sortUnique(sids).filter((sid) => votersOf(this.#view.clusterAt(group.to)).has(sid));
+      // An observer casts no vote, and the next row shows its state.
+      if (voters.length === 0 && next) return undefined;
+      if (voters.length > 0) return this.#withCounts(this.#snapshotAfter(group, { kind: "first-votes", sids: voters }));
+    }
+    const frame = this.#snapshotAfter(group, stepCause ?? lookingCause(group, time));
+    const counted = this.#withCounts(frame);
+    if (counted.counts.length === 0) return frame;
+    const hasLeader = this.#view.leadersAt(group.to).some(({ sid }) => leadsQuorum(sid, group.to, this.#timeline));
+    const isUnderLeader =
+      election && (isJoinOnly(election) || (hasLeader && findElectedLeader(election) === undefined));
+    // Votes that nobody adopts while there is a leader are no round of an election.
+    return isUnderLeader && changeGroups.length === 0 ? { ...counted, counts: [] } : { ...counted, isFirstRound: true };
+  }
+
+  #changeFrame(group: EventGroup, { above, changeGroups }: RowPlace): Frame | undefined {
+    const { first, from } = group;
+    const frame = this.#snapshotAfter(group, changeCause(group, changeGroups));
+    const changes = this.#changesBetween(above ?? this.#snapshot({ kind: "first" }, from), frame);
+    // A server may change its vote and change it back.
+    if (changes.length === 0) return undefined;
+    return { ...this.#withCounts(frame), changes, ...(first.type === "vote" && { traceRound: first.round }) };
+  }
+
+  #snapshotAfter(group: EventGroup, cause: FrameCause): Frame {
+    return { ...this.#snapshot(cause, group.to), ...electionOf(group) };
   }
 
   #snapshot(cause: FrameCause, moment: number): Frame {
@@ -264,20 +298,10 @@ class FrameBuilder {
   }
 
   #withCounts(frame: Frame): Frame {
-    return { ...frame, counts: countVotes(frame.cellStates, frame.moment, this.#view) };
-  }
-
-  #withLateCounts(frame: Frame): Frame {
-    const { cause, cellStates, moment } = frame;
-    if (cause.kind !== "step" || !cause.action["start"] || cause.leader === undefined) return frame;
-    const own = countVotes(cellStates, moment, this.#view);
-    const settled = countSettledVotes(cause.leader, cellStates, moment, this.#view);
-    return own.length > 0 ? { ...frame, lateCounts: [settled, ...own] } : frame;
-  }
-
-  #asFirstRound(frame: Frame): Frame {
-    const counted = this.#withCounts(frame);
-    return counted.counts.length > 0 ? { ...counted, isFirstRound: true } : frame;
+    const { cellStates, moment } = frame;
+    const counts = countVotes(cellStates, moment, this.#view);
+    if (counts.length === 0) return frame;
+    return { ...frame, counts, support: countSupport(cellStates, counts, this.#view.clusterAt(moment)) };
   }
 
   #changesBetween(above: Frame, { cellStates, moment }: Frame): VoteChange[] {
@@ -295,6 +319,26 @@ function electionOf({ election }: EventGroup): Pick<Frame, "election"> {
 
 function isJoin({ decisions }: EventGroup): boolean {
   return decisions.length > 0 && decisions.every(({ sid, leader, via }) => via === "joined" && sid !== leader);
+}
+
+function sharesStepRow(group: EventGroup | undefined, { step, start }: ZooKeeperSegment): boolean {
+  if (!group || group.first.t - start > maxReactionMs) return false;
+  // The row of a partition has no cells, so it cannot show a join.
+  return group.kind === "begin" || (isJoin(group) && !step?.action["partition"]);
+}
+
+/** A row is "round N" only if its changes are of that round of the trace, and it shows the votes after that round. */
+function changeCause(group: EventGroup, changeGroups: readonly EventGroup[]): FrameCause {
+  const [round = 0, ...others] = group.rounds;
+  const isInOrder = (other: EventGroup) =>
+    other === group || [...other.rounds].every((one) => (other.from < group.from ? one <= round : one > round));
+  if (others.length === 0 && changeGroups.every(isInOrder))
+    return { kind: "round", round, newElectionEpoch: group.newEpoch };
+  return {
+    kind: "votes",
+    ms: group.lastMs - (group.election?.start ?? group.first.t),
+    newElectionEpoch: group.newEpoch,
+  };
 }
 
 function lookingCause({ states }: EventGroup, time: RowTime): FrameCause {

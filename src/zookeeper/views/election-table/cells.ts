@@ -1,7 +1,7 @@
 import type { CandidateCount } from "../../../messages/vote-counts.ts";
 import { sameVote } from "../../../trace/cluster/compare-votes.ts";
 import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
-import type { Vote } from "../../../trace/format/events.ts";
+import type { TraceCluster, Vote } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { ServerSituation } from "../../timeline/timeline.ts";
@@ -45,18 +45,34 @@ export function countVotes(cells: ReadonlyMap<number, CellState>, moment: number
     const isEnough = isQuorum(support) && !support.guessed && sids.some(reachesQuorum);
     return { ...support, vote: same[0].vote, sids, isEnough };
   });
-  return counts.sort((a, b) => b.have - a.have || b.sids.length - a.sids.length);
+  return counts.sort(byMostSupport);
 }
 
-/** The count has no check mark, because it decides no election. */
-export function countSettledVotes(
-  leader: number,
+/** A vote supports its candidate. A leader and its followers support the leader. Only votes can earn a check mark. */
+export function countSupport(
   cells: ReadonlyMap<number, CellState>,
-  moment: number,
-  view: ZooKeeperView,
-): CandidateCount {
-  const sids = [...cells].flatMap(([sid, cell]) =>
-    sid === leader || (cell.kind === "follows" && cell.leader === leader) ? [sid] : [],
-  );
-  return { ...supportOf(view.clusterAt(moment), sids), vote: { leader }, sids, isEnough: false };
+  votes: readonly VoteCount[],
+  cluster: TraceCluster,
+): CandidateCount[] {
+  const choices = [...cells].flatMap(([sid, cell]) => {
+    const leader = findCandidate(sid, cell);
+    return leader === null ? [] : [{ sid, leader }];
+  });
+  const counts = groupBy(choices, ({ leader }) => String(leader)).map((same): CandidateCount => {
+    const [{ leader }] = same;
+    const sids = sidsOf(same);
+    const isEnough = votes.some((count) => count.isEnough && count.vote.leader === leader);
+    return { ...supportOf(cluster, sids), vote: { leader }, sids, isEnough };
+  });
+  return counts.sort(byMostSupport);
+}
+
+function findCandidate(sid: number, cell: CellState): number | null {
+  if (cell.kind === "vote") return cell.vote.leader;
+  if (cell.kind === "follows") return cell.leader;
+  return cell.kind === "leads" || cell.kind === "elected" ? sid : null;
+}
+
+function byMostSupport(a: CandidateCount, b: CandidateCount): number {
+  return b.have - a.have || b.sids.length - a.sids.length;
 }

@@ -42,9 +42,14 @@ function collapseToOneRow(chapter: Chapter): Chapter {
   const causes = frames.map((frame) => frame.cause);
   const wins = causes.findLast((one) => one.kind === "elected")?.leader;
   const joins = causes.flatMap((one) => (one.kind === "joined" && one.isJoin ? one.sids : []));
-  const { moment, cellStates, counts, election } = end;
+  const { moment, cellStates, counts, support, election } = end;
   const row: Frame = {
-    ...{ moment, cellStates, counts, changes: [], ...(election && { election }) },
+    moment,
+    cellStates,
+    counts,
+    changes: [],
+    ...(support && { support }),
+    ...(election && { election }),
     cause: { ...cause, joins: sortUnique([...cause.joins, ...joins]), ...(wins !== undefined && { wins }) },
   };
   return { ...chapter, frames: [...before, row, ...changes].sort((a, b) => a.moment - b.moment) };

@@ -12,6 +12,7 @@ import { describeOutcome } from "./header.ts";
 import { findPassedOverServer } from "./passed-over.ts";
 import {
   type FooterStatement,
+  findCommonStep,
   findElectionStatements,
   findIdleCluster,
   findOverlaps,
@@ -20,11 +21,10 @@ import {
 import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
 import { describeWrite, selectWriteNotes } from "./writes.ts";
 
-export function renderVoteReasons(chapters: readonly Chapter[], { words, notation }: Wording): Block[] {
-  return findVoteChangeReasons(chapters).map(({ rule, sids, to, votes, zxidKind, always }): Block => {
+function describeVoteReasons(chapters: readonly Chapter[], { words, notation }: Wording): string[] {
+  return findVoteChangeReasons(chapters).map(({ rule, sids, to, votes, zxidKind, always }) => {
     const numbers = votes && formatVoteComparison(rule, votes, notation);
-    const text = always ? words.always(rule, zxidKind) : words.reason(rule, sids, to, numbers);
-    return { kind: "entry", text: `* ${text}` };
+    return `* ${always ? words.always(rule, zxidKind) : words.reason(rule, sids, to, numbers)}`;
   });
 }
 
@@ -62,10 +62,22 @@ export function renderFooter(
   context: Wording,
   before?: ZooKeeperView,
 ): Block[] {
-  const last = view.steps.length;
-  return describeNotes(view, chapters, context, before).map(({ text, step = last }) => {
-    return { kind: "line", text: step < last ? context.words.inStep(step, text) : text };
-  });
+  const notes = describeNotes(view, chapters, context, before);
+  const toLine = ({ text }: Note): Block => ({ kind: "line", text });
+  if (view.steps.length <= 1 || before) {
+    const reasons = describeVoteReasons(chapters, context).map((text): Block => ({ kind: "entry", text }));
+    return [...reasons, ...notes.map(toLine)];
+  }
+  const reasons = chapters.flatMap((chapter) =>
+    describeVoteReasons([chapter], context).map((text) => ({ text, step: chapter.segment.number })),
+  );
+  const ofSteps = [...reasons, ...notes].flatMap(({ text, step }) => (step ? [{ text, step }] : []));
+  const entries = ofSteps
+    .sort((a, b) => a.step - b.step)
+    .map(({ text, step }, at, all): Block => {
+      return { kind: "entry", label: step === all[at - 1]?.step ? "" : context.words.stepLabel(step), text };
+    });
+  return [...entries, ...notes.filter(({ step }) => !step).map(toLine)];
 }
 
 export function describeNotes(
@@ -84,20 +96,25 @@ export function describeNotes(
   ]);
   const statements = findElectionStatements(view, chapters);
   const overlaps = describeOverlaps(view, chapters, words);
+  const overlapStep = findCommonStep(statements.filter(({ kind }) => kind === "overlap").map(({ step }) => step));
   const rows = chapters.reduce((sum, { frames }) => sum + frames.length, 0);
-  const toNote = (one: FooterStatement): Note => ({ text: describe(one), step: "step" in one ? one.step : undefined });
+  const toNote = (one: FooterStatement): Note => ({ text: describe(one), step: one.step });
   const notes = [
-    ...(overlaps.length > 0 ? [{ text: words.sentences([...overlaps, words.overlapMeaning(isLog)]) }] : []),
+    ...(overlaps.length > 0
+      ? [{ text: words.sentences([...overlaps, words.overlapMeaning(isLog)]), step: overlapStep }]
+      : []),
     ...statements.filter(({ kind }) => kind !== "overlap").map(toNote),
-    ...describeWrites(view, context),
+    ...describeWrites(view, context, before ? view.steps.length : 0),
     ...(rows > maxRowsWithoutRepeat ? [{ text: words.ends(describeOutcome(view, chapters, words)) }] : []),
     ...findServiceStatements(view, before).map(toNote),
   ];
   return notes.filter(({ text }) => !known.has(text));
 }
 
-function describeWrites(view: ZooKeeperView, context: Wording): Note[] {
-  const statements = selectWriteNotes(findWriteStatements(timelineOf(view)));
+function describeWrites(view: ZooKeeperView, context: Wording, firstStep = 0): Note[] {
+  // A zxid from an earlier snapshot needs its note in the step whose votes show it.
+  const isWanted = ({ kind, step }: WriteStatement) => step >= firstStep || kind === "snapshot-zxid";
+  const statements = selectWriteNotes(findWriteStatements(timelineOf(view))).filter(isWanted);
   return statements.flatMap((one) => describeWrite(one, context).map((text) => ({ text, step: one.step, about: one })));
 }
 
@@ -141,6 +158,6 @@ function describeStatement(statement: FooterStatement, words: ElectionTableMessa
     case "outages":
       return words.noService(statement.outages);
     case "no-service":
-      return isOneStep ? words.noServiceNow : words.noServiceAnyMore;
+      return (isOneStep ? words.noServiceNow : words.noServiceAnyMore)(statement.canRead);
   }
 }

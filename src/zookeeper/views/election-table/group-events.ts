@@ -19,6 +19,8 @@ export interface EventGroup {
   lastMs: number;
   readonly election: Election | undefined;
   readonly sids: Set<number>;
+  /** The trace's rounds of the changed votes. */
+  readonly rounds: Set<number>;
   readonly states: StateEvent[];
   readonly decisions: DecideEvent[];
   /** Set if servers moved to a newer electionEpoch in this row or just before it. */
@@ -98,6 +100,7 @@ class EventGrouper {
     const hidesDecisive = this.#quorumVoters.get(was.leader)?.has(sid) === true && last?.sids.has(sid) === true;
     const group = this.#groupFor("change", event, index, isNextRound || hidesDecisive);
     group.sids.add(sid);
+    group.rounds.add(round);
     if (this.#newEpoch !== undefined) group.newEpoch = this.#newEpoch;
     this.#newEpoch = undefined;
   }
@@ -132,7 +135,15 @@ class EventGrouper {
     }
     if (last) last.to = index;
     const place = { from: index, to: this.#end, first: event, lastMs: event.t };
-    const group: EventGroup = { kind, ...place, election, sids: new Set(), states: [], decisions: [] };
+    const group: EventGroup = {
+      kind,
+      ...place,
+      election,
+      sids: new Set(),
+      rounds: new Set(),
+      states: [],
+      decisions: [],
+    };
     this.groups.push(group);
     return group;
   }

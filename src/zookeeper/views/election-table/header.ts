@@ -138,7 +138,7 @@ export function describeExampleVote(vote: Vote | undefined, wording: Wording, zx
 function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const end = frames.findLastIndex(({ cause }) => cause.kind === "elected");
   const lastVotesIn = (some: readonly Frame[]) => {
-    const counted = some.findLast(({ counts }) => counts.length > 0);
+    const counted = some.findLast(({ support }) => support !== undefined);
     return counted ? votesIn(counted) : [];
   };
   const cause = frames[end]?.cause;

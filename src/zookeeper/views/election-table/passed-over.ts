@@ -4,6 +4,7 @@ import { sortUnique } from "../../../trace/lists.ts";
 import { conclusionOf } from "../../explain/conclusion.ts";
 import type { Loss } from "../../explain/explanation.ts";
 import { findLastWonElection } from "../../explain/short/how-elected.ts";
+import { stepAt } from "../../explain/short/statements.ts";
 import { findBetterField, reasonOf } from "../../explain/why-others-lost.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 
@@ -13,6 +14,8 @@ export interface PassedOver {
   /** The field in which the loser's vote was better. Undefined for a former leader. */
   readonly by: BetterBy | undefined;
   readonly why: PassedOverReason;
+  /** The step of the later of `events`. */
+  readonly step: number;
   /** The trace lines of the loser's vote for itself and of the winner's decision. */
   readonly events: readonly number[];
 }
@@ -41,7 +44,10 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
     return by || hasLed ? [{ sid, by, why, own }] : [];
   });
   const [best] = surprises.sort((a, b) => (isBetterVote(a.own.event.vote, b.own.event.vote) ? -1 : 1));
-  return best && { sid: best.sid, leader, by: best.by, why: best.why, events: sortUnique([best.own.line, won.line]) };
+  if (!best) return undefined;
+  const { sid, by, why, own } = best;
+  const step = stepAt(view, Math.max(own.index, won.index));
+  return { sid, leader, by, why, step, events: sortUnique([own.line, won.line]) };
 }
 
 /** Undefined for a reason that the table leaves to `explain`. */

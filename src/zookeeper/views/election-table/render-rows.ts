@@ -31,7 +31,7 @@ export function buildElectionTable(frames: readonly Frame[], baseContext: RowCon
   return {
     columns: sids.map(words.server),
     ...legendsOf(frames, context),
-    ...(frames.some(({ counts, lateCounts }) => lateCounts || counts.length > 0) && { counts: words.votesHeading }),
+    ...(frames.some(({ support }) => support) && { counts: words.votesHeading }),
     rows: frames.flatMap((frame, at) => [
       { ...(buildLabelOnlyRow(frame, context) ?? rowOf(frame, frames[at - 1], context)), line: lineOf(frame) },
       ...(frame.lastWrites ? [writesRow(frame.lastWrites, context)] : buildVoteDetailRows(frame, context)),
@@ -65,10 +65,9 @@ function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick
 
 function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): ElectionTableRow {
   const { words, signs } = context;
-  const { cause, cellStates, changes } = frame;
-  const counts = frame.lateCounts ?? frame.counts;
+  const { cause, cellStates, changes, support } = frame;
   const changed = new Set(changes.map(({ sid }) => sid));
-  const label = formatRowLabel(cause, words, context.days);
+  const label = withStepNumber(formatRowLabel(cause, words, context.days), cause);
   const leaders = countLeaders(cellStates);
   const cells = [...cellStates].map(([sid, cellState]): ElectionTableCell => {
     const isChanged = changed.has(sid);
@@ -78,14 +77,15 @@ function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): El
   return {
     label: frame.isFirstRound ? words.withFirstRound(label) : label,
     ...(isIndented(cause) && { within: true }),
+    ...(cause.kind === "step" && cause.number !== undefined && { isNumbered: true }),
     cells,
-    ...(counts.length > 0 && {
-      count: words.count(counts, 2, signs.check),
-      shortCount: words.count(counts, 1, signs.check),
-      decides: counts.some(({ isEnough }) => isEnough),
-    }),
+    ...(support && { count: words.count(support, signs.check), decides: support.some(({ isEnough }) => isEnough) }),
     ...buildArrows(frame, before, context),
   };
+}
+
+function withStepNumber(label: string, cause: FrameCause): string {
+  return cause.kind === "step" && cause.number !== undefined ? `${cause.number}. ${label}` : label;
 }
 
 /** Consequences of a step are indented. The step itself and rows with a log timestamp are not. */
@@ -115,6 +115,8 @@ export function formatRowLabel(cause: FrameCause, words: ElectionTableMessages, 
       return words.firstVotes(cause.sids);
     case "round":
       return words.round(cause.round, cause.newElectionEpoch);
+    case "votes":
+      return words.votesAfter(cause.ms, cause.newElectionEpoch);
     case "elected":
       return words.elected(cause.leader);
     case "joined":
@@ -238,7 +240,7 @@ function buildLabelOnlyRow({ cause, counts }: Frame, { words, isSlide }: RowCont
   if (cause.kind === "left-out") return { label: formatRowLabel(cause, words), cells: [] };
   if (cause.kind !== "step" || !Array.isArray(cause.action["partition"]) || counts.length > 0) return undefined;
   const sides = cause.action["partition"].map((side) => (Array.isArray(side) ? side.map(Number) : []));
-  return { label: words.sides(sides), cells: [] };
+  return { label: withStepNumber(words.sides(sides), cause), cells: [] };
 }
 
 function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }: RowContext): ElectionTableRow {
@@ -254,7 +256,7 @@ function buildVoteDetailRows(
   { cause, cellStates, counts }: Frame,
   { words, notation }: RowContext,
 ): ElectionTableRow[] {
-  if (counts.length === 0 || (cause.kind === "round" && cause.round > 1)) return [];
+  if (counts.length === 0 || cause.kind === "votes" || (cause.kind === "round" && cause.round > 1)) return [];
   const rowOf = (label: string, textOf: (vote: Vote) => string): ElectionTableRow[] => {
     const texts = [...cellStates.values()].map((cellState) =>
       cellState.kind === "vote" ? textOf(cellState.vote) : "-",

@@ -6,11 +6,12 @@ import { buildElectionTableHeading, buildFailedExpectationBlocks } from "../../.
 import type { Symbols } from "../../../render/style.ts";
 import { excerptStep } from "../../../trace/excerpt.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import { withoutDetours } from "../../timeline/detours.ts";
 import { trackLastWrites } from "../../timeline/history.ts";
 import { chooseElectionTableNotation, type ElectionTableNotation } from "../notation.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "./build-rows.ts";
 import { collapseChapters, splitFirstRounds } from "./collapse-rows.ts";
-import { describeSlideResult, renderFooter, renderVoteReasons } from "./footer.ts";
+import { describeSlideResult, renderFooter } from "./footer.ts";
 import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
 import { buildElectionTable } from "./render-rows.ts";
 
@@ -28,8 +29,9 @@ export interface ElectionTableOptions {
   readonly heading?: readonly string[] | undefined;
 }
 
-export function renderElectionTable(whole: ZooKeeperView, options: ElectionTableOptions): Block[] {
+export function renderElectionTable(trace: ZooKeeperView, options: ElectionTableOptions): Block[] {
   const { words, signs, title, full = false, step, isSlide = false } = options;
+  const whole = full ? trace : withoutDetours(trace);
   const { view, before } = step === undefined ? { view: whole } : excerptStep(whole, step);
   const builtChapters = buildChapters(view);
   const adjustedChapters =
@@ -64,7 +66,6 @@ export function renderElectionTable(whole: ZooKeeperView, options: ElectionTable
       electionTable: isSlide ? addNetwork(electionTable, trackNetwork(whole)) : electionTable,
       join: createHeaderJoiner(words),
     },
-    ...renderVoteReasons(chapters, context),
     ...renderFooter(view, chapters, context, before),
     ...buildFailedExpectationBlocks(whole.trace, words.expected),
   ];

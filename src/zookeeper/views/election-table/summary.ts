@@ -3,8 +3,8 @@ import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { Stuck } from "../../../trace/trackers/stuck-servers.ts";
 import type { Proven } from "../../explain/facts.ts";
-import { type Placed, place } from "../../explain/short/statements.ts";
-import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
+import { type Placed, place, stepAt } from "../../explain/short/statements.ts";
+import { hasEndedBy, type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import type { Chapter } from "./build-rows.ts";
 import { findElectedLeader, isJoinOnly, type Repetition } from "./elections.ts";
 import { findPassedOverServer, type PassedOver } from "./passed-over.ts";
@@ -30,8 +30,10 @@ export type OutcomeStatement = Proven &
     | { readonly kind: "none" | "deserted" | "open" | "unknown" }
   );
 
-export type FooterStatement = Proven &
-  (
+export type FooterStatement = Proven & {
+  /** The step in which it happened. Undefined if it concerns the whole run, or several steps. */
+  readonly step?: number | undefined;
+} & (
     | { readonly kind: "idle"; readonly leader: number }
     /** Servers were LEADING together for `ms` in total. `isOver` is false if they still are. */
     | { readonly kind: "overlap"; readonly sids: readonly number[]; readonly ms: number; readonly isOver: boolean }
@@ -53,10 +55,16 @@ export type FooterStatement = Proven &
       })
     | ({ readonly kind: "repeats" } & Repetition & Placed)
     | { readonly kind: "outages"; readonly outages: readonly Outage[] }
-    | { readonly kind: "no-service" }
+    /** `canRead`: some server still follows or leads, so it may answer reads. */
+    | { readonly kind: "no-service"; readonly canRead: boolean }
     /** At the end of the trace. */
     | ({ readonly kind: "stuck" } & Stuck)
   );
+
+/** With more outages, one note sums them up. */
+const maxOutageNotes = 4;
+/** The note on late votes is repeated for this many steps at most. */
+const maxLateNotes = 2;
 
 export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Chapter[]): OutcomeStatement {
   const timeline = timelineOf(view);
@@ -103,19 +111,28 @@ export function findElectionStatements(view: ZooKeeperView, chapters: readonly C
 
 /** `before` is the earlier part of the trace, whose outages are left out. */
 export function findServiceStatements(view: ZooKeeperView, before?: ZooKeeperView): FooterStatement[] {
-  const { service, terms, end } = timelineOf(view);
+  const timeline = timelineOf(view);
+  const { service, terms, end } = timeline;
   const changes = terms.flatMap(({ serving, ended }) => [serving?.line ?? [], ended?.line ?? []].flat());
   const events = sortUnique([...changes, view.lineBefore(end)]);
-  if (service.isLost) return [{ kind: "no-service", events }];
+  if (service.isLost) {
+    const isOut = (sid: number) => ["LOOKING", "DOWN"].includes(timeline.stateAt(sid, end) ?? "unknown");
+    return [{ kind: "no-service", canRead: !sidsOf(view.trace.header.cluster.servers).every(isOut), events }];
+  }
   const outages = service.outages.slice(before && timelineOf(before).service.outages.length);
-  return outages.length === 0 ? [] : [{ kind: "outages", outages, events }];
+  if (outages.length > maxOutageNotes) return [{ kind: "outages", outages, events }];
+  const stepOf = ({ ended }: Outage) => (view.steps.find((one) => hasEndedBy(one, ended)) ?? view.steps.at(-1))?.number;
+  return groupBy(outages, (outage) => String(stepOf(outage))).map((same) => {
+    return { kind: "outages", outages: same, step: stepOf(same[0]), events };
+  });
 }
 
 /** Periods that ended before the event at index `from` are left out. */
-export function findOverlaps({ overlaps }: Timeline, from: number): FooterStatement[] {
+export function findOverlaps({ overlaps, view }: Timeline, from: number): FooterStatement[] {
   const shown = overlaps.filter(({ ended }) => !ended || ended.index >= from);
   return groupBy(shown, ({ sids }) => String(sids)).map((same) => ({
     kind: "overlap",
+    step: findCommonStep(same.map(({ began }) => stepAt(view, began?.index ?? 0))),
     sids: same[0].sids,
     ms: same.reduce((sum, { ms }) => sum + ms, 0),
     isOver: same.every(({ ended }) => ended),
@@ -123,48 +140,50 @@ export function findOverlaps({ overlaps }: Timeline, from: number): FooterStatem
   }));
 }
 
+export function findCommonStep(steps: readonly (number | undefined)[]): number | undefined {
+  return new Set(steps).size === 1 ? steps[0] : undefined;
+}
+
 /** The note on a step that repeats forever gives its own reason. */
 function findStuck(timeline: Timeline, chapters: readonly Chapter[]): FooterStatement[] {
   const { view, end } = timeline;
   const stuck = chapters.at(-1)?.repetition ? [] : timeline.stuckAt(end);
-  return stuck.map((one) => ({ kind: "stuck", ...one, events: [view.lineBefore(end)] }));
+  return stuck.map((one) => ({ kind: "stuck", ...one, step: view.steps.length, events: [view.lineBefore(end)] }));
 }
 
 function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[]): FooterStatement[] {
   const found = findPassedOverServer(timeline);
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
   const late = findLateVotes(timeline, chapters);
-  if (!late) return passedOver;
   // Show only one of the two notes if both explain why the same server lost to the same leader.
-  if (!found || !late.sids.includes(found.sid) || found.leader !== late.leader) return [late, ...passedOver];
-  return found.why.kind === "late" && found.by === "sid" && late.sids.length > 1 ? [late] : passedOver;
+  const same = late.find(({ sids, leader }) => found && sids.includes(found.sid) && found.leader === leader);
+  const isPlainlyLate = found?.why.kind === "late" && found.by === "sid" && late.flatMap(({ sids }) => sids).length > 1;
+  if (same && isPlainlyLate) return late.slice(0, maxLateNotes);
+  return [...late.filter((one) => one !== same).slice(0, maxLateNotes), ...passedOver];
 }
 
-/** Servers that began voting when a leader was already serving. Only those of the last such leader are returned. */
+/** Servers that began voting when a leader was already serving, by step. Only those of the last such leader are returned. */
 function findLateVotes(
   timeline: Timeline,
   chapters: readonly Chapter[],
-): Extract<FooterStatement, { kind: "late-votes" }> | undefined {
+): Extract<FooterStatement, { kind: "late-votes" }>[] {
+  const { view } = timeline;
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ cause }) => cause.kind === "joined");
   const elections = [...new Set(frames.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
   const joins = elections.flatMap(({ votes, decisions, decidedIndex }) =>
     decisions.flatMap(({ sid, leader }) => {
       const own = votes.find(({ event }) => event.sid === sid && event.by === "initial" && event.vote.leader === sid);
-      const isLate = own && timeline.serverAt(leader, own.index).kind === "leads";
-      return isLate ? [{ sid, leader, events: [own.line, timeline.view.lineBefore(decidedIndex)] }] : [];
+      if (!own || timeline.serverAt(leader, own.index).kind !== "leads") return [];
+      return [{ sid, leader, step: stepAt(view, own.index), events: [own.line, view.lineBefore(decidedIndex)] }];
     }),
   );
-  const leader = joins.at(-1)?.leader;
-  if (leader === undefined) return undefined;
-  const last = joins.filter((join) => join.leader === leader);
-  const isPast = timeline.serverAt(leader, timeline.end).kind !== "leads";
-  return {
-    kind: "late-votes",
-    sids: sidsOf(last),
-    leader,
-    isPast,
-    events: sortUnique(last.flatMap(({ events }) => events)),
-  };
+  const last = joins.filter(({ leader }) => leader === joins.at(-1)?.leader);
+  return groupBy(last, ({ step }) => String(step)).map((same) => {
+    const [{ leader, step }] = same;
+    const isPast = timeline.serverAt(leader, timeline.end).kind !== "leads";
+    const events = sortUnique(same.flatMap((join) => join.events));
+    return { kind: "late-votes", sids: sidsOf(same), leader, isPast, step, events };
+  });
 }
 
 /** Users often assume that the highest electionEpoch wins, but it does not. */

@@ -1,7 +1,7 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import type { WriteClaim, WriteStatement } from "../../explain/short/statements.ts";
-import { countWrites } from "../../explain/short/writes.ts";
+import { countWrites } from "../../rounds/zxid-set.ts";
 import { formatElectionTableZxid, type Wording } from "../notation.ts";
 
 /** The table has room only for the writes that the last leader sent to its learners. */

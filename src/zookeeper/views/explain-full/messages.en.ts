@@ -221,6 +221,8 @@ export const texts = {
     `${servers(sids)} ${pluralForm(sids, "does", "do")} not start: ${pluralForm(sids, "its", "their")} currentEpoch is older than the epoch of ${pluralForm(sids, "its", "their")} last zxid. A server in this state exits immediately.`,
   crashedLater: (sids: readonly number[], afterMs: Span) =>
     `${servers(sids)} ${pluralForm(sids, "fails", "fail")} after a leader has been chosen (${span(afterMs)} ms later).`,
+  emptyRound: (rounds: readonly number[]) =>
+    `Nothing happens in this round.${rounds.length === 0 ? "" : ` Rounds with votes: ${rounds.join(", ")}.`}`,
   repeated: (times: number, until: string) =>
     times === 1
       ? `The same election repeats once, at ${until}.`

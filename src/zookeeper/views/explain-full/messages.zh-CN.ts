@@ -163,6 +163,8 @@ export const texts: ExplainMessages = {
   unable: (sids) =>
     `${servers(sids)} 无法启动：它的 currentEpoch 比最后一个 zxid 的 epoch 旧，服务器发现这一点就会立即退出。`,
   crashedLater: (sids, afterMs) => `选定 Leader 之后 ${formatSpan(afterMs, " 至 ")} ms，${servers(sids)} 宕机。`,
+  emptyRound: (rounds) =>
+    `这一轮没有发生什么。${rounds.length === 0 ? "" : `有选票的是第 ${rounds.join("、")} 轮交换。`}`,
   repeated: (times, until) =>
     times === 1 ? `同样的经过又重复了一次（${until}）。` : `同样的经过又重复了 ${times} 次，直到 ${until}。`,
   goesLooking: (sids, epoch) => `${servers(sids)} 进入 LOOKING，当前是${epoch}。`,

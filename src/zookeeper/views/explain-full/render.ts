@@ -6,9 +6,9 @@ import { buildHeadingBlock } from "../../../render/headings.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import { condenseThreshold } from "../../../trace/cluster/servers.ts";
-import { groupBy, sidsOf } from "../../../trace/lists.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Explanation, Fact, Part, Unknown } from "../../explain/explanation.ts";
-import { includesSelectedServer, stepNumbers } from "../../explain/filter.ts";
+import { filterExplanation, includesSelectedServer, roundOf, stepNumbers } from "../../explain/filter.ts";
 import type { ExplanationSelection } from "./context.ts";
 import type { ExplainMessages } from "./messages.en.ts";
 import * as en from "./messages.en.ts";
@@ -29,6 +29,8 @@ export function renderFullExplanation(
   const { parts } = explanation;
   const sectionBlocks = dropRepeatedNotes(renderSections(parts, { explanation, selection, messages, words, signs }));
   const unknown = unknownBlocks(explanation.unknown, words);
+  if (selection.round !== undefined && sectionBlocks.length === 0)
+    sectionBlocks.push({ kind: "line", text: words.emptyRound(findRounds(explanation, selection)) });
   if (selection.round !== undefined) return isCut(explanation) ? [...sectionBlocks, ...unknown] : sectionBlocks;
   return [
     { kind: "line", text: renderHeadline(explanation, words), tone: "strong" },
@@ -39,6 +41,12 @@ export function renderFullExplanation(
     ...unknown,
     ...(selection.source ? notificationPathBlocks(words) : []),
   ];
+}
+
+/** A step can skip rounds: a changed vote has the round of the vote that caused it, plus 1. */
+function findRounds(explanation: Explanation, { step, server }: ExplanationSelection): number[] {
+  const { parts } = filterExplanation(explanation, { step, server });
+  return sortUnique(parts.flatMap(({ facts }) => facts.flatMap((fact) => roundOf(fact) ?? [])));
 }
 
 function dropRepeatedNotes(blocks: readonly Block[]): Block[] {

@@ -181,8 +181,10 @@ export const texts = {
   },
   electionNumber: "The election number (electionEpoch, n.round in logs) does not decide who wins.",
   votesChanged: (sids: readonly number[]) => `${withVerb(sids, "changes its vote", "change their votes")}.`,
-  waitBroken: ({ sid, candidate: proposed, ms }: Claim<"wait-broken">) =>
-    `S${sid} sees a quorum of votes for S${proposed}. But ${duration(ms)} later, before S${sid} decides, a better vote arrives.`,
+  waitBroken: ({ sid, candidate: proposed, ms, isOfEarlierStep }: Claim<"wait-broken">) =>
+    isOfEarlierStep
+      ? `S${sid} has had a quorum of votes for S${proposed} for ${duration(ms)}. But before S${sid} decides, a better vote arrives.`
+      : `S${sid} sees a quorum of votes for S${proposed}. But ${duration(ms)} later, before S${sid} decides, a better vote arrives.`,
   waited: ({ sid, ms }: Claim<"waited">) =>
     `S${sid} has had a quorum for ${duration(ms)}, and no better vote has arrived.`,
   waitedLonger: ({ sid, ms }: Claim<"waited">, finalizeWait: number) =>
@@ -197,13 +199,14 @@ export const texts = {
     return `${how}${stale}${followers.length > 0 ? ` ${withVerb(followers, "is", "are")} FOLLOWING it.` : ""}`;
   },
   follows: ({ sids, leader, leaderState, observes, isCounted }: Claim<"follows">) => {
-    const decides = `${isCounted ? `${withVerb(sids, "sees", "see")} a quorum of votes for` : withVerb(sids, "chooses", "choose")} S${leader} and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}`;
+    const decides = `${isCounted ? `${withVerb(sids, "has", "have")} seen a quorum of votes for` : withVerb(sids, "chooses", "choose")} S${leader} and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}`;
     if (leaderState === undefined || leaderState === "LEADING") return `${decides}.`;
     return `${decides}, but S${leader} is ${leaderState === "LOOKING" ? "still LOOKING" : leaderState === "DOWN" ? "down" : `itself ${leaderState}`}.`;
   },
   joins: ({ sids, leader, observes }: Claim<"joins">) =>
     `${withVerb(sids, "learns", "learn")} that S${leader} is the leader and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}.`,
-  whyJoins: "A leader with a quorum is not replaced, even by a better vote.",
+  whyJoins: (isBetter: boolean) =>
+    `A leader with a quorum is not replaced${isBetter ? ", even by a better vote" : ""}.`,
   serves: ({ leader }: Claim<"serves">) => `S${leader} has synchronized with a quorum and now serves clients.`,
   noServiceBefore: (ms: number) => `No leader served clients for the first ${duration(ms)}.`,
   outage: (outage: Outage, timeout: SyncTimeout | undefined) => {

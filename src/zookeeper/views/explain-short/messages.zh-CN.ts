@@ -2,6 +2,8 @@ import { formatThousands } from "../../../messages/format-numbers.ts";
 import {
   duration,
   explainUnknownQuorum,
+  formatShare,
+  formatShortfall,
   formatSupport,
   padBeforeChinese,
   servers,
@@ -10,7 +12,7 @@ import { texts as frame } from "../../../messages/headings.zh-CN.ts";
 import { texts as service } from "../../../messages/outages.zh-CN.ts";
 import { parseWriteStep } from "../../../messages/scenario-steps.ts";
 import { describeLoss } from "../losses.zh-CN.ts";
-import { formatLabelledPairs, votedFor, votesOf } from "../votes.zh-CN.ts";
+import { formatLabelledPairs, votedFor } from "../votes.zh-CN.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
 
 const describeLooking: ShortExplanationMessages["looking"] = ({ sids, from, reason, leader }) => {
@@ -84,7 +86,7 @@ export const texts: ShortExplanationMessages = {
     if (claim.why === "other") return "没有 Leader。";
     const { have, need, of, unit } = claim.support;
     if (claim.why === "split")
-      return `没有 Leader：得票最多的只有 ${votesOf(claim.support)}，过半需要 ${need} ${unit === "votes" ? "票" : "组"}。`;
+      return `没有 Leader：得票最多的${formatShortfall(claim.support)}，过半需要 ${need} ${unit === "votes" ? "票" : "组"}。`;
     if (unit === "groups") return `没有 Leader：${of} 组中需要 ${need} 组，而在线的服务器只在 ${have} 组中过半。`;
     if (have === 0) return "没有 Leader：有投票权的服务器都已宕机。";
     return `没有 Leader：${of} 票中需要 ${need} 票，而只有 ${have} 台有投票权的服务器在线。`;
@@ -93,8 +95,8 @@ export const texts: ShortExplanationMessages = {
     "少数派无法知道其他服务器是宕机了，还是只是网络不通。如果两边都继续服务，就可能各自接受不同的写入；而只有一边能过半。",
   undecided: ({ candidate, support, isOverdue }) =>
     isOverdue
-      ? `没有 Leader：S${candidate} 得到 ${votesOf(support)}，但没有服务器认它为 Leader。集群可能配置了分组或权重，过半的算法因此不同。要确认，请把 zoo.cfg 和日志一起传入。`
-      : `还没有 Leader：S${candidate} 得到 ${votesOf(support)}，日志结束时还在等待更优的选票。`,
+      ? `没有 Leader：S${candidate} 得到 ${formatShare(support)}，但没有服务器认它为 Leader。集群可能配置了分组或权重，过半的算法因此不同。要确认，请把 zoo.cfg 和日志一起传入。`
+      : `还没有 Leader：S${candidate} 得到 ${formatShare(support)}，日志结束时还在等待更优的选票。`,
   lastSeen: ({ sids, state }) => (state === "DOWN" ? `${servers(sids)} 已退出。` : `${servers(sids)} 处于 ${state}。`),
   diagnose: "运行 zk-elect diagnose 可查看日志中的其他信息。",
 
@@ -135,8 +137,10 @@ export const texts: ShortExplanationMessages = {
   },
   electionNumber: "选举轮次（electionEpoch，日志中的 n.round）不决定谁胜出。",
   votesChanged: (sids) => `${servers(sids)} 改投其他服务器。`,
-  waitBroken: ({ sid, candidate, ms }) =>
-    `S${sid} 统计到 S${candidate} 得票过半。但 ${padBeforeChinese(duration(ms))}后，S${sid} 还没有作出决定，就收到了更优的选票。`,
+  waitBroken: ({ sid, candidate, ms, isOfEarlierStep }) =>
+    isOfEarlierStep
+      ? `S${sid} 在 ${padBeforeChinese(duration(ms))}前已统计到 S${candidate} 得票过半，但还没有作出决定，就收到了更优的选票。`
+      : `S${sid} 统计到 S${candidate} 得票过半。但 ${padBeforeChinese(duration(ms))}后，S${sid} 还没有作出决定，就收到了更优的选票。`,
   waited: ({ sid, ms }) => `S${sid} 得票过半，再等 ${duration(ms)}，没有收到更优的选票。`,
   waitedLonger: ({ sid, ms }, finalizeWait) =>
     `S${sid} 得票过半，没有收到更优的选票。每收到一条消息，${padBeforeChinese(duration(finalizeWait))}的等待就重新计时，所以共等了 ${duration(ms)}。`,
@@ -149,13 +153,13 @@ export const texts: ShortExplanationMessages = {
     return `${how}${stale}${followers.length > 0 ? `${servers(followers)} 跟随它（FOLLOWING）。` : ""}`;
   },
   follows: ({ sids, leader, leaderState, observes, isCounted }) => {
-    const decides = `${servers(sids)} ${isCounted ? `统计到 S${leader} 得票过半` : `选定 S${leader}`}，进入 ${observes ? "OBSERVING" : "FOLLOWING"}`;
+    const decides = `${servers(sids)} ${isCounted ? `已统计到 S${leader} 得票过半` : `选定 S${leader}`}，进入 ${observes ? "OBSERVING" : "FOLLOWING"}`;
     if (leaderState === undefined || leaderState === "LEADING") return `${decides}。`;
     return `${decides}，但 S${leader} ${leaderState === "DOWN" ? "已宕机" : `此时处于 ${leaderState}`}。`;
   },
   joins: ({ sids, leader, observes }) =>
     `${servers(sids)} 得知 S${leader} 是 Leader，进入 ${observes ? "OBSERVING" : "FOLLOWING"}。`,
-  whyJoins: "已有过半支持的 Leader 不会被更优的选票取代。",
+  whyJoins: (isBetter) => `已有过半支持的 Leader 不会被${isBetter ? "更优的选票" : ""}取代。`,
   serves: ({ leader }) => `S${leader} 与过半服务器完成同步，开始提供服务。`,
   noServiceBefore: (ms) => `最初的 ${padBeforeChinese(duration(ms))}内没有 Leader 提供服务。`,
   outage: (outage, timeout) => {
@@ -172,7 +176,7 @@ export const texts: ShortExplanationMessages = {
       ? "只要各服务器的成员列表一致、sid 不重复，就只有一个 Leader 能得到过半跟随并提交写入。可运行 zk-elect diagnose 检查。"
       : "只有一个 Leader 能得到过半跟随并提交写入。得不到过半跟随的会在 initLimit 后放弃；已提供过服务的则在 syncLimit 后放弃。",
   noQuorum: ({ sids, support }) =>
-    `${servers(sids)} 仍处于 LOOKING：${support.guessed ? `得票最多的只有 ${votesOf(support)}` : `${votesOf(support)}不过半`}。`,
+    `${servers(sids)} 仍处于 LOOKING：得票最多的${formatShortfall(support)}${support.guessed ? "" : "，不过半"}。`,
   down: ({ sids, reason, wasLeading }) =>
     `${wasLeading ? "Leader " : ""}${servers(sids)} ${reason === "crash" ? "宕机" : "退出"}。`,
   seen: ({ sids, state }) => `${servers(sids)} 处于 ${state}；日志中没有进入这个状态的经过。`,

@@ -10,6 +10,7 @@ import { describeWhatHappened, shortenEarlierSteps } from "../../explain/short/m
 import { type AnswerStatement, describeAnswer } from "../../explain/short/who-leads.ts";
 import { countAcknowledgedLosses } from "../../explain/short/writes.ts";
 import { groupLosses, type LossStatement } from "../../explain/why-others-lost.ts";
+import { withoutDetours } from "../../timeline/detours.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import { buildChapters, votesIn } from "../election-table/build-rows.ts";
 import { describeIdleCluster } from "../election-table/footer.ts";
@@ -35,11 +36,12 @@ const keptItems = { first: 8, major: 12, last: 14 };
 const maxItems = 40;
 
 export function renderShortExplanation(
-  view: ZooKeeperView,
+  trace: ZooKeeperView,
   conclusion: Conclusion,
   options: ShortExplanationOptions,
 ): Block[] {
   const { words, electionTable, step } = options;
+  const view = withoutDetours(trace);
   const timeline = timelineOf(view);
   // Votes are written as in the election table, whose notation depends on its rows.
   const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));

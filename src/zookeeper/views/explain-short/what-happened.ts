@@ -169,8 +169,11 @@ class StepRenderer {
         return [words.elected(statement)];
       case "follows":
         return [words.follows(statement)];
-      case "joins":
-        return [words.joins(statement), ...(statement.observes ? [] : this.#once("joins", words.whyJoins))];
+      case "joins": {
+        const isBetter = statement.better.length > 0;
+        const why = statement.observes ? [] : this.#once("joins", words.whyJoins(isBetter));
+        return [words.joins(statement), ...why];
+      }
       case "serves": {
         const { afterMs = 0 } = statement;
         return [words.serves(statement), ...(afterMs >= slowStartMs ? [words.noServiceBefore(afterMs)] : [])];

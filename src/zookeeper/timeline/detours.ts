@@ -1,0 +1,82 @@
+/** What the election table and the short explanation leave to `--full` and `--messages`. */
+import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
+import type { DecideEvent, StateEvent, TraceEvent } from "../../trace/format/events.ts";
+import type { Occurrence } from "../../trace/leaderships.ts";
+import { TraceView, type ZooKeeperSegment, type ZooKeeperView } from "../../trace/trace-view.ts";
+import { type Timeline, timelineOf } from "./timeline.ts";
+
+/** The events of `sid` with an index from `from` to `to`, inclusive. */
+interface Detour {
+  readonly sid: number;
+  readonly from: number;
+  readonly to: number;
+}
+
+/**
+ * Returns the trace without two detours that change no result. Events keep their line numbers.
+ * - A server that joins a sitting leader may first adopt old votes, which were queued for it while it was away.
+ * - An observer may first try its dead leader, because the voters still name it while they notice the failure.
+ */
+export function withoutDetours(view: ZooKeeperView): ZooKeeperView {
+  const { header, events, result } = view.trace;
+  // In a counterexample, an old vote can be the point.
+  if (header.check) return view;
+  const timeline = timelineOf(view);
+  const shown: (TraceEvent | undefined)[] = [...events];
+  const hide = ({ sid, from, to }: Detour, isHidden: (event: TraceEvent) => boolean) => {
+    for (const [at, event] of events.slice(from, to + 1).entries())
+      if ("sid" in event && event.sid === sid && isHidden(event)) shown[from + at] = undefined;
+  };
+  for (const segment of view.segments) {
+    const states = view.ofType("state", segment);
+    for (const decision of view.ofType("decide", segment)) {
+      const join = findJoin(decision, states, segment, timeline);
+      if (join) hide(join, (event) => event.type === "vote" && event.by !== "initial");
+      // The old votes alone can make a quorum for the sitting leader.
+      if (join && decision.event.via === "quorum") shown[decision.index] = { ...decision.event, via: "joined" };
+    }
+    for (const detour of findVainObservations(states, segment, view))
+      hide(detour, ({ type }) => type === "decide" || type === "state" || type === "phase");
+  }
+  if (shown.every((event, index) => event === events[index])) return view;
+  const lines = shown.flatMap((event, index) => (event ? [view.lineOf(index)] : []));
+  return new TraceView({ header, events: shown.filter((event) => event !== undefined), result }, lines);
+}
+
+/** Returns undefined unless the chosen leader serves with a quorum for as long as the server looks for it in this step. */
+function findJoin(
+  { event: { sid, leader }, index }: Occurrence<DecideEvent>,
+  states: readonly Occurrence<StateEvent>[],
+  segment: ZooKeeperSegment,
+  timeline: Timeline,
+): Detour | undefined {
+  if (timeline.serverAt(leader, index).kind !== "leads") return undefined;
+  const from = states.findLast((one) => one.event.sid === sid && one.index < index)?.index ?? segment.from;
+  const changes = states.filter((one) => one.index >= from && one.index < index && one.event.from !== "LOOKING");
+  const moments = [from, ...changes.filter(({ event }) => event.from !== "DOWN").map((one) => one.index + 1)];
+  return moments.every((moment) => leadsQuorum(leader, moment, timeline)) ? { sid, from, to: index } : undefined;
+}
+
+export function leadsQuorum(leader: number, moment: number, timeline: Timeline): boolean {
+  if (timeline.serverAt(leader, moment).kind !== "leads") return false;
+  const { view } = timeline;
+  const reaches = view.servers.of(leader, moment)?.reaches;
+  const followers = timeline.followersAt(leader, moment).filter((sid) => reaches?.includes(sid) ?? true);
+  return isQuorum(supportOf(view.clusterAt(moment), [leader, ...followers]));
+}
+
+function findVainObservations(
+  states: readonly Occurrence<StateEvent>[],
+  segment: ZooKeeperSegment,
+  view: ZooKeeperView,
+): Detour[] {
+  // In a step that repeats forever, the attempts are what repeats.
+  if (segment.settled?.event.repeats !== undefined) return [];
+  return states.flatMap(({ event: { sid, from, to, reason }, index }) => {
+    if (from !== "OBSERVING" || to !== "LOOKING" || reason !== "leader-unreachable") return [];
+    const decision = view
+      .ofType("decide", { from: segment.from, to: index })
+      .findLast(({ event }) => event.sid === sid);
+    return decision ? [{ sid, from: decision.index, to: index }] : [];
+  });
+}
