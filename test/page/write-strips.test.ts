@@ -78,6 +78,11 @@ test("a write that a crash leaves unsaved is not blamed on the leader", () => {
   ]);
 });
 
+test("a closing note highlights no cell, but the deleted writes stay in view", () => {
+  const cells = scenesOf("deposed-leader").at(-1)?.strips?.rows[2]?.cells ?? [];
+  expect(cells.filter(({ status }) => status === "deleted").map(({ isChanged }) => isChanged)).toEqual([false, false]);
+});
+
 test("a long log shows its last writes, and counts the others", () => {
   const steps = Array.from({ length: 10 }, () => ({ write: 1 }));
   const last = scenesOf({ servers: 3, leader: 3, steps }).at(-1);

@@ -47,7 +47,8 @@ export function buildResizeAnimation(view: ZooKeeperView, options: Options): Ani
     return plain.flatMap((one, at) => narrator.narrate(one, at === drawnAt ? (segment?.to ?? 0) : 0, at === 0));
   });
   const headline = describeOutcome(outcome, options);
-  const last: Scene = scenes.at(-1) ?? { caption: "", cells: [], rowCount };
+  const end: Scene = scenes.at(-1) ?? { caption: "", cells: [], rowCount };
+  const last = narrator?.withStrips(end) ?? end;
   const notes = [texts.sentence(headline), ...explainOutcome(outcome, options)].flatMap(splitIntoCaptions);
   return {
     subject: title,

@@ -102,7 +102,8 @@ function renderScenes(plan: readonly PlannedScene[], notes: readonly Note[], con
     const scenes = narrator?.narrate(scene, findNextActivity(context.view, index, endsStep), beginsStep) ?? [scene];
     if (!endsStep) return scenes;
     const due = (narrator?.notes ?? notes).filter((note) => (note.step ? note.step === step : !next));
-    const last = scenes.at(-1) ?? scene;
+    const end = scenes.at(-1) ?? scene;
+    const last = narrator?.withStrips(end) ?? end;
     return [...scenes, ...due.flatMap(({ text }) => splitIntoCaptions(text)).map((text) => holdPicture(last, text))];
   });
 }

@@ -1,6 +1,8 @@
 /** Draws the servers' logs in each scene, and gives each change of a log a scene of its own. */
+import { countLeading } from "../../../binary-search.ts";
 import { type Flight, type Scene, splitIntoCaptions } from "../../../render/animation.ts";
 import { hasOwnLists } from "../../../trace/cluster/member-lists.ts";
+import type { ZxidRange } from "../../../trace/format/events.ts";
 import { sidsOf } from "../../../trace/lists.ts";
 import type { WriteStatement } from "../../explain/short/statements.ts";
 import { toZxidRange } from "../../rounds/write-ledger.ts";
@@ -62,13 +64,15 @@ export class WriteNarrator {
   /** Returns `scene`, and then the scenes of the changes before the event at index `until`. */
   narrate(scene: Scene, until: number, beginsStep: boolean): Scene[] {
     if (beginsStep) this.#board.forgetDeleted();
-    const groups: Group[] = [];
-    for (let group = this.#groups[this.#next]; group && group[0].index < until; group = this.#groups[++this.#next]) {
-      groups.push(group);
-    }
+    const first = this.#next;
+    this.#next = Math.max(
+      first,
+      countLeading(this.#groups, ([{ index }]) => index < until),
+    );
+    const groups = this.#groups.slice(first, this.#next);
     const firstKind = groups[0]?.[0].kind;
     const own = beginsStep && (firstKind === "propose" || firstKind === "wipe") ? groups[0] : undefined;
-    const scenes = own ? [] : [this.#withStrips(scene, [])];
+    const scenes = own ? [] : [this.withStrips(scene)];
     for (const group of groups) {
       const picture = group === own ? scene : { ...holdPicture(scene, ""), flights: this.#findFlights(group, scene) };
       const isUnderWay = own !== undefined && group !== groups.at(-1);
@@ -85,18 +89,17 @@ export class WriteNarrator {
     if (omitted?.length === 0) return [];
     const shown: Group = omitted && !("sid" in change) ? [{ ...change, ids: omitted }] : group;
     const notes = this.#takeNotes(shown);
-    const own = this.#describe(shown, notes.length > 0);
-    const texts = [this.#context.words.sentences([picture.caption, ...own]).trim(), ...notes];
+    const own = isToldBy(notes, shown[0]) ? [] : this.#describe(shown);
+    const texts = [this.#context.words.sentences([picture.caption, ...own]).trim(), ...notes.map(({ text }) => text)];
     const [caption = picture.caption, ...more] = texts.flatMap(splitIntoCaptions);
-    const scene = this.#withStrips({ ...picture, caption }, shown);
+    const scene = this.withStrips({ ...picture, caption }, shown);
     return [scene, ...more.map((rest) => holdPicture(scene, rest))];
   }
 
-  /** Returns sentences. A note about a loss or a deletion already says what changes. */
-  #describe(group: Group, hasNote: boolean): string[] {
+  /** Returns sentences. */
+  #describe(group: Group): string[] {
     const [change] = group;
-    if (!("sid" in change)) return hasNote && change.kind === "omit" ? [] : [this.#describeStatus(change)];
-    if (hasNote && change.added.length === 0) return [];
+    if (!("sid" in change)) return [this.#describeStatus(change)];
     return describeLogChange(change, sidsOf(logChangesIn(group)), this.#context);
   }
 
@@ -107,18 +110,18 @@ export class WriteNarrator {
     return kind === "commit" ? messages.committed(leader, writes) : messages.served(leader, writes);
   }
 
-  #takeNotes(group: Group): string[] {
+  #takeNotes(group: Group): Note[] {
     const lines = group.map(({ index }) => this.#context.view.lineOf(index));
     const kinds = noteKinds[group[0].kind] ?? [];
     const notes = this.notes.filter(
       ({ about }) => about && kinds.includes(about.kind) && lines.some((line) => line === about.events.at(-1)),
     );
     for (const note of notes) this.#notes.delete(note);
-    return notes.map(({ text }) => text);
+    return notes;
   }
 
-  /** The zxid below a server follows its strip. */
-  #withStrips(scene: Scene, changes: readonly WriteChange[]): Scene {
+  /** Draws the logs as narrated so far, and highlights `changes`. The zxid below a server follows its strip. */
+  withStrips(scene: Scene, changes: readonly WriteChange[] = []): Scene {
     const { lastZxids } = this.#board;
     const format = (column: number) => formatElectionTableZxid(lastZxids[column] ?? 0n, this.#context.notation);
     const writes = scene.writes?.map((text, column) => text && format(column));
@@ -142,6 +145,14 @@ export class WriteNarrator {
       return [{ from, to: columns.indexOf(sid), fate: mode ? "synchronizes" : "copied", text, short: text }];
     });
   }
+}
+
+/** Whether the notes name every write that the change leaves out or deletes. */
+function isToldBy(notes: readonly Note[], change: WriteChange): boolean {
+  const named = new ZxidSet(notes.flatMap(({ about }) => (about && "ranges" in about ? about.ranges : [])));
+  const isNamed = (ids: ZxidRange) => named.has(toZxidRange(ids));
+  if ("sid" in change) return change.added.length === 0 && change.removed.every(isNamed);
+  return change.kind === "omit" && change.ids.every(isNamed);
 }
 
 function logChangesIn(changes: readonly WriteChange[]): LogChange[] {
