@@ -146,8 +146,7 @@ function drawElectionTable(
     tops.push(y);
     const above = rows[at - 1];
     const cuts = findNewCuts(row, above);
-    const arrows = above && row.elected ? gaps.elected : above && row.taken ? gaps.taken : gaps.plain;
-    const gap = arrows + heightOfCuts(cuts);
+    const gap = (above ? gapAbove(row) : gaps.plain) + heightOfCuts(cuts);
     const isBeside = left > 0 && row.cells.length > 0;
     const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.within);
     // Arrows end above this row's label, so that they do not cross the text.
@@ -185,6 +184,11 @@ function drawElectionTable(
 function padToWholeRows(height: number, tops: readonly number[], visibleHeight: number): number {
   const top = tops.find((one) => height - one <= visibleHeight);
   return top ? top + borderWidth + visibleHeight : height;
+}
+
+function gapAbove({ elected, taken }: ElectionTableRow): number {
+  if (elected) return gaps.elected;
+  return taken ? gaps.taken : gaps.plain;
 }
 
 function drawLabelLine({ within }: ElectionTableRow, line: string, y: number): string {

@@ -1,6 +1,8 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
-import type { PageData } from "../render/html/page-data.ts";
-import { chooseLanguage, formatAddress } from "./address.ts";
+import type { Animation } from "../render/animation.ts";
+import type { PageMessages } from "../render/html/messages.en.ts";
+import type { PageData, PageLesson } from "../render/html/page-data.ts";
+import { type Address, chooseLanguage, formatAddress } from "./address.ts";
 import { addChange, type Change, findSceneAfter, findSceneBefore, formatChanges, parseChanges } from "./changes.ts";
 import type { Engine, Run } from "./engine.ts";
 import { prefersReducedMotion, useAddress } from "./hooks.ts";
@@ -18,22 +20,13 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   const [address, navigate] = useAddress(() => setPlaying(false));
   const language = chooseLanguage(address.lang, data.language, navigator.languages);
   const messages = data.messages[language];
-  const lessons = data.lessons?.[language] ?? [];
-  const isListed = data.scenarios?.some(({ name }) => name === address.show) || lessons[Number(address.show) - 1];
-  const show = isListed ? address.show : (data.first ?? data.scenarios?.[0]?.name);
-  const lesson = lessons[Number(show) - 1];
-  const scenario = data.scenarios?.find(({ name }) => name === (lesson?.shows ?? show));
+  const { show, lesson, scenario, nextLesson } = findSelection(data, address, language);
   const runWith = useRunner(engine, scenario?.description ?? data.description);
   const requested = parseChanges(address.changes ?? "");
   const run = runWith(requested.filter((change) => change !== undefined));
-  const changes = run?.changes ?? [];
-  const animation = (changes.length === 0 && data.animations[language]) || run?.animation(language);
-
-  const scenes = animation?.scenes ?? [];
-  const index = Math.max(0, Math.min(scenes.length, Math.floor(Number(address.scene)) || 1) - 1);
-  const part = lesson && (address.part === "questions" ? "questions" : address.scene ? undefined : "text");
-  const heading = scenes[index]?.isOver ? animation?.title : (animation?.subject ?? messages?.untitled);
-  const title = (part ? lesson?.heading : heading) ?? "";
+  const { changes, animation, scenes, index } = findPosition(data, run, address, language);
+  const part = lesson && lessonPartOf(address);
+  const title = (part ? lesson?.heading : headingOf(animation, index, messages)) ?? "";
   useLayoutEffect(() => {
     document.documentElement.lang = language;
     document.title = title;
@@ -45,26 +38,18 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
     setPlaying(false);
     navigate({ show, changes: undefined, scene: undefined, part: undefined, server: undefined, ...fields }, "push");
   };
-  const showRun = (next: Run, scene: number) =>
+  const { makeChange, undo } = createEditor(changes, runWith, language, (next, scene, plays) => {
     navigate({ show, changes: formatChanges(next.changes), scene: String(scene + 1), server: undefined }, "push");
-  /** Plays the new run from the point of the change. Returns false if the change is impossible. */
-  const makeChange = (change: Change) => {
-    const wanted = addChange(changes, change);
-    const next = runWith(wanted);
-    if (!next || next.changes.length < wanted.length) return false;
-    showRun(next, findSceneAfter(next.animation(language).scenes, change));
-    setPlaying(!prefersReducedMotion());
-    return true;
-  };
-  const undo = () => {
-    const [last, next] = [changes.at(-1), runWith(changes.slice(0, -1))];
+    setPlaying(plays);
+  });
+  const share = () => {
     setPlaying(false);
-    if (last && next) showRun(next, findSceneBefore(next.animation(language).scenes, last));
+    setSharing(true);
   };
   const steps = listSteps(scenes);
   const hasContents = !lesson && !address.scene && steps.length > maxStepsWithoutContents;
   const hasStage = !part && !hasContents;
-  const why = changes.length === 0 && hasStage ? data.why?.[language] : undefined;
+  const isUnchanged = changes.length === 0;
 
   return (
     <>
@@ -76,22 +61,17 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
           onShow={(name) => open({ show: name })}
           onScene={goTo}
           onLanguage={(lang) => navigate({ lang })}
-          onShare={
-            hasStage
-              ? () => {
-                  setPlaying(false);
-                  setSharing(true);
-                }
-              : undefined
-          }
+          onShare={hasStage ? share : undefined}
         />
-        {lesson && part === "text" && <LessonText {...{ lesson, messages }} onNext={() => open({ scene: "1" })} />}
-        {lesson && part === "questions" && (
-          <Questions
+        {lesson && part && (
+          <LessonPart
             key={show}
-            {...{ lesson, messages }}
+            lesson={lesson}
+            part={part}
+            messages={messages}
+            onWatch={() => open({ scene: "1" })}
             onBack={() => open({ scene: String(scenes.length) })}
-            onNext={Number(show) < lessons.length ? () => open({ show: String(Number(show) + 1) }) : undefined}
+            onNext={nextLesson === undefined ? undefined : () => open({ show: nextLesson })}
           />
         )}
         {hasContents && <Contents {...{ steps, messages }} onOpen={(scene) => open({ scene: String(scene + 1) })} />}
@@ -105,22 +85,18 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
             onServer={(server) => navigate({ server })}
             onPlaying={setPlaying}
             onChange={run && makeChange}
-            onUndo={changes.length > 0 ? undo : undefined}
+            onUndo={isUnchanged ? undefined : undo}
             onBeforeFirst={lesson && (() => open({}))}
             onAfterLast={lesson && (() => open({ part: "questions" }))}
           />
         )}
       </div>
-      {why !== undefined && (
-        <aside class="why">
-          <pre>{why}</pre>
-        </aside>
-      )}
+      {isUnchanged && hasStage && <Why text={data.why?.[language]} />}
       {isSharing && (
         <ShareDialog
           {...{ messages, run, title }}
           link={location.href.replace(/#.*|$/s, () => formatAddress({ ...address, show, scene: String(index + 1) }))}
-          builtin={changes.length === 0 ? scenario?.name : undefined}
+          builtin={isUnchanged ? scenario?.name : undefined}
           caption={scenes[index]?.caption ?? ""}
           onClose={() => setSharing(false)}
         />
@@ -129,10 +105,91 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   );
 }
 
+/** An unknown name in the address gives the page's first scenario or lesson. */
+function findSelection({ scenarios = [], lessons, first }: PageData, address: Address, language: string) {
+  const ownLessons = lessons?.[language] ?? [];
+  const isListed = scenarios.some(({ name }) => name === address.show) || ownLessons[Number(address.show) - 1];
+  const show = isListed ? address.show : (first ?? scenarios[0]?.name);
+  const lesson = ownLessons[Number(show) - 1];
+  return {
+    show,
+    lesson,
+    scenario: scenarios.find(({ name }) => name === (lesson?.shows ?? show)),
+    nextLesson: Number(show) < ownLessons.length ? String(Number(show) + 1) : undefined,
+  };
+}
+
+function findPosition({ animations }: PageData, run: Run | undefined, address: Address, language: string) {
+  const changes = run?.changes ?? [];
+  const animation = (changes.length === 0 && animations[language]) || run?.animation(language);
+  const scenes = animation?.scenes ?? [];
+  const index = Math.max(0, Math.min(scenes.length, Math.floor(Number(address.scene)) || 1) - 1);
+  return { changes, animation, scenes, index };
+}
+
+interface LessonPartProps {
+  readonly lesson: PageLesson;
+  readonly part: "text" | "questions";
+  readonly messages: PageMessages;
+  readonly onWatch: () => void;
+  readonly onBack: () => void;
+  readonly onNext: (() => void) | undefined;
+}
+
+function LessonPart({ part, onWatch, onBack, onNext, ...shared }: LessonPartProps) {
+  if (part === "text") return <LessonText {...shared} onNext={onWatch} />;
+  return <Questions {...shared} onBack={onBack} onNext={onNext} />;
+}
+
+/** Undefined while the lesson's animation is shown. */
+function lessonPartOf({ part, scene }: Address): "text" | "questions" | undefined {
+  if (part === "questions") return part;
+  return scene ? undefined : "text";
+}
+
+function headingOf(animation: Animation | undefined, index: number, messages: PageMessages | undefined) {
+  if (animation?.scenes[index]?.isOver) return animation.title;
+  return animation?.subject ?? messages?.untitled;
+}
+
+function Why({ text }: { readonly text: string | undefined }) {
+  if (text === undefined) return null;
+  return (
+    <aside class="why">
+      <pre>{text}</pre>
+    </aside>
+  );
+}
+
+type Runner = (changes: readonly Change[]) => Run | undefined;
+
+function createEditor(
+  changes: readonly Change[],
+  runWith: Runner,
+  language: string,
+  showRun: (run: Run, scene: number, plays: boolean) => void,
+) {
+  return {
+    /** Plays the new run from the point of the change. Returns false if the change is impossible. */
+    makeChange(change: Change): boolean {
+      const wanted = addChange(changes, change);
+      const next = runWith(wanted);
+      if (!next || next.changes.length < wanted.length) return false;
+      showRun(next, findSceneAfter(next.animation(language).scenes, change), !prefersReducedMotion());
+      return true;
+    },
+    undo(): void {
+      const last = changes.at(-1);
+      const next = runWith(changes.slice(0, -1));
+      if (last && next) showRun(next, findSceneBefore(next.animation(language).scenes, last), false);
+    },
+  };
+}
+
 /** So that stepping, Undo and Back need no new simulation. */
 const maxCachedRuns = 8;
 
-function useRunner(engine: Engine | undefined, description: unknown): (changes: readonly Change[]) => Run | undefined {
+function useRunner(engine: Engine | undefined, description: unknown): Runner {
   const runs = useMemo(() => new Map<string, Run | undefined>(), [description]);
   return (changes) => {
     const key = formatChanges(changes);

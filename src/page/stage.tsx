@@ -59,7 +59,11 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
     on.onPlaying(false);
     setAskedAt(scene);
   };
-  const forward = () => (upcoming && !question ? ask() : index === last ? on.onAfterLast?.() : goTo(index + 1));
+  const forward = () => {
+    if (upcoming && !question) ask();
+    else if (index === last) on.onAfterLast?.();
+    else goTo(index + 1);
+  };
   const togglePlaying = () => {
     if (!isPlaying && index === last) on.onScene(0);
     on.onPlaying(!isPlaying);

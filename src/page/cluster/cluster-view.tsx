@@ -88,6 +88,7 @@ function Links({ scene, layout }: { readonly scene: Scene; readonly layout: Clus
         if (!isLinked(network, a, b) || !isLinked(network, b, a)) return null;
         const isFollowing = follows.some((pair) => pair.includes(a) && pair.includes(b));
         const isUsed = isRunning(a) && isRunning(b);
+        const usedOpacity = isFollowing ? 1 : 0.55;
         return (
           <path
             key={`${a} ${b}`}
@@ -95,7 +96,7 @@ function Links({ scene, layout }: { readonly scene: Scene; readonly layout: Clus
             {...paintAttributes("none", isFollowing && isUsed ? "followsLine" : "line")}
             stroke-width={isFollowing && isUsed ? 4 : 1.2}
             stroke-linecap="round"
-            opacity={isUsed ? (isFollowing ? 1 : 0.55) : 0.16}
+            opacity={isUsed ? usedOpacity : 0.16}
           />
         );
       })}

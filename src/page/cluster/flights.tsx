@@ -69,13 +69,14 @@ function Trail({ fate, start, end, isThin }: TrailProps) {
   const { colour, end: mark } = messageStyles[fate];
   const isDotted = mark === "bar" || mark === "cross";
   const stroke = { ...paintAttributes("none", colour), "stroke-linecap": "round" } as const;
+  const fullWidth = fate === "adopted" ? 3.5 : 2;
   const stop = mark === "arrow" ? along(end, start, 8 / (distance(start, end) || 1)) : end;
   return (
     <g class={isDotted ? "trail dotted" : "trail"} opacity={isThin && fate !== "adopted" ? 0.6 : 1}>
       <path
         d={linePath(start, stop)}
         {...stroke}
-        stroke-width={isThin ? 1.3 : fate === "adopted" ? 3.5 : 2}
+        stroke-width={isThin ? 1.3 : fullWidth}
         {...(isDotted ? { "stroke-dasharray": "1 6" } : { pathLength: 1 })}
       />
       {mark === "arrow" && <path d={arrowheadPath(start, end, isThin ? 8 : 13)} {...paintAttributes(colour)} />}

@@ -47,8 +47,7 @@ export function layOutCluster(
     const rings = areas.map((area, at) =>
       placeServers(groups[at]?.length ?? 0, area, radius, count > maxLinkedServers),
     );
-    // Between neighbours, as a multiple of the radius.
-    const spacing = count > maxLinkedServers ? 2.3 : radius > 36 ? 3.4 : 2.8;
+    const spacing = spacingOf(count, radius);
     const fitsWidth = areas.every(({ width }) => width >= 2 * radius + 8);
     if (radius > 4 && !(fitsWidth && rings.every((ring) => hasRoom(ring, spacing * radius)))) continue;
     const centres: Point[] = [];
@@ -57,6 +56,12 @@ export function layOutCluster(
     }
     return { centres, radius, width: size.width, sides: sides.length > 0 ? areas : [] };
   }
+}
+
+/** Between neighbours, as a multiple of the radius. */
+function spacingOf(count: number, radius: number): number {
+  if (count > maxLinkedServers) return 2.3;
+  return radius > 36 ? 3.4 : 2.8;
 }
 
 function hasRoom(points: readonly Point[], minDistance: number): boolean {
@@ -70,7 +75,8 @@ function hasRoom(points: readonly Point[], minDistance: number): boolean {
 function placeServers(count: number, area: Box, radius: number, isGrid: boolean): Point[] {
   // In a tall area, three servers form a triangle that points left in the leftmost area, and right in the others.
   const isLeftmost = area.x <= area.width / 2;
-  const turn = count === 3 && area.height > area.width ? (isLeftmost ? -Math.PI / 2 : -Math.PI / 6) : 0;
+  const sideways = isLeftmost ? -Math.PI / 2 : -Math.PI / 6;
+  const turn = count === 3 && area.height > area.width ? sideways : 0;
   const width = Math.max(0, area.width - 2 * (radius + padding));
   const height = Math.max(0, area.height - 2 * (radius + padding));
   const perRow = Math.ceil(Math.sqrt((count * area.width) / area.height));

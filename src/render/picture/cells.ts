@@ -72,16 +72,15 @@ export function drawCell(cell: ElectionTableCell, column: number, { place, layou
     maxFontSize: Math.min(24, (place.bottom - place.top) * 0.57),
     isBold: isStrong,
   });
-  const colour: Colour = isLeader
-    ? isLastRow
-      ? "onLeader"
-      : "leader"
-    : shape === "down" || shape === "off"
-      ? "quiet"
-      : "text";
+  const colour = textColourOf(shape, isLastRow);
   const middle = { x: lane(column), y: (place.top + place.bottom) / 2 };
   const words = drawCentredText(fit, { ...middle, colour, weight: isStrong ? 800 : 500 });
   return shape === "off" ? [words] : [svgElement("rect", box), words];
+}
+
+function textColourOf(shape: CellShape, isLastRow: boolean): Colour {
+  if (shape === "leads") return isLastRow ? "onLeader" : "leader";
+  return shape === "down" || shape === "off" ? "quiet" : "text";
 }
 
 function shapeAttributes({ changed }: ElectionTableCell, shape: CellShape, isEnd: boolean, height: number): object {
@@ -102,5 +101,7 @@ function shapeAttributes({ changed }: ElectionTableCell, shape: CellShape, isEnd
 }
 
 export function shapeOf({ shape, tone }: ElectionTableCell): CellShape {
-  return shape ?? (tone === "leads" ? "leads" : tone === "gone" ? "down" : "vote");
+  if (shape) return shape;
+  if (tone === "leads") return "leads";
+  return tone === "gone" ? "down" : "vote";
 }

@@ -44,11 +44,8 @@ export function computeLayout({ columns, counts, rows }: ElectionTable, top: num
   const columnWidth = lanes / Math.max(columns.length, 1);
   const baseGaps = rows.map((row, at) => {
     if (at === 0) return 0;
-    return row.elected
-      ? gaps.elected
-      : row.taken
-        ? gaps.taken
-        : gaps.plain + heightOfCuts(findNewCuts(row, rows[at - 1]));
+    if (row.elected) return gaps.elected;
+    return row.taken ? gaps.taken : gaps.plain + heightOfCuts(findNewCuts(row, rows[at - 1]));
   });
   const sum = baseGaps.reduce((all, gap) => all + gap, 0);
   const room = minHeight - bottom - top;

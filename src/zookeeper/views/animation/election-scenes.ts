@@ -5,7 +5,7 @@ import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { findWait } from "../../explain/short/how-elected.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import type { Frame, VoteChange } from "../election-table/build-rows.ts";
+import type { Frame, FrameCause, VoteChange } from "../election-table/build-rows.ts";
 import { type CellState, isSameCellState } from "../election-table/cells.ts";
 import { decidingRuleOf } from "../election-table/vote-change-reasons.ts";
 import { formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
@@ -61,8 +61,7 @@ function buildOpeningScenes(
   const finder = new FlightFinder(frame, context);
   const [dropped, sent] = [finder.droppedVotes(plain.network), finder.firstVotes(casts, plain.network)];
   if (casts.length === 0 || counts.length === 0) {
-    const joiners = cause.kind === "joined" ? cause.sids : cause.kind === "step" ? cause.joins : [];
-    const flights = [dropped, sent, finder.replies(joiners)].find(({ length }) => length > 0);
+    const flights = [dropped, sent, finder.replies(joinersOf(cause))].find(({ length }) => length > 0);
     return [{ ...plain, ...(flights && { flights }) }];
   }
   const before = new Map<number, CellState>(cellStates);
@@ -85,6 +84,11 @@ function buildOpeningScenes(
     { ...own, statement: { kind: "own-votes", ...votes }, source: sceneSourceCode.looking },
     { ...own, statement: { kind: "sent", ...votes }, flights: sent, source: sceneSourceCode.sent },
   ];
+}
+
+function joinersOf(cause: FrameCause): readonly number[] {
+  if (cause.kind === "joined") return cause.sids;
+  return cause.kind === "step" ? cause.joins : [];
 }
 
 function buildVoteChangeScenes(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
@@ -225,8 +229,9 @@ function compareFields(
     if (isDecided) return { field, text: messages.notCompared, kind: "idle" };
     const write = (value: bigint) =>
       field === messages.fields.zxid ? formatElectionTableZxid(value, rows.notation) : String(value);
-    const sign = theirs === own ? "=" : theirs > own ? ">" : "<";
     isDecided = theirs !== own;
+    const inequality = theirs > own ? ">" : "<";
+    const sign = isDecided ? inequality : "=";
     return { field, text: `${write(theirs)} ${sign} ${write(own)}`, kind: isDecided ? "decides" : "equal" };
   });
 }
