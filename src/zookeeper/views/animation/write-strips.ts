@@ -2,10 +2,9 @@ import type { StripCell, StripSlot, Strips } from "../../../render/animation.ts"
 import type { ZxidRange } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { compareZxids, counterOf, epochOf } from "../../../zxid.ts";
-import { countWrites } from "../../explain/short/writes.ts";
 import { findPossibleConfirmation, findServersWithRange } from "../../rounds/initial-zxids.ts";
 import { toZxidRange, WriteLedger } from "../../rounds/write-ledger.ts";
-import { ZxidSet } from "../../rounds/zxid-set.ts";
+import { countWrites, ZxidSet } from "../../rounds/zxid-set.ts";
 import type { WriteChange } from "./write-changes.ts";
 
 /** Older writes are only counted. */
