@@ -55,7 +55,8 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
     const evidence = [...group.map((one) => one.evidence), ...(expiredSession ? [expiredSession.evidence] : [])];
     const [{ trouble, speaks, hadSession }] = group;
     const isCauseKnown = isClientFault(trouble);
-    const severity = isCauseKnown ? "error" : expiredSession ? "warning" : "note";
+    const severityOfEffect = expiredSession ? "warning" : "note";
+    const severity = isCauseKnown ? "error" : severityOfEffect;
     const durations = {
       ...(expiredSession && !isCauseKnown && { expiredMs: expiredSession.timeoutMs }),
       ...(trouble === "paused" && { pausedMs: Math.max(...group.map(({ pausedMs }) => pausedMs ?? 0)) }),

@@ -56,7 +56,8 @@ function findMisconfiguredServer({ tallies, logs }: Facts): number | undefined {
   );
   const looking = sidsOf(logs.filter((log) => log.looking !== undefined));
   const hasLeader = logs.some(({ sid, state }) => state !== undefined && state !== "LOOKING" && !looking.includes(sid));
-  const [first, ...others] =
-    inEveryFailure.length > 1 || pairs.length === 0 ? (hasLeader ? looking : []) : inEveryFailure;
+  const leftOut = hasLeader ? looking : [];
+  const isAmbiguous = inEveryFailure.length > 1 || pairs.length === 0;
+  const [first, ...others] = isAmbiguous ? leftOut : inEveryFailure;
   return others.length === 0 ? first : undefined;
 }

@@ -37,7 +37,8 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
       .of("cannot-listen")
       .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
     const isFileIdCorrect = isChangedAfterStart || isListed || bindFailure !== undefined;
-    const how = isChangedAfterStart === false ? "elsewhere" : isFileIdCorrect ? "changed" : "unknown";
+    const howIfChanged = isFileIdCorrect ? "changed" : "unknown";
+    const how = isChangedAfterStart === false ? "elsewhere" : howIfChanged;
     const { isSeen, leader, following } = determineLeadership(facts);
     const serves = isSeen && (leader === log.sid || following.includes(log.sid));
     const severity = !serves && how !== "unknown" ? "error" : "note";

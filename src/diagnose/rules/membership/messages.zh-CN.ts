@@ -40,7 +40,8 @@ export const messages: Messages<
         return `${list(renamed.map(({ host }) => host))} 在 ${list(files)} 中的 ID 是 ${list(renamed.map(({ id }) => String(id)))}，在别处是 ${list(renamed.map(({ other }) => String(other)))}。`;
       const lines = list(ids.map((id) => `server.${id}`));
       if (how === "missing") return `${list(files)} 的配置中缺少 ${lines}，而其他配置中至少有一份包含。`;
-      return `${lines} 在 ${list(files)} 中的${how === "role" ? "角色" : ports ? "端口" : "地址"}与其他配置不同。`;
+      const place = ports ? "端口" : "地址";
+      return `${lines} 在 ${list(files)} 中的${how === "role" ? "角色" : place}与其他配置不同。`;
     },
     effect: ({ ids, how, standing, twoLeaders }, names) => {
       if (standing)

@@ -89,8 +89,9 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
     const evidence = group.flatMap((kill) => [...(hasLastMessage && kill.said ? [kill.said] : []), kill.evidence]);
     const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);
     const [code = null] = codes.size === 1 ? codes : [];
+    const severityOfFailure = isRunningAgain(group[0]) ? "warning" : "error";
     // An image built for another CPU usually works under emulation, just slowly.
-    const severity = by === "emulated" && !isCrashed ? "note" : isRunningAgain(group[0]) ? "warning" : "error";
+    const severity = by === "emulated" && !isCrashed ? "note" : severityOfFailure;
     const [unit, ...others] = new Set(group.map((kill) => kill.unit));
     return findingFromFiles(severity, sids, evidence, {
       kind: "killed",

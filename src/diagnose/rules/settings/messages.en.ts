@@ -177,28 +177,27 @@ export const messages: Messages<
       if (want === "switch") return `ZooKeeper reads the value of ${key} as "${read}", which is not true or false.`;
       return `ZooKeeper reads the value of ${key} as "${read}".`;
     },
-    effect: ({ want, readAsFalse, keys }) =>
-      readAsFalse
-        ? "This version of ZooKeeper treats the invalid value as false. From version 3.7, such a value prevents the server from starting."
-        : want === "switch" && !keys.some(isStrictSwitch)
-          ? "From ZooKeeper 3.7, the invalid value prevents the server from starting. Older versions treat the value as false."
-          : want === "path"
-            ? "The server uses the wrong path, so it does not find the files in the folder that you meant."
-            : want === "port"
-              ? "From ZooKeeper 3.5, the whitespace is read as part of the port, and the server does not start."
-              : "The server does not start.",
-    fix: ({ want, comment, read }) =>
-      comment
-        ? "Move each comment to its own line. zoo.cfg does not allow a comment after a value."
-        : want === "switch"
-          ? "Write the value as true or false, without quotes."
-          : want === "port"
-            ? "Remove the whitespace next to the ports, including any at the end of a line (sed -i 's/[[:blank:]]*$//' zoo.cfg)."
-            : want === "path"
-              ? "Write the path without quotes. Use / or \\\\ instead of a single backslash."
-              : expandExponent(read)
-                ? `Write the number in full: ${expandExponent(read)}. In Helm values, put large numbers in quotes. Otherwise Helm converts large numbers to exponent notation.`
-                : "Write only the value, without a unit or quotes.",
+    effect: ({ want, readAsFalse, keys }) => {
+      if (readAsFalse)
+        return "This version of ZooKeeper treats the invalid value as false. From version 3.7, such a value prevents the server from starting.";
+      if (want === "switch" && !keys.some(isStrictSwitch))
+        return "From ZooKeeper 3.7, the invalid value prevents the server from starting. Older versions treat the value as false.";
+      if (want === "path")
+        return "The server uses the wrong path, so it does not find the files in the folder that you meant.";
+      if (want === "port")
+        return "From ZooKeeper 3.5, the whitespace is read as part of the port, and the server does not start.";
+      return "The server does not start.";
+    },
+    fix: ({ want, comment, read }) => {
+      if (comment) return "Move each comment to its own line. zoo.cfg does not allow a comment after a value.";
+      if (want === "switch") return "Write the value as true or false, without quotes.";
+      if (want === "port")
+        return "Remove the whitespace next to the ports, including any at the end of a line (sed -i 's/[[:blank:]]*$//' zoo.cfg).";
+      if (want === "path") return "Write the path without quotes. Use / or \\\\ instead of a single backslash.";
+      if (expandExponent(read))
+        return `Write the number in full: ${expandExponent(read)}. In Helm values, put large numbers in quotes. Otherwise Helm converts large numbers to exponent notation.`;
+      return "Write only the value, without a unit or quotes.";
+    },
   },
   "refused-setting": {
     what: (finding, names) => describeRefusal(names, finding)[0],

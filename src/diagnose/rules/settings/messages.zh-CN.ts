@@ -170,28 +170,22 @@ export const messages: Messages<
       const is = { path: "", text: "", number: "，不是数字", switch: "，不是 true 或 false" };
       return `ZooKeeper 把 ${key} 的值读作“${read}”${is[want]}。`;
     },
-    effect: ({ want, readAsFalse, keys }) =>
-      readAsFalse
-        ? "这个版本的 ZooKeeper 把该值当作 false。从 3.7 起，服务器将无法启动。"
-        : want === "switch" && !keys.some(isStrictSwitch)
-          ? "从 ZooKeeper 3.7 起，服务器无法启动；更早的版本把该值当作 false。"
-          : want === "path"
-            ? "服务器使用的路径与预期不同，因此找不到预期目录中的文件。"
-            : want === "port"
-              ? "从 3.5 起，服务器把空格当成端口的一部分，无法启动。"
-              : "服务器无法启动。",
-    fix: ({ want, comment, read }) =>
-      comment
-        ? "把注释移到单独的一行。zoo.cfg 不支持在值的后面写注释。"
-        : want === "switch"
-          ? "写成 true 或 false，不加引号。"
-          : want === "port"
-            ? "删掉空格，尤其是看不见的行尾空格（sed -i 's/[[:blank:]]*$//' zoo.cfg）。"
-            : want === "path"
-              ? "只写路径：不加引号，单个反斜杠要写成 / 或两个反斜杠。"
-              : expandExponent(read)
-                ? `写成完整的数字 ${expandExponent(read)}；Helm 的 values 中，大数字要加引号，否则会被转成科学计数法。`
-                : "只写值：不加单位，不加引号。",
+    effect: ({ want, readAsFalse, keys }) => {
+      if (readAsFalse) return "这个版本的 ZooKeeper 把该值当作 false。从 3.7 起，服务器将无法启动。";
+      if (want === "switch" && !keys.some(isStrictSwitch))
+        return "从 ZooKeeper 3.7 起，服务器无法启动；更早的版本把该值当作 false。";
+      if (want === "path") return "服务器使用的路径与预期不同，因此找不到预期目录中的文件。";
+      return want === "port" ? "从 3.5 起，服务器把空格当成端口的一部分，无法启动。" : "服务器无法启动。";
+    },
+    fix: ({ want, comment, read }) => {
+      if (comment) return "把注释移到单独的一行。zoo.cfg 不支持在值的后面写注释。";
+      if (want === "switch") return "写成 true 或 false，不加引号。";
+      if (want === "port") return "删掉空格，尤其是看不见的行尾空格（sed -i 's/[[:blank:]]*$//' zoo.cfg）。";
+      if (want === "path") return "只写路径：不加引号，单个反斜杠要写成 / 或两个反斜杠。";
+      if (expandExponent(read))
+        return `写成完整的数字 ${expandExponent(read)}；Helm 的 values 中，大数字要加引号，否则会被转成科学计数法。`;
+      return "只写值：不加单位，不加引号。";
+    },
   },
   "refused-setting": {
     what: (finding, names) => describeRefusal(names, finding)[0],

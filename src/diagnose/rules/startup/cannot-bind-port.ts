@@ -91,7 +91,8 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const groups = groupBy(all, (tally) => {
     const place = placeOf(tally);
     if (unresolvedListeners.has(place)) return portOf(tally);
-    return foreign.has(place) ? `foreign ${portOf(tally)}` : withLoggedReason.has(place) ? place : "left";
+    if (foreign.has(place)) return `foreign ${portOf(tally)}`;
+    return withLoggedReason.has(place) ? place : "left";
   });
   return groups.map((group) => {
     const address = group.map(({ args }) => args["address"] ?? "").find((one) => one !== "") ?? "";
