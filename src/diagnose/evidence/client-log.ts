@@ -145,8 +145,9 @@ export function readClientLog(file: string, text: string, isWhole: boolean): Cli
     /session ?id:? ?=? ?0x[1-9a-f]|session:? 0x[1-9a-f]/i.test(message) || connectionSuspendedPattern.test(message);
   const isUnreached =
     trouble === "silent" && !hadSession && /have not heard from server/.test(message) && isOpening(lines.slice(0, at));
+  const troubleWithServer = isUnreached ? "unreached" : trouble;
   return {
-    trouble: speaks ? "foreign" : isUnreached ? "unreached" : trouble,
+    trouble: speaks ? "foreign" : troubleWithServer,
     speaks,
     hadSession,
     pausedMs: pause?.ms ?? null,

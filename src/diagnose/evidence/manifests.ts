@@ -51,41 +51,63 @@ const scaleCommand =
 /** Reads kubectl and manifests. The last count of each StatefulSet wins. */
 export function readReplicaCounts(document: Document): ReplicaCount[] {
   const found = new Map<string, ReplicaCount>();
-  let namespace = "";
-  let name: string | undefined;
-  let isStatefulSet = false;
-  let isList = false;
-  let topIndent: number | undefined;
-  let topLevelKey = "";
+  const object = new ObjectReader();
   for (const [at, line] of document.lines.entries()) {
-    const record = (set: string, count: string, where = namespace) => {
-      const evidence = document.evidenceAt(at);
-      found.set(`${where}/${set}`, { set, namespace: where, count: Number(count), evidence });
+    const record = (set: string, count: string, namespace = object.namespace) => {
+      found.set(`${namespace}/${set}`, { set, namespace, count: Number(count), evidence: document.evidenceAt(at) });
     };
     if (kubectl.test(line)) {
-      namespace = namespaceOption.exec(line)?.[1] ?? "";
-      const [, set, count, first, last] = scaleCommand.exec(line) ?? [];
-      if (set ?? last) record(set ?? last ?? "", count ?? first ?? "");
+      object.namespace = namespaceOption.exec(line)?.[1] ?? "";
+      const [, setBefore, countAfter, countBefore, setAfter] = scaleCommand.exec(line) ?? [];
+      const set = setBefore ?? setAfter;
+      if (set) record(set, countAfter ?? countBefore ?? "");
       continue;
     }
-    const [, column, set = "", count] = row.exec(line) ?? [];
-    if (count !== undefined) record(set, count, column);
-    const [, indent = "", key, kind] = /^([ -]*)(apiVersion|kind|metadata|spec|status): *(\S*)/.exec(line) ?? [];
-    // A nested object, such as a volume claim, also has `apiVersion`.
-    const startsNewObject = key === "apiVersion" && (isList || indent.length <= (topIndent ?? 0));
-    if (/^---/.test(line) || startsNewObject)
-      [name, isStatefulSet, isList, namespace, topIndent] = ["", false, false, "", undefined];
-    if (key !== undefined) topIndent ??= indent.length;
-    if (key !== undefined && indent.length === topIndent) topLevelKey = key;
-    if (kind && indent.length === topIndent && key === "kind")
-      [isStatefulSet, isList] = [kind === "StatefulSet", kind === "List"];
-    const [, before = "", field, value = ""] = /^( *)(name|namespace|replicas): *["']?([\w.-]+)/.exec(line) ?? [];
-    if (topIndent === undefined || before.length !== topIndent + 2) continue;
-    if (topLevelKey === "metadata" && field === "name") name = value;
-    if (topLevelKey === "metadata" && field === "namespace") namespace = value;
-    if (topLevelKey === "spec" && field === "replicas" && isStatefulSet && name) record(name, value);
+    const [, namespaceColumn, set = "", count] = row.exec(line) ?? [];
+    if (count !== undefined) record(set, count, namespaceColumn);
+    const replicas = object.read(line);
+    if (replicas !== undefined && object.name) record(object.name, replicas);
   }
   return [...found.values()];
+}
+
+/** Follows the Kubernetes objects in a text line by line, because a pasted text is often no valid YAML. */
+class ObjectReader {
+  name: string | undefined;
+  namespace = "";
+  #kind: string | undefined;
+  #topIndent: number | undefined;
+  #topLevelKey: string | undefined;
+
+  /** Returns the value if the line is a StatefulSet's `spec.replicas`. */
+  read(line: string): string | undefined {
+    if (line.startsWith("---")) this.#startObject();
+    this.#readTopLevelKey(line);
+    const [, indent = "", field, value = ""] = /^( *)(name|namespace|replicas): *["']?([\w.-]+)/.exec(line) ?? [];
+    if (this.#topIndent === undefined || indent.length !== this.#topIndent + 2) return undefined;
+    const path = `${this.#topLevelKey}.${field}`;
+    if (path === "metadata.name") this.name = value;
+    if (path === "metadata.namespace") this.namespace = value;
+    return path === "spec.replicas" && this.#kind === "StatefulSet" ? value : undefined;
+  }
+
+  #readTopLevelKey(line: string): void {
+    const [, indent = "", key, value] = /^([ -]*)(apiVersion|kind|metadata|spec|status): *(\S*)/.exec(line) ?? [];
+    if (key === undefined) return;
+    // A nested object, such as a volume claim, also has `apiVersion`.
+    if (key === "apiVersion" && (this.#kind === "List" || indent.length <= (this.#topIndent ?? 0))) this.#startObject();
+    this.#topIndent ??= indent.length;
+    if (indent.length !== this.#topIndent) return;
+    this.#topLevelKey = key;
+    if (key === "kind" && value) this.#kind = value;
+  }
+
+  #startObject(): void {
+    this.name = undefined;
+    this.namespace = "";
+    this.#kind = undefined;
+    this.#topIndent = undefined;
+  }
 }
 
 /**

@@ -84,7 +84,7 @@ export function readStatusResponses(document: Document): StatusResponse[] {
         ? commandTarget(/^[-=]{3,}$/.test(previousLine) ? `${previousLine} ${line}` : line)
         : undefined;
     previousLine = line;
-    const next = host === undefined ? targetInLine : host === target.host ? undefined : { host, isPod: false };
+    const next = findNewTarget(host, targetInLine, target);
     if (next) [target, port, config] = [next, undefined, ""];
     port = commandPort(line) ?? port;
     config = /^Using config: (\S+)/.exec(line)?.[1] ?? config;
@@ -104,6 +104,12 @@ export function readStatusResponses(document: Document): StatusResponse[] {
   return selectLatestResponses(answers.sort((a, b) => a.evidence.line - b.evidence.line)).filter(
     (one) => !isServedAfter(one, lines),
   );
+}
+
+/** @param host from the line's prefix or a shell loop, which takes precedence over a command in the line */
+function findNewTarget(host: string | undefined, inLine: CommandTarget | undefined, current: CommandTarget) {
+  if (host === undefined) return inLine;
+  return host === current.host ? undefined : { host, isPod: false };
 }
 
 function toUnreachableResponse(document: Document, { host, isPod, port, line }: MissingResponse): StatusResponse {
@@ -195,8 +201,8 @@ export function assignResponsesToServers(
     ...logs.flatMap(({ hosts }) => Array.from(hosts, ([id, place]) => ({ id, host: stripPort(place) }))),
   ];
   /** A short name such as zk-0 also matches zk-0.zk-hs.default.svc. */
-  const sidOfHost = (host: string) =>
-    host === ""
+  const sidOfHost = (host: string | undefined) =>
+    host === undefined
       ? undefined
       : (knownHosts.find((one) => one.host === host) ?? knownHosts.find((one) => one.host.startsWith(`${host}.`)))?.id;
   const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
@@ -213,8 +219,8 @@ export function assignResponsesToServers(
   });
 }
 
-/** As in 10.0.0.3.txt. Returns "" unless exactly one of `hosts` matches. */
-function hostInName(file: string, hosts: ReadonlySet<string>): string {
+/** As in 10.0.0.3.txt. Undefined unless exactly one of `hosts` matches. */
+function hostInName(file: string, hosts: ReadonlySet<string>): string | undefined {
   const name = file.split(/[/\\]/).at(-1) ?? "";
   const isPart = (host: string) => {
     const at = host === "" ? -1 : name.indexOf(host);
@@ -224,8 +230,8 @@ function hostInName(file: string, hosts: ReadonlySet<string>): string {
       !/^(?:[a-z\d]|\.\d)/i.test(name.slice(at + host.length))
     );
   };
-  const [found = "", ...others] = [...hosts].filter(isPart);
-  return others.length === 0 ? found : "";
+  const [found, ...others] = [...hosts].filter(isPart);
+  return others.length === 0 ? found : undefined;
 }
 
 /** The JSON status lists of Solr (`/admin/zookeeper/status`) and Exhibitor (`/exhibitor/v1/cluster/status`). */
@@ -262,7 +268,12 @@ function* statusesOf(value: unknown): Generator<Status> {
 
 const roles: readonly StatusMode[] = ["leader", "follower", "observer", "standalone", "read-only"];
 
-/** Exhibitor's `code` is 3 for serving, 2 for not serving, and 1 for down (InstanceStateTypes). */
+/** By Exhibitor's `code` (InstanceStateTypes), for a server that is not the leader. */
+const exhibitorModes: ReadonlyMap<unknown, StatusMode> = new Map([
+  [2, "not-serving"],
+  [3, "follower"],
+]);
+
 function modeOf({
   zk_server_state: state,
   ok,
@@ -271,7 +282,7 @@ function modeOf({
 }: Readonly<Record<string, unknown>>): StatusMode | undefined {
   const role = isLeader === true ? "leader" : roles.find((one) => one === state);
   if (role) return role;
-  if (typeof isLeader === "boolean") return code === 3 ? "follower" : code === 2 ? "not-serving" : "unreachable";
+  if (typeof isLeader === "boolean") return exhibitorModes.get(code) ?? "unreachable";
   return ok === false ? "unreachable" : undefined;
 }
 

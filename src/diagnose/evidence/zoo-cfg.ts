@@ -121,53 +121,63 @@ export function readConfigFile(file: string, original: string): ConfigFile {
 export function parseConfig(name: string, source: SourceText, properties: readonly Property[]): ConfigFile {
   const lastByKey = new Map(properties.map((property) => [property.key, property]));
   const lines: ConfigLine[] = [];
-  const servers = new Map<number, ConfigServer>();
-  const duplicateIds: { id: number; evidence: Evidence[] }[] = [];
-  const groups: ConfigGroup[] = [];
-  const weights = new Map<number, number>();
-  const badLines: BadLine[] = [];
   const settings = new Map<string, Setting>();
+  const members: MemberLines = { servers: new Map(), duplicateIds: [], groups: [], weights: new Map(), badLines: [] };
   for (const property of properties) {
     const { key } = property;
     // ZooKeeper uses only the last line of a key. Repeated `server.N` lines are kept to be reported.
-    if (lastByKey.get(key) !== property && !key.startsWith("server.")) continue;
-    const raw = source.locate(property.line).text;
-    // A container's source line has a name such as ZOO_TICK_TIME instead of `tickTime`.
-    const isVariable = !/^(?:server|group|weight)\./.test(key) && raw.includes(`_`) && !raw.includes(key);
-    const named = evidenceOf(source, property);
-    const evidence = isVariable && raw.includes(property.value) ? { ...named, text: raw.trim() } : named;
-    lines.push({ key, value: property.value, raw, evidence });
+    const isOverridden = lastByKey.get(key) !== property;
+    if (isOverridden && !key.startsWith("server.")) continue;
+    const line = toConfigLine(source, property);
+    lines.push(line);
     // The `misread-value` rule reports the comment itself.
-    const value = stripTrailingComment(property.value);
-    const [, kind, digits] = /^(server|group|weight)\.(.*)$/.exec(key) ?? [];
-    const id = /^\d{1,15}$/.test(digits ?? "") ? Number(digits) : undefined;
-    const address = kind === "server" && !invisibleCharacters.test(value) ? parseServerAddress(value) : undefined;
-    if (kind === undefined) settings.set(key, { value, evidence });
-    else if (id !== undefined && !address && lastByKey.get(key) !== property)
-      duplicateIds.push({ id, evidence: [evidence] });
-    else if (id === undefined || (kind === "server" && !address)) badLines.push({ key, value, evidence });
-    else if (kind === "group") groups.push({ group: id, ids: value.split(":").filter(Boolean).map(Number), evidence });
-    else if (kind === "weight") weights.set(id, Number(value));
-    else if (address) {
-      const first = servers.get(id);
-      const again = duplicateIds.find((one) => one.id === id);
-      if (again) again.evidence.push(evidence);
-      else if (first) duplicateIds.push({ id, evidence: [first.evidence, evidence] });
-      servers.set(id, { ...address, id, evidence });
-    }
+    const setting = { value: stripTrailingComment(property.value), evidence: line.evidence };
+    if (memberKey.test(key)) addMemberLine(members, key, setting, isOverridden);
+    else settings.set(key, setting);
   }
   const [first = { key: "", value: "", line: 1, column: 1 }] = properties;
-  return {
-    file: name,
-    lines,
-    servers,
-    duplicateIds,
-    groups,
-    weights,
-    badLines,
-    settings,
-    firstSetting: evidenceOf(source, first),
-  };
+  return { file: name, lines, ...members, settings, firstSetting: evidenceOf(source, first) };
+}
+
+const memberKey = /^(server|group|weight)\.(.*)$/;
+
+interface MemberLines {
+  readonly servers: Map<number, ConfigServer>;
+  readonly duplicateIds: { id: number; evidence: Evidence[] }[];
+  readonly groups: ConfigGroup[];
+  readonly weights: Map<number, number>;
+  readonly badLines: BadLine[];
+}
+
+function addMemberLine(members: MemberLines, key: string, { value, evidence }: Setting, isOverridden: boolean): void {
+  const [, kind, digits = ""] = memberKey.exec(key) ?? [];
+  const id = /^\d{1,15}$/.test(digits) ? Number(digits) : undefined;
+  const address = kind === "server" && !invisibleCharacters.test(value) ? parseServerAddress(value) : undefined;
+  if (id === undefined) members.badLines.push({ key, value, evidence });
+  else if (address) addServer(members, { ...address, id, evidence });
+  else if (isOverridden) members.duplicateIds.push({ id, evidence: [evidence] });
+  else if (kind === "group")
+    members.groups.push({ group: id, ids: value.split(":").filter(Boolean).map(Number), evidence });
+  else if (kind === "weight") members.weights.set(id, Number(value));
+  else members.badLines.push({ key, value, evidence });
+}
+
+function addServer({ servers, duplicateIds }: MemberLines, server: ConfigServer): void {
+  const { id, evidence } = server;
+  const first = servers.get(id);
+  const duplicate = duplicateIds.find((one) => one.id === id);
+  if (duplicate) duplicate.evidence.push(evidence);
+  else if (first) duplicateIds.push({ id, evidence: [first.evidence, evidence] });
+  servers.set(id, server);
+}
+
+function toConfigLine(source: SourceText, property: Property): ConfigLine {
+  const { key, value } = property;
+  const raw = source.locate(property.line).text;
+  // A container's source line has a name such as ZOO_TICK_TIME instead of `tickTime`.
+  const isVariable = !memberKey.test(key) && raw.includes("_") && !raw.includes(key);
+  const named = evidenceOf(source, property);
+  return { key, value, raw, evidence: isVariable && raw.includes(value) ? { ...named, text: raw.trim() } : named };
 }
 
 function evidenceOf(source: SourceText, { key, value, line: sourceLine }: Property): Evidence {

@@ -71,16 +71,8 @@ export async function readInputs(
   if (isEpochFile(file)) return [{ kind: "epoch", text: await readText() }];
   const dataFile = head === "" ? parseDataFileName(file, true) : undefined;
   if (dataFile) return [{ kind: "data-file", dataFile }];
-  if (isPlainManifest(head) && hasOnlyUnrelatedObjects(head)) return [{ kind: "unrelated-objects" }];
-  if (isPlainManifest(head) && !looksLikeConfig(head) && !looksPasted(head)) {
-    // Text such as "Mode: leader" comes from the manifest's scripts.
-    const read = async (text: string) => (await findEmbeddedInputs(file, text)).filter(({ kind }) => kind !== "status");
-    const inputs = await read(head);
-    if (inputs.length > 0 || isServerLog(head)) {
-      const text = await readText();
-      return text === head ? inputs : read(text);
-    }
-  }
+  const fromManifest = isPlainManifest(head) ? await readPlainManifest(file, head, readText) : undefined;
+  if (fromManifest) return fromManifest;
   // `findEmbeddedInputs` splits up pasted text later.
   if (hasSurroundingText(head) || (!/\.(?:cfg|conf|properties)$/.test(file) && hasMultipleConfigs(head)))
     return undefined;
@@ -97,6 +89,22 @@ export async function readInputs(
     return [{ kind: "config", text }, ...(await readKubernetesInputs(text))];
   }
   return undefined;
+}
+
+/** Undefined if the manifest has nothing to diagnose, or must be read in another way. */
+async function readPlainManifest(
+  file: string,
+  head: string,
+  readText: () => Promise<string>,
+): Promise<Input[] | undefined> {
+  if (hasOnlyUnrelatedObjects(head)) return [{ kind: "unrelated-objects" }];
+  if (looksLikeConfig(head) || looksPasted(head)) return undefined;
+  // Text such as "Mode: leader" comes from the manifest's scripts.
+  const read = async (text: string) => (await findEmbeddedInputs(file, text)).filter(({ kind }) => kind !== "status");
+  const inputs = await read(head);
+  if (inputs.length === 0 && !isServerLog(head)) return undefined;
+  const text = await readText();
+  return text === head ? inputs : read(text);
 }
 
 const maxEnvFiles = 20;

@@ -39,17 +39,18 @@ export function readFirewalls(document: Document): Firewall[] {
     if (stopCommand.test(line)) {
       wasStopped = true;
       for (const [index, one] of found.entries()) if (one.host === host) found[index] = { ...one, wasStopped };
-      if (!found.some((one) => one.host === host)) {
-        const by =
-          /ufw|iptables/.exec(line)?.[0] === "ufw" ? "ufw" : line.includes("iptables") ? "iptables" : "firewalld";
-        const evidence = document.evidenceAt(at);
-        found.push({ by, host, isOn: true, wasStopped, isGuessed: true, isPortOpen: unknown, evidence });
-      }
+      if (!found.some((one) => one.host === host)) found.push(assumeWasOn(host, line, document.evidenceAt(at)));
     }
     const state = parseState(document, at);
     if (state) found.push({ ...state, host, wasStopped: wasStopped || state.wasStopped });
   }
   return keepLatest(found);
+}
+
+/** A user who stops a firewall probably had it on. */
+function assumeWasOn(host: string, command: string, evidence: Evidence): Firewall {
+  const by = /ufw|iptables/.exec(command)?.[0] as FirewallTool | undefined;
+  return { by: by ?? "firewalld", host, isOn: true, wasStopped: true, isGuessed: true, isPortOpen: unknown, evidence };
 }
 
 /** A state with rules is not replaced by a later one that only says "running". */
@@ -96,7 +97,12 @@ function parseState(document: Document, at: number): State | undefined {
   if (/^\s+target: \S/.test(line)) return parseFirewalldZone(document, at, on);
   if (/^\s*(?:Status|状态) ?: ?(?:inactive|不活动|未激活)/.test(line)) return off("ufw");
   if (/^\s*(?:Status|状态) ?: ?(?:active|激活|活动)/.test(line)) return on("ufw", parseUfwRules(lines, at));
-  if (/^\s*(?:Chain INPUT \(policy|-P INPUT |:INPUT )/.test(line)) return parseIptablesChains(document, at, on, off);
+  if (/^\s*(?:Chain INPUT \(policy|-P INPUT |:INPUT )/.test(line)) {
+    const chains = parseIptablesChains(document, at);
+    if (acceptsEverything(chains)) return off("iptables");
+    // INPUT_ZONES shows that firewalld generates the rules, so they must be changed with `firewall-cmd`.
+    return on(chains.has("INPUT_ZONES") ? "firewalld" : "iptables", (port) => allowsPort(port, chains));
+  }
   return undefined;
 }
 
@@ -157,18 +163,7 @@ function parseUfwRules(lines: readonly string[], at: number): Firewall["isPortOp
   const allowsByDefault = lines.slice(at + 1, at + 6).some((line) => /^\s*Default: allow \(incoming\)/.test(line));
   return (port) => {
     for (const { to, isOpen, isAll } of rows) {
-      const isForAllPorts = /^Anywhere/.test(to);
-      if (
-        !isForAllPorts &&
-        !(
-          /^\d/.test(to) &&
-          to
-            .replace(/ .*$/, "")
-            .split(",")
-            .some((one) => parsePortRanges(one)(port))
-        )
-      )
-        continue;
+      if (!coversPort(to, port)) continue;
       if (isAll) return isOpen;
       if (isOpen) return undefined;
     }
@@ -176,12 +171,15 @@ function parseUfwRules(lines: readonly string[], at: number): Firewall["isPortOp
   };
 }
 
-function parseIptablesChains(
-  document: Document,
-  at: number,
-  on: (by: FirewallTool, lets: Firewall["isPortOpen"]) => State,
-  off: (by: FirewallTool) => State,
-): State {
+/** `to` is the first column of a ufw rule, such as "Anywhere" or "2888,3888/tcp (v6)". */
+function coversPort(to: string, port: number): boolean {
+  if (to.startsWith("Anywhere")) return true;
+  const ranges = /^\d/.test(to) ? to.replace(/ .*$/, "").split(",") : [];
+  return ranges.some((range) => parsePortRanges(range)(port));
+}
+
+/** Parses the output of `iptables -L` or `-S` that begins at line `at`. */
+function parseIptablesChains(document: Document, at: number): ReadonlyMap<string, Chain> {
   const chains = new Map<string, Chain>();
   const chainOf = (name: string, policy?: string) => {
     const chain = chains.get(name) ?? { policy, rules: [] };
@@ -201,12 +199,11 @@ function parseIptablesChains(
     if (found?.rule) chainOf(found.chain ?? current).rules.push(found.rule);
     else if (document.targetAt(at + offset)) break;
   }
-  const acceptsEverything = [...chains.values()].every(
-    ({ rules, policy }) => rules.length === 0 && (policy ?? "ACCEPT") === "ACCEPT",
-  );
-  // INPUT_ZONES shows that firewalld generates the rules, so they must be changed with `firewall-cmd`.
-  const by = chains.has("INPUT_ZONES") ? "firewalld" : "iptables";
-  return acceptsEverything ? off("iptables") : on(by, (port) => allowsPort(port, chains));
+  return chains;
+}
+
+function acceptsEverything(chains: ReadonlyMap<string, Chain>): boolean {
+  return [...chains.values()].every(({ rules, policy }) => rules.length === 0 && (policy ?? "ACCEPT") === "ACCEPT");
 }
 
 interface Rule {
@@ -285,23 +282,32 @@ type Verdict = "open" | "shut" | "unsure" | undefined;
 function evaluateChain(port: number, chains: ReadonlyMap<string, Chain>, name: string, depth: number): Verdict {
   const chain = chains.get(name);
   if (!chain || depth > maxChainDepth) return /^(?:f2b|fail2ban)/i.test(name) ? undefined : "unsure";
-  for (const [at, { target, ports, isPartial, isInterfaceHidden }] of chain.rules.entries()) {
-    if (ports && !ports.some(([from, to]) => from <= port && port <= to)) continue;
-    // A real accept-all rule would make later rules useless. So if more follow, assume a hidden loopback interface.
-    const seemsLoopback = isInterfaceHidden && !ports && !isPartial && at + 1 < chain.rules.length;
-    if (target === "ACCEPT" && seemsLoopback) continue;
-    if (target === "ACCEPT") return isPartial ? "unsure" : "open";
-    if (target === "DROP" || target === "REJECT") {
-      if (isPartial) continue;
-      return "shut";
-    }
-    if (target === "RETURN") {
-      // It is unknown whether this rule applies to the other servers.
-      if (isPartial) return "unsure";
-      break;
-    }
-    const verdict = evaluateChain(port, chains, target, depth + 1);
+  for (const [at, rule] of chain.rules.entries()) {
+    const action = actionOf(rule, port, at === chain.rules.length - 1);
+    if (action === "return") break;
+    const verdict = action === "jump" ? evaluateChain(port, chains, rule.target, depth + 1) : action;
     if (verdict) return verdict;
   }
-  return chain.policy === undefined ? undefined : chain.policy === "ACCEPT" ? "open" : "shut";
+  if (chain.policy === undefined) return undefined;
+  return chain.policy === "ACCEPT" ? "open" : "shut";
+}
+
+/** Undefined if the next rule decides. */
+function actionOf(rule: Rule, port: number, isLast: boolean): Verdict | "return" | "jump" {
+  const { target, ports, isPartial, isInterfaceHidden } = rule;
+  if (ports && !ports.some(([from, to]) => from <= port && port <= to)) return undefined;
+  switch (target) {
+    case "ACCEPT":
+      if (isPartial) return "unsure";
+      // A real accept-all rule would make later rules useless. So if more follow, assume a hidden loopback interface.
+      return isInterfaceHidden && !ports && !isLast ? undefined : "open";
+    case "DROP":
+    case "REJECT":
+      return isPartial ? undefined : "shut";
+    case "RETURN":
+      // It is unknown whether a partial rule applies to the other servers.
+      return isPartial ? "unsure" : "return";
+    default:
+      return "jump";
+  }
 }

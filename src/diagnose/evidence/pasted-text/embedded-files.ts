@@ -89,7 +89,8 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
       context.host !== "" &&
       codeFencePattern.test(lines[from - 1] ?? "") &&
       codeFencePattern.test(lines[to] ?? "");
-    const requiredSettings = configName.test(context?.path ?? "") ? 1 : fillsCodeBlock ? minSettings - 1 : minSettings;
+    const requiredWithoutName = fillsCodeBlock ? minSettings - 1 : minSettings;
+    const requiredSettings = configName.test(context?.path ?? "") ? 1 : requiredWithoutName;
     const isConfig =
       keys.filter((key) => commonKey.test(key)).length >= requiredSettings && !belongsToMemberList(lines, from, to);
     if (isConfig) configs.push({ ...extractFile("config", lines, from, to, 0), ...(context && { shown: context }) });

@@ -127,7 +127,8 @@ export function readWorkloadStatus(document: Document): StatusResponse[] {
     const row = parsePodRow(raw, isFromZero);
     // With `kubectl get pods -w`, a later row can show that the pod has stopped.
     if (row && row.state !== "Running") found.delete(row.name);
-    const process = activeLine.test(raw) ? serviceOf(service) : row ? podOf(row) : containerOf(raw);
+    const listed = row ? podOf(row) : containerOf(raw);
+    const process = activeLine.test(raw) ? serviceOf(service) : listed;
     if (!process) continue;
     const { host, sid, isReady } = process;
     const evidence = document.evidenceAt(at);

@@ -141,28 +141,36 @@ const systemdLine = /\bsystemd\[\d+\]: /;
 export function readStackTraces(document: Document): StackTrace[] {
   if (!/Exception|Error/.test(document.text)) return [];
   const found: StackTrace[] = [];
-  const lines = document.lines.map((line) => line.replace(composePrefix, ""));
-  let isOpen = false;
-  for (const [at, rawLine] of lines.entries()) {
-    const container = composePrefix.exec(document.lines[at] ?? "")?.[1];
-    const isInServerContainer = container !== undefined && serverContainer.test(container);
-    // Another program's exception says nothing about the servers.
-    if (container !== undefined && !isInServerContainer) continue;
-    const line = rawLine.replace(journalPrefix, "");
-    const last: StackTrace | undefined = isOpen ? found.pop() : undefined;
-    const exception = exceptionLine.exec(line)?.[1]?.trim();
+  /** The trace that the next line may continue. */
+  let open: StackTrace | undefined;
+  for (const { at, line, above, isInServerContainer } of linesOfServers(document)) {
     if (frame.test(line)) {
-      if (last) found.push({ ...last, from: last.from === "start" || startupFrame.test(line) ? "start" : "elsewhere" });
+      if (open) open = { ...open, from: open.from === "start" || startupFrame.test(line) ? "start" : "elsewhere" };
       continue;
     }
-    if (last && exception === undefined) found.push(last);
-    isOpen = exception !== undefined && (last !== undefined || !belongsToLogMessage(lines[at - 1] ?? ""));
-    if (!isOpen) continue;
-    const evidence = document.evidenceAt(at, exception);
-    const from = last?.from ?? (startupException.test(evidence.text) ? "start" : "untold");
-    found.push({ from, evidence, isInServerContainer });
+    const exception = exceptionLine.exec(line)?.[1]?.trim();
+    if (exception === undefined) {
+      if (open) found.push(open);
+      open = undefined;
+    } else if (open || !belongsToLogMessage(above)) {
+      const evidence = document.evidenceAt(at, exception);
+      const from = open?.from ?? (startupException.test(evidence.text) ? "start" : "untold");
+      open = { from, evidence, isInServerContainer };
+    }
   }
-  return found;
+  return open ? [...found, open] : found;
+}
+
+/** Removes line prefixes, and skips other containers, whose exceptions say nothing about the servers. */
+function* linesOfServers({ lines }: Document) {
+  let above = "";
+  for (const [at, whole] of lines.entries()) {
+    const container = composePrefix.exec(whole)?.[1];
+    const text = whole.replace(composePrefix, "");
+    if (container === undefined || serverContainer.test(container))
+      yield { at, line: text.replace(journalPrefix, ""), above, isInServerContainer: container !== undefined };
+    above = text;
+  }
 }
 
 function belongsToLogMessage(line: string): boolean {

@@ -147,62 +147,104 @@ function parseExitCode(line: string): ExitCode | undefined {
 
 /** Returns the most informative reason for each process. */
 export function readSystemKills(document: Document): SystemKill[] {
-  const kills = new Map<string, SystemKill & { readonly rank: number }>();
-  const restarts = new Map<string, number>();
-  let current: WorkloadName = noWorkload;
-  let unit = "zookeeper";
-  const lastOutputLines = new Map<string, Evidence>();
-  const codes = new Map<string, ExitCode>();
-  const isFromZero = areDeploymentsZeroBased(document.text);
-  const listed = readPodLists(document);
+  const reader = new KillReader(document);
   const outdated = findOutdatedRows(document);
-  const sharedNames = groupBy([...listed.values()], ({ name }) => name).filter(
-    (group) => new Set(group.map(({ namespace }) => namespace)).size > 1,
-  );
-  // Then other pods, such as "pinot-server-0", are assumed not to run ZooKeeper.
-  const hasZooKeeperPods = readPodNames(document.text).some((pod) => zooKeeperName.test(pod));
-  const isShared = (name: string) => sharedNames.some(([one]) => one.name === name);
-  for (const { at, line: raw, restartCountText } of linesWithRestartCounts(document)) {
-    if (outdated.has(at)) continue;
+  for (const line of linesWithRestartCounts(document)) if (!outdated.has(line.at)) reader.read(line);
+  return reader.kills;
+}
+
+/** Its maps are by place: a workload's name, with its namespace if several namespaces have that name. */
+class KillReader {
+  readonly #document: Document;
+  readonly #isFromZero: boolean;
+  readonly #pods: ReadonlyMap<number, ListedPod>;
+  readonly #sharedNames: ReadonlySet<string>;
+  /** Then other pods, such as "pinot-server-0", are assumed not to run ZooKeeper. */
+  readonly #hasZooKeeperPods: boolean;
+  /** `rank` is the index in `exitReasonPatterns`. */
+  readonly #kills = new Map<string, SystemKill & { readonly rank: number }>();
+  readonly #restarts = new Map<string, number>();
+  readonly #codes = new Map<string, ExitCode>();
+  readonly #lastOutputLines = new Map<string, Evidence>();
+  #heading: WorkloadName = noWorkload;
+  #unit = "zookeeper";
+
+  constructor(document: Document) {
+    this.#document = document;
+    this.#isFromZero = areDeploymentsZeroBased(document.text);
+    this.#pods = readPodLists(document);
+    const shared = groupBy([...this.#pods.values()], ({ name }) => name).filter(
+      (group) => new Set(group.map(({ namespace }) => namespace)).size > 1,
+    );
+    this.#sharedNames = new Set(shared.map(([{ name }]) => name));
+    this.#hasZooKeeperPods = readPodNames(document.text).some((pod) => zooKeeperName.test(pod));
+  }
+
+  get kills(): SystemKill[] {
+    return [...this.#kills].map(([key, { rank, ...kill }]) => {
+      const place = kill.by === "emulated" ? kill.name : key;
+      return { ...kill, restarts: this.#restarts.get(place) ?? null, code: this.#codes.get(place) ?? null };
+    });
+  }
+
+  read({ at, line: raw, restartCountText }: Line): void {
     const line = raw.replace(podRowPrefix, "");
-    const evidence = document.evidenceAt(at);
     const container = containerOutput.exec(line)?.[1];
-    if (container !== undefined) lastOutputLines.set(container, evidence);
-    if (serverLogLine.test(line)) continue;
-    unit = unitHeading.exec(line.trim())?.[1] ?? unit;
-    if (/^\s*Active: /.test(line) && !/zoo|zk|exhibitor/i.test(unit)) continue;
-    if (startedAgain.test(line)) for (const [key, { by }] of kills) if (by === "stopped") kills.delete(key);
-    current = parseWorkloadHeading(line, isFromZero) ?? current;
-    const inspected = parseDockerInspectName(line);
-    const before = inspected && kills.get("");
-    if (before) {
-      // `docker inspect` prints the exit code before the name, so the exit was stored without one.
-      kills.delete("");
-      if (inspected.sid !== undefined) kills.set(inspected.name, { ...before, ...inspected });
-    }
-    const { name, sid, count } = workloadNamedInLine(line, isFromZero) ?? inspected ?? current;
-    const pod = listed.get(at);
-    const place = pod && isShared(name) ? `${pod.namespace}/${name}` : name;
-    const restartCount = restartCountText ?? count;
-    if (restartCount) restarts.set(place, Number(restartCount));
+    if (container !== undefined) this.#lastOutputLines.set(container, this.#document.evidenceAt(at));
+    if (serverLogLine.test(line)) return;
+    this.#unit = unitHeading.exec(line.trim())?.[1] ?? this.#unit;
+    if (/^\s*Active: /.test(line) && !/zoo|zk|exhibitor/i.test(this.#unit)) return;
+    if (startedAgain.test(line)) this.#forgetStops();
+
+    const workload = this.#workloadOf(line);
+    const pod = this.#pods.get(at);
+    const place = pod && this.#sharedNames.has(workload.name) ? `${pod.namespace}/${workload.name}` : workload.name;
+    const restartCount = restartCountText ?? workload.count;
+    if (restartCount) this.#restarts.set(place, Number(restartCount));
     const code = parseExitCode(line);
-    if (code !== undefined) codes.set(place, code);
+    if (code !== undefined) this.#codes.set(place, code);
+    this.#readReason(at, line, workload, place);
+  }
+
+  #forgetStops(): void {
+    for (const [key, { by }] of this.#kills) if (by === "stopped") this.#kills.delete(key);
+  }
+
+  #workloadOf(line: string): WorkloadName {
+    this.#heading = parseWorkloadHeading(line, this.#isFromZero) ?? this.#heading;
+    const inspected = parseDockerInspectName(line);
+    const nameless = inspected && this.#kills.get("");
+    if (nameless) {
+      // `docker inspect` prints the exit code before the name, so the exit was stored without one.
+      this.#kills.delete("");
+      if (inspected.sid !== undefined) this.#kills.set(inspected.name, { ...nameless, ...inspected });
+    }
+    return workloadNamedInLine(line, this.#isFromZero) ?? inspected ?? this.#heading;
+  }
+
+  #readReason(at: number, line: string, { name, sid }: WorkloadName, place: string): void {
     const rank = exitReasonPatterns.findIndex(([, pattern]) => pattern.test(line));
     const by = exitReasonPatterns[rank]?.[0];
     // A container can have both an exit reason and this warning.
     const key = by === "emulated" ? `${place} ${by}` : place;
-    if (!by || rank >= (kills.get(key)?.rank ?? exitReasonPatterns.length)) continue;
-    if (name !== "" && sid === undefined && !isZooKeeperWorkload(name)) continue;
-    if (pod && hasZooKeeperPods && !zooKeeperName.test(name)) continue;
-    const service = systemdLine.test(line) && { unit: /([\w@.-]+)\.service\b/.exec(line)?.[1] ?? unit };
-    const known = pod ?? kills.get(key)?.pod ?? [...listed.values()].find((one) => one.name === name);
-    const found = { by, sid, name, restarts: null, code: null, ...service };
-    kills.set(key, { ...found, evidence, rank, said: lastOutputLines.get(name), pod: known });
+    const before = this.#kills.get(key);
+    if (!by || (before && before.rank <= rank)) return;
+    if (name !== "" && sid === undefined && !isZooKeeperWorkload(name)) return;
+    const row = this.#pods.get(at);
+    if (row && this.#hasZooKeeperPods && !zooKeeperName.test(name)) return;
+    this.#kills.set(key, {
+      by,
+      sid,
+      name,
+      restarts: null,
+      code: null,
+      ...(systemdLine.test(line) && { unit: /([\w@.-]+)\.service\b/.exec(line)?.[1] ?? this.#unit }),
+      evidence: this.#document.evidenceAt(at),
+      rank,
+      said: this.#lastOutputLines.get(name),
+      pod: row ?? before?.pod ?? [...this.#pods.values()].find((one) => one.name === name),
+    });
   }
-  return [...kills].map(([key, { rank, ...kill }]) => {
-    const place = kill.by === "emulated" ? kill.name : key;
-    return { ...kill, restarts: restarts.get(place) ?? null, code: codes.get(place) ?? null };
-  });
 }
 
 export interface NeighbourFailure {

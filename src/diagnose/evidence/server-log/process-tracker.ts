@@ -203,54 +203,66 @@ export class ProcessTracker {
     if (signature === "up-to-date" && this.#pending) this.#recordServing();
     if (signature === "config-hint")
       this.#configWarning = { signature, errorLine: evidenceOf(record), reason: args["text"] ?? null };
-    if (
-      signature === "caused-by" &&
-      !this.#pending &&
-      !this.hasExited &&
-      /ConfigException: /.test(args["cause"] ?? "")
-    ) {
+    if (signature === "caused-by") this.#recordCause(args["cause"], record);
+    else if (fatalSignatures.has(signature) && !this.#belongsToLastExit(record, args["text"]))
+      this.#recordFatalError(this.#describeError(signature, record, args["text"] ?? ""), record);
+  }
+
+  #recordCause(cause: string | undefined, record: LogRecord): void {
+    if (cause === undefined) return;
+    const pending = this.#pending;
+    if (!pending && !this.hasExited && cause.includes("ConfigException: ")) {
       // An embedded server logs only the ConfigException, without "Invalid config".
-      this.#pending = { signature: "invalid-config", errorLine: evidenceOf(record), reason: args["cause"] ?? null };
-    } else if (signature === "caused-by" && this.#configWarning && informativeReason(args["cause"] ?? null) === null) {
-      // This cause explains nothing, so keep the configuration warning as the reason.
-    } else if (signature === "caused-by") {
-      // A cause is usually the best reason, but ClassNotFoundException adds nothing to a missing main class.
-      if (this.#pending?.reason && !(this.#pending.signature === "no-jvm" && /ClassNotFound/.test(args["cause"] ?? "")))
-        this.#pending.reason = args["cause"] ?? this.#pending.reason;
-    } else if (
-      fatalSignatures.has(signature) &&
-      (!this.hasExited ||
-        record.ms - this.#exitMs > maxOutOfOrderMs ||
-        (!this.#isLastExitExplained && isMainThreadError(args["text"])))
-    ) {
-      const exceptionInMessage = parseException(args["text"] ?? "", signature);
-      const thrown = launchErrors.has(signature) ? exceptionInMessage : (record.cause ?? exceptionInMessage);
-      const hint =
-        signature === "invalid-config" && informativeReason(thrown) === null ? this.#configWarning : undefined;
-      const reason = hint?.reason ?? thrown;
-      const before = reason === null ? this.#pending : undefined;
-      const hasEarlierSpecificReason =
-        signature === "invalid-config" && before?.reason && !genericError.test(before.reason);
-      // If "Invalid config" gives no reason, quote an earlier line that does.
-      const quotedLine = (hint ?? (hasEarlierSpecificReason ? before : undefined))?.errorLine ?? evidenceOf(record);
-      // An OutOfMemoryError after another fatal error is its reason.
-      if (signature === "out-of-memory" && this.#pending) this.#pending.reason = reason;
-      // Later errors are only consequences of the start script's disk error.
-      else if (this.#pending?.signature === "script-failed" && classifyDiskError(this.#pending.reason ?? "")) return;
-      // Do not replace a specific startup error with a generic one.
-      else if (launchErrors.has(this.#pending?.signature ?? "") && genericError.test(reason ?? "")) return;
-      // Several threads may log the same error. The first line is closest to the cause.
-      else if (
-        !this.#pending ||
-        (reason === null ? signature !== this.#pending.signature : reason !== this.#pending.reason)
-      )
-        this.#pending = { signature, errorLine: quotedLine, reason: reason ?? before?.reason ?? null };
-      else if (
-        record.ms - ((this.#pending.repeats?.last ?? this.#pending.errorLine).ms ?? record.ms) >
-        duplicateErrorWindowMs
-      )
-        this.#pending.repeats = countOccurrence(this.#pending.repeats, quotedLine);
+      this.#pending = { signature: "invalid-config", errorLine: evidenceOf(record), reason: cause };
+      return;
     }
+    // A cause is usually the best reason. But it may say less than a configuration warning, and ClassNotFoundException
+    // adds nothing to a missing main class.
+    if (this.#configWarning && informativeReason(cause) === null) return;
+    if (pending?.signature === "no-jvm" && cause.includes("ClassNotFound")) return;
+    if (pending?.reason) pending.reason = cause;
+  }
+
+  #belongsToLastExit({ ms }: LogRecord, text: string | undefined): boolean {
+    if (!this.hasExited || ms - this.#exitMs > maxOutOfOrderMs) return false;
+    return this.#isLastExitExplained || !isMainThreadError(text);
+  }
+
+  /** If "Invalid config" gives no reason, quotes an earlier line that does. */
+  #describeError(signature: string, record: LogRecord, text: string): PendingError {
+    const exceptionInMessage = parseException(text, signature);
+    const thrown = launchErrors.has(signature) ? exceptionInMessage : (record.cause ?? exceptionInMessage);
+    const error = { signature, errorLine: evidenceOf(record), reason: thrown };
+    if (signature !== "invalid-config") return error;
+    const warning = this.#configWarning;
+    if (warning && informativeReason(thrown) === null)
+      return { signature, errorLine: warning.errorLine, reason: warning.reason ?? thrown };
+    const earlier = this.#pending;
+    const isEarlierSpecific = thrown === null && earlier?.reason && !genericError.test(earlier.reason);
+    return isEarlierSpecific ? { ...error, errorLine: earlier.errorLine } : error;
+  }
+
+  #recordFatalError(error: PendingError, { ms }: LogRecord): void {
+    const { signature, errorLine, reason } = error;
+    const pending = this.#pending;
+    if (!pending) {
+      this.#pending = error;
+      return;
+    }
+    if (signature === "out-of-memory") {
+      // An OutOfMemoryError after another fatal error is its reason.
+      pending.reason = reason;
+      return;
+    }
+    // Later errors are only consequences of the start script's disk error.
+    if (pending.signature === "script-failed" && classifyDiskError(pending.reason ?? "")) return;
+    // Do not replace a specific startup error with a generic one.
+    if (launchErrors.has(pending.signature) && genericError.test(reason ?? "")) return;
+    // Several threads may log the same error. The first line is closest to the cause.
+    const isSameError = reason === null ? signature === pending.signature : reason === pending.reason;
+    const lastMs = (pending.repeats?.last ?? pending.errorLine).ms ?? ms;
+    if (!isSameError) this.#pending = { ...error, reason: reason ?? pending.reason };
+    else if (ms - lastMs > duplicateErrorWindowMs) pending.repeats = countOccurrence(pending.repeats, errorLine);
   }
 
   #recordEnd(code: number | null, evidence: Evidence): ProcessEnd | undefined {

@@ -1,5 +1,5 @@
 import { memoize } from "../../../logs/memoize.ts";
-import type { LogRecord } from "../../../logs/records.ts";
+import type { Entry, LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
 
@@ -22,6 +22,12 @@ const maxTextLength = 2000;
 const clientSignatures: ReadonlySet<string> = new Set(["netty-exception", "client-certificate"]);
 
 const mentionsTls = memoize((text) => /SSL|[Cc]ertificate|PKIX/.test(text));
+
+/** The exception may be part of the message instead of a separate line. */
+function textInMessage(entry: Entry): string {
+  if (entry.kind === "failure") return entry.args["text"] ?? "";
+  return entry.kind === "unreachable" ? entry.address : "";
+}
 
 export class TlsTracker {
   readonly #peerFailures = new Map<string, FailedHandshake>();
@@ -47,10 +53,7 @@ export class TlsTracker {
     // The new process may have another certificate.
     if (entry.kind === "start") this.#peerFailures.clear();
     if (entry.kind !== "unreachable" && entry.kind !== "broken" && entry.kind !== "failure") return;
-    // The exception may be part of the message instead of a separate line.
-    const messageText =
-      entry.kind === "failure" ? entry.args["text"] : entry.kind === "unreachable" ? entry.address : "";
-    if (!mentionsTls(cause) && !mentionsTls(messageText ?? "")) return;
+    if (!mentionsTls(cause) && !mentionsTls(textInMessage(entry))) return;
     const { text } = evidence;
     if (entry.kind === "unreachable") this.#recordFailure(entry.to, entry.address, text, evidence);
     else if (entry.kind === "broken") this.#recordFailure(entry.to, "", text, evidence);
