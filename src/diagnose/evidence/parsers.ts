@@ -6,20 +6,20 @@ import { readFullDisks, readGcPauses, readPings } from "./hosts/df-gc-ping.ts";
 import { readFirewalls } from "./hosts/firewalls.ts";
 import { readPortListings } from "./hosts/listening-ports.ts";
 import { findCrlfFolders } from "./line-endings.ts";
-import { readReplicaCounts, readSidecars } from "./manifests.ts";
+import { readLoadedConfigPaths } from "./loaded-config.ts";
 import type { Document } from "./pasted-text/document.ts";
 import { readUnsafeRollingUpdates } from "./pods.ts";
+import { readEnvScriptErrors } from "./processes/env-scripts.ts";
+import { readImageMismatches } from "./processes/image-mismatches.ts";
+import { readNeighbourFailures } from "./processes/neighbours.ts";
 import { readHostProcesses, readManualKills, readProcessList, readWorkloadStatus } from "./processes/process-lists.ts";
-import {
-  readEnvScriptErrors,
-  readFailedStartCommands,
-  readImageMismatches,
-  readStackTraces,
-} from "./processes/start-errors.ts";
+import { readStackTraces } from "./processes/stack-traces.ts";
+import { readFailedStartCommands } from "./processes/start-errors.ts";
 import { readServiceUnits, readSupervisorLogs } from "./processes/supervisors.ts";
-import { readNeighbourFailures, readSystemKills } from "./processes/system-kills.ts";
-import { readRefusedCommands } from "./status-output.ts";
-import { readLoadedConfigPaths } from "./zoo-cfg.ts";
+import { readSystemKills } from "./processes/system-kills.ts";
+import { readRefusedCommands } from "./refused-commands.ts";
+import { readReplicaCounts } from "./replica-counts.ts";
+import { readSidecars } from "./sidecars.ts";
 
 interface Reader<T = unknown> {
   /** Runs on every input, so it should return early after a cheap test of the text. */

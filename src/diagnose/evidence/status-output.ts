@@ -2,17 +2,15 @@
 
 import { parseServerMode, parseStatusFields, type StatusFields } from "../../formats/server-status-response.ts";
 import { translateOsMessages } from "../../logs/os-messages.ts";
-import { areNamesZeroBased, sidFromName } from "../../logs/sid-from-name.ts";
-import { parsePromptCommand } from "../../text/detect-shell-prompt.ts";
+import { sidFromName } from "../../logs/sid-from-name.ts";
 import { splitLines } from "../../text/line-and-column.ts";
 import { hexZxid } from "../../zxid.ts";
 import type { Evidence } from "../model/finding.ts";
-import { stripPort } from "../parse/addresses.ts";
+import { findMissingResponses, type MissingResponse } from "./missing-responses.ts";
 import { type CommandTarget, commandPort, commandTarget, type Document } from "./pasted-text/document.ts";
-import { assignLoopHosts, parseShellLoop } from "./pasted-text/for-loops.ts";
-import type { ServerLog } from "./server-log/summary.ts";
+import { assignLoopHosts } from "./pasted-text/for-loops.ts";
+import { isStatusListLine, readStatusList, type Status } from "./status-lists.ts";
 import { emptyStatusDetails, type StatusMode, type StatusResponse, selectLatestResponses } from "./status-responses.ts";
-import type { ConfigFile } from "./zoo-cfg.ts";
 
 const responseStart = /^(?:Zookeeper version: |zk_version\s|\s*\{)/;
 
@@ -187,169 +185,4 @@ class ResponseBuilder {
       since: this.#since,
     };
   }
-}
-
-/** Takes each `sid` from the hosts in configurations and logs, or from a name such as zk1. */
-export function assignResponsesToServers(
-  answers: readonly StatusResponse[],
-  configs: readonly ConfigFile[],
-  logs: readonly ServerLog[] = [],
-): StatusResponse[] {
-  const servers = configs.flatMap((config) => [...config.servers.values()]);
-  const knownHosts = [
-    ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
-    ...logs.flatMap(({ hosts }) => Array.from(hosts, ([id, place]) => ({ id, host: stripPort(place) }))),
-  ];
-  /** A short name such as zk-0 also matches zk-0.zk-hs.default.svc. */
-  const sidOfHost = (host: string | undefined) =>
-    host === undefined
-      ? undefined
-      : (knownHosts.find((one) => one.host === host) ?? knownHosts.find((one) => one.host.startsWith(`${host}.`)))?.id;
-  const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
-  // Host zk-0 then runs server 1.
-  const areHostsZeroBased =
-    (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
-    logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
-  return answers.map((answer) => {
-    const { host, evidence, sid } = answer;
-    const isSidFromHostName = sid !== undefined && sid === sidFromName(host, false);
-    const queriedHost = host === "" ? hostInName(evidence.file, new Set(knownHosts.map((one) => one.host))) : host;
-    const guessedSid = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);
-    return { ...answer, sid: sidOfHost(queriedHost) ?? guessedSid ?? sidFromName(evidence.file, isFromZero) };
-  });
-}
-
-/** As in 10.0.0.3.txt. Undefined unless exactly one of `hosts` matches. */
-function hostInName(file: string, hosts: ReadonlySet<string>): string | undefined {
-  const name = file.split(/[/\\]/).at(-1) ?? "";
-  const isPart = (host: string) => {
-    const at = host === "" ? -1 : name.indexOf(host);
-    return (
-      at >= 0 &&
-      !/(?:[a-z\d]|\d\.)$/i.test(name.slice(0, at)) &&
-      !/^(?:[a-z\d]|\.\d)/i.test(name.slice(at + host.length))
-    );
-  };
-  const [found, ...others] = [...hosts].filter(isPart);
-  return others.length === 0 ? found : undefined;
-}
-
-/** The JSON status lists of Solr (`/admin/zookeeper/status`) and Exhibitor (`/exhibitor/v1/cluster/status`). */
-
-export interface Status {
-  readonly host: string;
-  readonly mode: StatusMode;
-}
-
-function isStatusListLine(line: string): boolean {
-  return /"(?:isLeader|zk_server_state)" ?:/.test(line);
-}
-
-/** Other terminal output may surround the JSON. */
-function readStatusList(text: string): Status[] {
-  const from = text.search(/^[^\S\n]*[[{]/m);
-  const to = Math.max(text.lastIndexOf("}"), text.lastIndexOf("]")) + 1;
-  if (from < 0 || !isStatusListLine(text)) return [];
-  try {
-    return [...statusesOf(JSON.parse(text.slice(from, to)))];
-  } catch {
-    return [];
-  }
-}
-
-function* statusesOf(value: unknown): Generator<Status> {
-  if (typeof value !== "object" || value === null) return;
-  const fields = value as Readonly<Record<string, unknown>>;
-  const host = fields["host"] ?? fields["hostname"];
-  const mode = modeOf(fields);
-  if (typeof host === "string" && mode) yield { host: stripPort(host), mode };
-  else for (const each of Object.values(fields)) yield* statusesOf(each);
-}
-
-const roles: readonly StatusMode[] = ["leader", "follower", "observer", "standalone", "read-only"];
-
-/** By Exhibitor's `code` (InstanceStateTypes), for a server that is not the leader. */
-const exhibitorModes: ReadonlyMap<unknown, StatusMode> = new Map([
-  [2, "not-serving"],
-  [3, "follower"],
-]);
-
-function modeOf({
-  zk_server_state: state,
-  ok,
-  isLeader,
-  code,
-}: Readonly<Record<string, unknown>>): StatusMode | undefined {
-  const role = isLeader === true ? "leader" : roles.find((one) => one === state);
-  if (role) return role;
-  if (typeof isLeader === "boolean") return exhibitorModes.get(code) ?? "unreachable";
-  return ok === false ? "unreachable" : undefined;
-}
-
-/** A status command that got no reply, in a terminal session where other servers did reply. */
-
-interface MissingResponse extends CommandTarget {
-  readonly port: number | null;
-  /** Counted from 1. */
-  readonly line: number;
-}
-
-const fourLetterCommand = /\b(?:ruok|srvr|stat|mntr|conf|cons|dump|envi|isro|wchs)\b.*\b(?:nc|ncat|netcat)\b/;
-
-function findMissingResponses(lines: readonly string[]): MissingResponse[] {
-  const asked = lines.flatMap((line, at) => {
-    if (!fourLetterCommand.test(line)) return [];
-    const { iterations, outputByIteration } = parseShellLoop(lines, at) ?? {};
-    if (iterations && outputByIteration) {
-      return outputByIteration.map(({ heading, below }, turn) => ({
-        asked: commandTarget(lines[heading] ?? "") ?? commandTarget(iterations[turn]?.commands ?? ""),
-        port: commandPort(iterations[turn]?.commands ?? ""),
-        line: heading + 1,
-        isSilent: below.every((place) => isBlank(lines[place])),
-      }));
-    }
-    const command = iterations ? undefined : parsePromptCommand(line);
-    const next = lines.slice(at + 1).find((one) => !isBlank(one));
-    if (command === undefined || next === undefined) return [];
-    return [
-      {
-        asked: commandTarget(line),
-        port: commandPort(line),
-        line: at + 1,
-        isSilent: parsePromptCommand(next) !== undefined,
-      },
-    ];
-  });
-  if (asked.every(({ isSilent }) => isSilent)) return [];
-  return asked.flatMap(({ isSilent, asked: { host = "", isPod = false } = {}, port = null, line }) =>
-    isSilent && host !== "" ? [{ host, isPod, port, line }] : [],
-  );
-}
-
-function isBlank(line = ""): boolean {
-  return line.trim() === "";
-}
-
-export interface RefusedCommands {
-  readonly commands: readonly string[];
-  /** "" if the message names none. */
-  readonly host: string;
-  readonly evidence: Evidence;
-}
-
-const fourLetterWord =
-  /(?<![\w./-])(?:ruok|mntr|conf|cons|crst|dirs|dump|envi|gtmk|isro|srst|srvr|stat|stmk|wch[cps])(?![\w./-])/g;
-const refusal =
-  /not executed because|could not execute|n['o]t allowed|not in (?:the )?['"]?(?:4lw\.commands\.)?whitelist|not enabled/i;
-/** ZooKeeper's own message, as opposed to a monitoring tool's. */
-const serverMessage = /\bCommand \w+ is not executed|^\s*\w{4} is not executed/;
-
-export function readRefusedCommands(document: Document): RefusedCommands[] {
-  if (!/whitelist/i.test(document.text)) return [];
-  return document.lines.flatMap((line, at): RefusedCommands[] => {
-    const commands = [...new Set(line.match(fourLetterWord) ?? [])];
-    if (!/whitelist/i.test(line) || !refusal.test(line) || serverMessage.test(line) || commands.length === 0) return [];
-    const host = /(?<![\w.-])([\w-]+(?:\.[\w-]+)*):\d{4,5}\b/.exec(line)?.[1] ?? "";
-    return [{ commands, host, evidence: document.evidenceAt(at) }];
-  });
 }

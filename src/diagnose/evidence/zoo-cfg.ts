@@ -1,6 +1,5 @@
 import type { Neighbours } from "../../formats/containers/compose-servers.ts";
 import type { IgnoredVariable } from "../../formats/containers/entrypoint.ts";
-import { type ImageVariables, variablesOfImage } from "../../formats/containers/images.ts";
 import { parseServerAddress, type ServerAddress } from "../../formats/containers/server-line.ts";
 import { type Property, readProperties } from "../../formats/java-properties.ts";
 import { areNamesZeroBased, sidFromName } from "../../logs/sid-from-name.ts";
@@ -12,7 +11,7 @@ import { evidenceAt } from "../model/occurrence.ts";
 import { invisibleCharacters, stripTrailingComment } from "../parse/java-properties-quirks.ts";
 import type { MyidFile } from "./data-dir.ts";
 import { findCrlfLine, restoreLineEndings } from "./line-endings.ts";
-import type { Document, LineContext } from "./pasted-text/document.ts";
+import type { LineContext } from "./pasted-text/document.ts";
 
 export interface ConfigServer extends ServerAddress {
   readonly id: number;
@@ -329,28 +328,4 @@ export function findUnrenderedPlaceholder(text: string): UnrenderedPlaceholder |
   const at = lines.findIndex((line) => !/^\s*[#!]/.test(line) && placeholder.test(line));
   const [whole, variable] = placeholder.exec(lines[at] ?? "") ?? [];
   return whole === undefined ? undefined : { line: at + 1, text: variable ?? whole };
-}
-
-export interface LoadedConfigPath {
-  readonly path: string;
-  /** Undefined unless a known image generated the file. */
-  readonly image: ImageVariables | undefined;
-  readonly evidence: Evidence;
-}
-
-/** QuorumPeerConfig.parse. */
-const readingMessage = /Reading configuration from: (\S+)/;
-
-/** Returns only the file of the last start. */
-export function readLoadedConfigPaths(document: Document): LoadedConfigPath[] {
-  const { lines } = document;
-  const at = lines.findLastIndex((line) => readingMessage.test(line));
-  const path = readingMessage.exec(lines[at] ?? "")?.[1]?.replace(/[^/]+\/\.\.\//g, "");
-  return path === undefined ? [] : [{ path, image: imageOf(path, document.text), evidence: document.evidenceAt(at) }];
-}
-
-function imageOf(path: string, text: string): ImageVariables | undefined {
-  if (path === "/conf/zoo.cfg") return variablesOfImage("zookeeper");
-  if (path.startsWith("/opt/bitnami/")) return variablesOfImage("bitnami/zookeeper");
-  return /^===> (?:Configuring|Launching)/m.test(text) ? variablesOfImage("cp-zookeeper") : undefined;
 }

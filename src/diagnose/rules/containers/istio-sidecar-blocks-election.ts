@@ -1,6 +1,6 @@
 import type { Rule } from "../../engine/rule.ts";
-import { bypassesSidecar, readSidecars } from "../../evidence/manifests.ts";
 import { Document } from "../../evidence/pasted-text/document.ts";
+import { bypassesSidecar, readSidecars } from "../../evidence/sidecars.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Kind } from "../../model/finding.ts";

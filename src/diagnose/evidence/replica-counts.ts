@@ -1,0 +1,80 @@
+import type { Evidence } from "../model/finding.ts";
+import type { Document } from "./pasted-text/document.ts";
+
+export interface ReplicaCount {
+  readonly set: string;
+  /** "" if it is not shown. */
+  readonly namespace: string;
+  readonly count: number;
+  readonly evidence: Evidence;
+}
+
+/** A row of `kubectl get statefulset`. */
+const row =
+  /^\s*(?:([a-z\d][\w-]*) +)?(?:statefulset(?:\.apps)?\/)?([a-z\d][\w.-]*) +\d+\/(\d+) +(?:\d+[smhdy])+(?:\s|$)/;
+const namespaceOption = /\b(?:kubectl|oc)\b.*? (?:-n|--namespace)[ =]?([\w-]+)/;
+const kubectl = /\b(?:kubectl|oc)\b/;
+const scaleCommand =
+  /\bscale\b.* (?:statefulsets?(?:\.apps)?|sts)[ /]([\w.-]+).* --replicas[ =](\d+)|\bscale\b.* --replicas[ =](\d+).* (?:statefulsets?(?:\.apps)?|sts)[ /]([\w.-]+)/;
+
+/** Reads kubectl and manifests. The last count of each StatefulSet wins. */
+export function readReplicaCounts(document: Document): ReplicaCount[] {
+  const found = new Map<string, ReplicaCount>();
+  const object = new ObjectReader();
+  for (const [at, line] of document.lines.entries()) {
+    const record = (set: string, count: string, namespace = object.namespace) => {
+      found.set(`${namespace}/${set}`, { set, namespace, count: Number(count), evidence: document.evidenceAt(at) });
+    };
+    if (kubectl.test(line)) {
+      object.namespace = namespaceOption.exec(line)?.[1] ?? "";
+      const [, setBefore, countAfter, countBefore, setAfter] = scaleCommand.exec(line) ?? [];
+      const set = setBefore ?? setAfter;
+      if (set) record(set, countAfter ?? countBefore ?? "");
+      continue;
+    }
+    const [, namespaceColumn, set = "", count] = row.exec(line) ?? [];
+    if (count !== undefined) record(set, count, namespaceColumn);
+    const replicas = object.read(line);
+    if (replicas !== undefined && object.name) record(object.name, replicas);
+  }
+  return [...found.values()];
+}
+
+/** Follows the Kubernetes objects in a text line by line, because a pasted text is often no valid YAML. */
+class ObjectReader {
+  name: string | undefined;
+  namespace = "";
+  #kind: string | undefined;
+  #topIndent: number | undefined;
+  #topLevelKey: string | undefined;
+
+  /** Returns the value if the line is a StatefulSet's `spec.replicas`. */
+  read(line: string): string | undefined {
+    if (line.startsWith("---")) this.#startObject();
+    this.#readTopLevelKey(line);
+    const [, indent = "", field, value = ""] = /^( *)(name|namespace|replicas): *["']?([\w.-]+)/.exec(line) ?? [];
+    if (this.#topIndent === undefined || indent.length !== this.#topIndent + 2) return undefined;
+    const path = `${this.#topLevelKey}.${field}`;
+    if (path === "metadata.name") this.name = value;
+    if (path === "metadata.namespace") this.namespace = value;
+    return path === "spec.replicas" && this.#kind === "StatefulSet" ? value : undefined;
+  }
+
+  #readTopLevelKey(line: string): void {
+    const [, indent = "", key, value] = /^([ -]*)(apiVersion|kind|metadata|spec|status): *(\S*)/.exec(line) ?? [];
+    if (key === undefined) return;
+    // A nested object, such as a volume claim, also has `apiVersion`.
+    if (key === "apiVersion" && (this.#kind === "List" || indent.length <= (this.#topIndent ?? 0))) this.#startObject();
+    this.#topIndent ??= indent.length;
+    if (indent.length !== this.#topIndent) return;
+    this.#topLevelKey = key;
+    if (key === "kind" && value) this.#kind = value;
+  }
+
+  #startObject(): void {
+    this.name = undefined;
+    this.namespace = "";
+    this.#kind = undefined;
+    this.#topIndent = undefined;
+  }
+}
