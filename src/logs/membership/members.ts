@@ -123,7 +123,7 @@ export class Members {
  * QuorumCnxManager.handleConnection takes the first 8 bytes of any connection as a server id. A ZooKeeper client begins
  * with a length in the upper 4 bytes.
  */
-function isStrayConnection(sid: number, cause: string): boolean {
+export function isStrayConnection(sid: number, cause: string): boolean {
   return sid >= 2 ** 32 || cause.includes("invalid packet");
 }
 

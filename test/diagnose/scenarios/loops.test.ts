@@ -38,6 +38,19 @@ const log = (...entries: LogEntry[]) => ({ "zk1.log": logOf(1, ...entries) });
 
 testRule("unknown-error", {
   valid: [
+    {
+      name: "a stranger keeps connecting to the election port",
+      files: log(
+        ...joinLeader(0),
+        ...repeat(4, 2, (at) => [
+          [
+            at + 1,
+            "Connection broken for id 188978561024, my id = 1, error = ",
+            "java.io.IOException: Received packet with invalid packet: 0",
+          ],
+        ]),
+      ),
+    },
     { name: "an exception in the election thread occurs only twice", files: log(...repeat(2, 2, crash)) },
     { name: "the same exception occurs once an hour", files: log(...repeat(3, 3600, crash)) },
     { name: "the exception is a lost connection", files: log(...repeat(4, 2, throwing("java.io.EOFException"))) },

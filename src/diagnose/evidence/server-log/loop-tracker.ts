@@ -1,4 +1,5 @@
-import type { LogRecord } from "../../../logs/records.ts";
+import { isStrayConnection } from "../../../logs/membership/members.ts";
+import type { Entry, LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
 import { isConnectionLoss } from "../../parse/java-errors.ts";
@@ -13,9 +14,6 @@ const maxGapMs = 600_000;
 
 /** Limits the memory used for a damaged log. */
 const maxExceptions = 100;
-
-/** From QuorumPeer.run, LearnerHandler.run and QuorumCnxManager.handleConnection. */
-const quorumThreadSignatures: ReadonlySet<string> = new Set(["peer-exception", "learner-broken", "challenge"]);
 
 /** Keeps the latest series of each event that shows a server going round in circles, whatever the cause. */
 export class LoopTracker {
@@ -36,8 +34,7 @@ export class LoopTracker {
 
     const isLeaving = entry.kind === "left" && entry.reason.startsWith("Exception when ");
     if (isLeaving) this.brokenSyncs = entry.joining ? extend(this.brokenSyncs, evidence, cause) : undefined;
-    if (isLeaving || entry.kind === "broken" || (signature && quorumThreadSignatures.has(signature)))
-      this.#addException(cause, evidence);
+    if (isLeaving || isFromQuorumThread(entry, cause)) this.#addException(cause, evidence);
   }
 
   #addException(exception: string, evidence: Evidence): void {
@@ -47,6 +44,13 @@ export class LoopTracker {
     const known = this.exceptions.get(key);
     if (known || this.exceptions.size < maxExceptions) this.exceptions.set(key, extend(known, evidence, exception));
   }
+}
+
+/** QuorumPeer.run, LearnerHandler.run or QuorumCnxManager.RecvWorker.run, unless a stranger opened the connection. */
+function isFromQuorumThread(entry: Entry, cause: string): boolean {
+  if (entry.kind === "broken") return !isStrayConnection(entry.to, cause);
+  if (entry.kind !== "failure") return false;
+  return entry.signature === "peer-exception" || (entry.signature === "learner-broken" && !entry.args["unnamed"]);
 }
 
 function extend(loop: Loop | undefined, evidence: Evidence, exception: string | undefined): Loop {
