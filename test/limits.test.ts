@@ -10,7 +10,7 @@ import { maxQuestions } from "../src/cli/commands/quiz.ts";
 import { maxResponseBytes } from "../src/cli/node/network.ts";
 import { maxConfigLength, maxHeadLines } from "../src/diagnose/input/peek.ts";
 import { maxMegabytes, maxPathDepth as maxPathParts } from "../src/formats/archives/archive.ts";
-import { alwaysAllowedBytes, maxRatio } from "../src/formats/archives/unpack-limit.ts";
+import { alwaysAllowedBytes, maxPaddedLogs, maxRatio, paddedLogBytes } from "../src/formats/archives/unpack-limit.ts";
 import { maxTasks } from "../src/formats/containers/compose-project.ts";
 import { maxLoopItems } from "../src/formats/shell-commands.ts";
 import { maxAliases } from "../src/formats/yaml.ts";
@@ -98,6 +98,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "size of one answer": [maxResponseBytes],
   "bytes before the first text": [maxBytesWithoutText],
   "unpacked size": [alwaysAllowedBytes, maxRatio],
+  "extra unpacked size for padded transaction logs": [paddedLogBytes, maxPaddedLogs],
   "packed data held in memory, of a `.tar.gz` or a pipe": [maxMegabytes * 1e6],
   "parts of a path": [maxPathParts],
   // This limit has no constant: test/app/files/read-archives-as-folders.test.ts checks the behaviour.

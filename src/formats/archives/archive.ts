@@ -17,6 +17,8 @@ export interface ArchiveEntry {
   /** Why the file cannot be read, such as encryption. */
   readonly fault?: ErrorCode;
   readonly isTruncated?: boolean;
+  /** The archive leaves out the long runs of zeros, and so does reading. That is harmless only for text. */
+  readonly isSparse?: boolean;
 }
 
 export interface ArchiveListing {
@@ -113,10 +115,12 @@ export class Archive {
   /** Does not gunzip. Unlike `bytes`, reading throws unless it can deliver the file as it was packed. */
   raw(path: string, displayPath: string): ByteSource {
     const file = this.#files.get(path);
+    const { command } = this;
     return {
       length: file?.length,
       async *part(from, to = Number.POSITIVE_INFINITY) {
         if (file?.fault) throw new InputError([{ file: displayPath, fault: file.fault }]);
+        if (file?.isSparse) throw new InputError([{ file: displayPath, fault: ["packed", "tar --sparse", command] }]);
         if (!file || file.isTruncated) throw new BrokenArchiveError();
         let at = 0;
         for await (const chunk of bytesOf(file)) {

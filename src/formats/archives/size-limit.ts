@@ -18,18 +18,31 @@ const maxHeldBytes = 16 << 20;
 /** After this much input (about 1 MB), output is no longer held back. The size limit still applies. */
 const bombDetectionBytes = alwaysAllowedBytes / maxRatio;
 
+interface Unpacking {
+  readonly unpack?: typeof decompress;
+  /** Set for an archive, whose transaction logs raise the limit. */
+  readonly mayHoldData?: boolean;
+}
+
+/** Looks for the signature and version with which such a file begins. */
+function hasTransactionLog(chunk: Uint8Array): boolean {
+  return Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length).includes("ZKLG\0\0\0\x02");
+}
+
 /** @throws {InputError} with `fault`, as soon as the size limit is exceeded */
 export async function* decompressWithLimit(
   packed: AsyncIterable<Uint8Array>,
   file: string,
   fault: ErrorCode,
-  unpack: typeof decompress = decompress,
+  { unpack = decompress, mayHoldData = false }: Unpacking = {},
 ): AsyncGenerator<Uint8Array> {
   const input = new RestartableInput(packed, unpack !== decompress);
   let unpackedBytes = 0;
+  let transactionLogs = 0;
   const count = (chunk: Uint8Array) => {
     unpackedBytes += chunk.length;
-    if (exceedsSizeLimit(unpackedBytes, input.bytesFed)) throw new InputError([{ file, fault }]);
+    if (mayHoldData && hasTransactionLog(chunk)) transactionLogs++;
+    if (exceedsSizeLimit(unpackedBytes, input.bytesFed, transactionLogs)) throw new InputError([{ file, fault }]);
   };
   const held: Uint8Array[] = [];
   let delivered = 0;
@@ -67,6 +80,7 @@ export async function* decompressWithLimit(
     if (!isDiscarding) return;
     // The file is within the limit after all, so unpack it again to recover the discarded data.
     unpackedBytes = 0;
+    transactionLogs = 0;
     for await (const chunk of unpack(input.blocks())) {
       input.disableRestart();
       count(chunk);

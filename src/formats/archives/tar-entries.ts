@@ -18,7 +18,7 @@ export async function readTarEntries(
   budget: MemoryBudget,
 ): Promise<ArchiveListing> {
   const unpack = (packed: AsyncIterable<Uint8Array>) =>
-    kind === "tar" ? packed : decompressWithLimit(packed, file, ["unpacksToMore", command]);
+    kind === "tar" ? packed : decompressWithLimit(packed, file, ["unpacksToMore", command], { mayHoldData: true });
   const isPipe = !("part" in source);
   const { bytes, parts } = openTar(source, kind, unpack);
   const members = readTarMembers(bytes, (name, length) => bufferFile(name, length, bytes, budget, parts !== source));
@@ -67,13 +67,14 @@ function openTar(
 
 function toEntry(
   file: string,
-  { name, from, length, isTruncated, taken }: TarMember<Awaited<ReturnType<typeof bufferFile>>>,
+  { name, from, length, isTruncated, isSparse, taken }: TarMember<Awaited<ReturnType<typeof bufferFile>>>,
   parts: Parts | undefined,
 ): ArchiveEntry {
   return {
     name,
     length,
     isTruncated,
+    isSparse,
     head: () => inflateRawSync(taken.head),
     async *rest() {
       for (const part of taken.more) yield inflateRawSync(part);

@@ -9,6 +9,7 @@ export interface TarMember<Taken> {
   /** What `take` returned for this file. */
   readonly taken: Taken;
   readonly isTruncated: boolean;
+  readonly isSparse: boolean;
 }
 
 /** A hard link to an earlier file. */
@@ -53,7 +54,7 @@ export async function* readTarMembers<Taken>(
       if (/[0\0S7]/.test(type) && name.at(-1) !== slash) {
         const taken = await take(name, end - from);
         await bytes.skip(end - bytes.at);
-        yield { name, from, length: bytes.at - from, taken, isTruncated: bytes.at < end };
+        yield { name, from, length: bytes.at - from, taken, isTruncated: bytes.at < end, isSparse: header.isSparse };
       } else await bytes.skip(length);
       await bytes.skip(padding(length));
       if (bytes.at < end + padding(length)) return false;
@@ -69,6 +70,7 @@ interface Header {
   readonly target: Uint8Array;
   readonly length: number;
   readonly hasSparseMap: boolean;
+  readonly isSparse: boolean;
 }
 
 /** Reads a member's header, together with the extended headers before it. */
@@ -94,6 +96,7 @@ async function readHeader(bytes: SequentialReader, optionalDataBytes: number): P
         target: extended.target ?? untilZero(block.subarray(157, 257)),
         length: extended.length ?? stored,
         hasSparseMap: Boolean(extended.hasSparseMap),
+        isSparse: type === "S" || Boolean(extended.isSparse),
       };
     }
   }
@@ -125,6 +128,7 @@ interface ExtendedHeader {
   readonly target?: Uint8Array;
   readonly length?: number;
   readonly hasSparseMap?: boolean;
+  readonly isSparse?: boolean;
 }
 
 const slash = 0x2f;
@@ -142,6 +146,7 @@ function parsePaxRecords(text: Uint8Array): ExtendedHeader {
     if (key === "GNU.sparse.name") extended.name = value;
     if (key === "linkpath") extended.target = value;
     if (key === "size") extended.length = Number(latin.decode(value));
+    if (key?.startsWith("GNU.sparse.")) extended.isSparse = true;
     if (key === "GNU.sparse.major") extended.hasSparseMap = latin.decode(value) === "1";
     at += length;
   }

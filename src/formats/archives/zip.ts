@@ -26,8 +26,10 @@ export async function readZipEntries(
   const command = commandWith(members.every(({ method }) => unzipMethods.includes(method)) ? "unzip" : "7z x");
   const tooLargeError: ErrorCode = ["unpacksToMore", command];
   const totalBytes = members.reduce((sum, { length }) => sum + length, 0);
+  const logs = members.filter(({ name }) => /version-2[/\\]log\.[\da-f]+$/.test(Buffer.from(name).toString("latin1")));
   // In a zip bomb, many files can share the same compressed data.
-  if (exceedsSizeLimit(totalBytes, raw.length ?? 0)) throw new InputError([{ file, fault: tooLargeError }]);
+  if (exceedsSizeLimit(totalBytes, raw.length ?? 0, logs.length))
+    throw new InputError([{ file, fault: tooLargeError }]);
   if (members.length > 0 && members.every(({ isEncrypted }) => isEncrypted))
     throw new InputError([{ file, fault: ["encrypted", command] }]);
   const files: ArchiveEntry[] = [];
@@ -57,7 +59,7 @@ export async function readZipEntries(
         const bytes = raw.part(from, from + packed);
         yield* skipBytes(
           skipped,
-          method === 8 ? decompressWithLimit(bytes, file, tooLargeError, inflateRawStream) : bytes,
+          method === 8 ? decompressWithLimit(bytes, file, tooLargeError, { unpack: inflateRawStream }) : bytes,
         );
       },
     });

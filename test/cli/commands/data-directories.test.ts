@@ -5,7 +5,9 @@ import { dirname, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { buildDataFiles } from "../../../src/lab/data-files.ts";
 import { epochOf, makeZxid } from "../../../src/zxid.ts";
+import { tarOf } from "../../formats/archives/build-archive.ts";
 import { disks, truth } from "../../formats/data-files/helpers.ts";
+import { slowTest } from "../../tiers.ts";
 import { argumentsOf, run, runIn } from "../fake-io.ts";
 
 const root = mkdtempSync(join(tmpdir(), "zk-elect-disks-"));
@@ -190,6 +192,22 @@ describe("layouts", () => {
     expect(await votesOf(folder, "all.tgz/gz")).toContain("0x10000019e");
     writeFileSync(join(folder, "cut.tar"), readFileSync(join(folder, "a.tar")).subarray(0, 20_000));
     expect(await runAt(folder, "explain cut.tar")).toMatchObject({ code: 2, out: "" });
+  });
+
+  test("refuses a file whose zeros an archive leaves out, because its checksums would seem wrong", async () => {
+    const log = readFileSync(join(disks, "a/zk1/version-2/log.100000001"));
+    const archive = tarOf([
+      { name: "zk1/myid", text: "1" },
+      { name: "zk1/version-2/snapshot.0", text: readFileSync(join(disks, "a/zk1/version-2/snapshot.0")) },
+      { name: "zk1/version-2/log.100000001", text: log, type: "S" },
+    ]);
+    expect((await runAt(folderWith({}, { "a.tar": archive }), "explain a.tar")).err).toContain("unpack it first");
+  });
+
+  slowTest("reads a compressed archive of logs with their real padding", { timeout: 120_000 }, async () => {
+    const folder = folderWith({ i: "i" });
+    execFileSync("sh", ["-c", "truncate -s 64M i/*/version-2/log.* && tar czf i.tgz i"], { cwd: folder });
+    expect(await textOf(folder, "explain i.tgz")).toMatch(/^S3 must not be in the first quorum/);
   });
 
   test("a zoo.cfg gives the members, and a member without a directory is down", async () => {
