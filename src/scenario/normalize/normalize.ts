@@ -1,3 +1,4 @@
+import type { MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
@@ -6,13 +7,15 @@ import { stripColours } from "../../text/strip-control-characters.ts";
 import { readZxid } from "../../zxid.ts";
 import type { Cluster, LocalizedText } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultRelease } from "../model/defaults.ts";
-import { type Description, describeLocation, type ValidationIssue } from "../model/description.ts";
+import { type Description, describeLocation, type Report, type ValidationIssue } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
+import type { ClusterData } from "../schema/cluster-schema.ts";
 import { checkShape } from "../schema/validate-against-schema.ts";
 import {
   checkDownServers,
   checkExpectedLeader,
   checkInitialLeader,
+  type InitialSetup,
   implicitFirstSteps,
   initialConditions,
   startAfterFailure,
@@ -63,11 +66,8 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
   if (areValid("servers")) checkCuts(data.steps ?? [], servers, report);
   const setup = { leader, down: data.down ?? [], servers, steps };
   if (areValid("servers", "leader", "down", "steps")) {
-    checkDownServers(setup, report);
-    if (leader !== null) checkInitialLeader(leader, servers, steps, describePath, report);
-    const conditions = checkStepPreconditions(initialConditions(setup), steps, extensions, report);
     const expected = areValid("expect") ? data.expect?.leader : null;
-    if (typeof expected === "number") checkExpectedLeader(expected, servers, conditions, report);
+    checkCourse(setup, expected, extensions, describePath, report);
   }
   const listed = areValid("servers", "leader", "down", "steps", "members")
     ? normalizeMemberLists(data, setup, report)
@@ -79,14 +79,10 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
   if (areValid("protocol", "preset")) checkPreset(data, extensions, report);
 
   throwIfInvalid(description, findings);
-  const protocolFields = extractProtocolFields(data, extensions);
   const afterFailure = description.describesFailure && startAfterFailure(setup);
   const allSteps = afterFailure ? listed.steps.with(0, afterFailure) : [...implicitFirstSteps(setup), ...listed.steps];
   return {
-    ...(data.title !== undefined && data.title !== "" && { title: normalizeTitle(data.title) }),
-    ...(data.source !== undefined && { source: oneLine(data.source) }),
-    ...selectProtocol(data.preset ?? data.protocol ?? "zookeeper", extensions),
-    ...(Object.keys(protocolFields).length > 0 && { parts: protocolFields }),
+    ...describeCluster(data, extensions),
     servers: listed.servers,
     leader,
     ...(committed !== undefined && { committed }),
@@ -97,6 +93,32 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
     network,
     timing,
     ...(data.expect && { expect: { leader: data.expect.leader } }),
+  };
+}
+
+/** Follows the servers from their initial states through the steps. */
+function checkCourse(
+  setup: InitialSetup,
+  expectedLeader: number | null | undefined,
+  extensions: ProtocolExtensions,
+  describePath: (path: Path) => MessagePart,
+  report: Report,
+): void {
+  const { leader, servers, steps } = setup;
+  checkDownServers(setup, report);
+  if (leader !== null) checkInitialLeader(leader, servers, steps, describePath, report);
+  const conditions = checkStepPreconditions(initialConditions(setup), steps, extensions, report);
+  if (typeof expectedLeader === "number") checkExpectedLeader(expectedLeader, servers, conditions, report);
+}
+
+/** The fields that say what the scenario is about, and which protocol runs it. */
+function describeCluster(data: Partial<ClusterData>, extensions: ProtocolExtensions) {
+  const protocolFields = extractProtocolFields(data, extensions);
+  return {
+    ...(data.title !== undefined && data.title !== "" && { title: normalizeTitle(data.title) }),
+    ...(data.source !== undefined && { source: oneLine(data.source) }),
+    ...selectProtocol(data.preset ?? data.protocol ?? "zookeeper", extensions),
+    ...(Object.keys(protocolFields).length > 0 && { parts: protocolFields }),
   };
 }
 

@@ -136,31 +136,49 @@ export function checkStepPreconditions(
     const path = ["steps", index, action.kind];
     if (action.kind === "partition") {
       for (const [group, sids] of action.groups.entries()) checkSidList([...path, group], sids, conditions, report);
-    } else if (action.kind === "cut") {
-      // `checkCuts` validates it.
     } else if (action.kind === "write") {
-      checkSidList([...path, "reach"], action.reach ?? [], conditions, report);
-      if (action.via !== undefined && !conditions.has(action.via)) {
-        report({ path: [...path, "via"], fault: ["noServer", action.via, summarizeSids([...conditions.keys()])] });
-      }
+      checkWrite(path, action, conditions, report);
     } else if ("sids" in action) {
-      for (const { sid, at } of checkSidList(path, action.sids, conditions, report)) {
-        const condition = conditions.get(sid) ?? "absent";
-        const reason = impossibleSteps[action.kind][condition];
-        if (reason) report({ path: at, fault: [reason, sid] });
-        conditions.set(sid, conditionAfterStep[action.kind] ?? condition);
-      }
-      const failed = action.kind === "start" ? (action.failed ?? []) : [];
-      for (const { sid, at } of checkSidList(["steps", index, "failed"], failed, conditions, report)) {
-        if (index > 0 || conditions.get(sid) !== "absent") report({ path: at, fault: ["notFailedAtStart", sid] });
-        conditions.set(sid, "down");
-      }
+      applyServerStep(index, action, conditions, report);
     } else if (action.kind === "command" && commands[action.name]?.stopsServers) {
       // Such as Kafka's `shut-down`. A later step may restart these servers.
-      for (const sid of action.argument as number[]) if (conditions.get(sid) === "up") conditions.set(sid, "down");
+      const running = (action.argument as number[]).filter((sid) => conditions.get(sid) === "up");
+      for (const sid of running) conditions.set(sid, "down");
     }
   }
   return conditions;
+}
+
+type Conditions = Map<number, ServerCondition>;
+
+function checkWrite(
+  path: Path,
+  { reach = [], via }: Extract<Action, { kind: "write" }>,
+  conditions: Conditions,
+  report: Report,
+): void {
+  checkSidList([...path, "reach"], reach, conditions, report);
+  if (via === undefined || conditions.has(via)) return;
+  report({ path: [...path, "via"], fault: ["noServer", via, summarizeSids([...conditions.keys()])] });
+}
+
+function applyServerStep(
+  index: number,
+  action: Extract<Action, { sids: number[] }>,
+  conditions: Conditions,
+  report: Report,
+): void {
+  for (const { sid, at } of checkSidList(["steps", index, action.kind], action.sids, conditions, report)) {
+    const condition = conditions.get(sid) ?? "absent";
+    const reason = impossibleSteps[action.kind][condition];
+    if (reason) report({ path: at, fault: [reason, sid] });
+    conditions.set(sid, conditionAfterStep[action.kind] ?? condition);
+  }
+  const failed = action.kind === "start" ? (action.failed ?? []) : [];
+  for (const { sid, at } of checkSidList(["steps", index, "failed"], failed, conditions, report)) {
+    if (index > 0 || conditions.get(sid) !== "absent") report({ path: at, fault: ["notFailedAtStart", sid] });
+    conditions.set(sid, "down");
+  }
 }
 
 /** Reports unknown and repeated sids, and returns the valid ones with their paths. */

@@ -32,20 +32,25 @@ export function buildServerFromFields(fields: readonly ServerField[]): ParsedSer
   let counter: unknown;
   let status: ReportedStatus = {};
   for (const { column, name, value } of fields) {
-    const text = typeof value === "object" && value !== null ? undefined : String(value ?? "");
-    if (isStatusColumn(column)) status = { ...status, ...parseStatusCell(column, text ?? "") };
-    else if (column === "counter") counter = parseCellValue("epoch", text ?? "");
+    const text = typeof value === "object" ? "" : String(value ?? "");
+    if (isStatusColumn(column)) status = { ...status, ...parseStatusCell(column, text) };
+    else if (column === "counter") counter = parseCellValue("epoch", text);
     else if (column === "role") {
-      const found = parseStatusWords(text ?? "");
+      const found = parseStatusWords(text);
       if (found) status = { ...status, ...found };
       else server["role"] = value;
     } else server[column] = typeof value === "string" ? parseCellValue(column, value, name) : value;
   }
+  if (counter !== undefined) server["zxid"] = joinZxid(server, counter);
+  return { server, status };
+}
+
+function joinZxid(server: ParsedServer["server"], counter: unknown): string {
+  if (counter === "") return unknownZxid;
   // An invalid epoch has its own error, and must not make the zxid invalid too.
   const { epoch = "" } = server;
   const isEpochInvalid = "epoch" in server && typeof parseZxid(`${epoch}:0`) !== "bigint";
-  if (counter !== undefined) server["zxid"] = counter === "" ? unknownZxid : `${isEpochInvalid ? 0 : epoch}:${counter}`;
-  return { server, status };
+  return `${isEpochInvalid ? 0 : epoch}:${counter}`;
 }
 
 /**

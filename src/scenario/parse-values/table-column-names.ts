@@ -78,13 +78,17 @@ const unknown = /^(?:|[-–—?？/]|n\/?a|null|none|unknown|未知|不详|不�
 export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const text = cell.normalize("NFKC").trim();
   if (field === "zxid" && unknown.test(text)) return unknownZxid;
-  const named = field === "sid" ? sidFromName(text) : field === "epoch" ? labelledEpoch.exec(text)?.[1] : undefined;
-  const digits = wholeNumber(text) ?? named;
+  const digits = wholeNumber(text) ?? findNumberInName(field, text);
   if (hexadecimal.test(name) && /^[\da-f]+$/i.test(digits ?? text)) return `0x${digits ?? text}`;
   // In a zxid, `1-3` means `1:3`.
   if (digits === undefined) return field === "zxid" ? text.replace(/^(\d+)\s?[-–]\s?(\d+)$/, "$1:$2") : cell;
   const number = Number(digits);
   return Number.isSafeInteger(number) ? number : BigInt(digits);
+}
+
+function findNumberInName(field: Field, text: string): string | undefined {
+  if (field === "sid") return sidFromName(text);
+  return field === "epoch" ? labelledEpoch.exec(text)?.[1] : undefined;
 }
 
 /** `e1`, `epoch 1`, `第1届` */

@@ -28,11 +28,7 @@ export function canonicalizeServers(data: Data): Servers {
   const written = expandRanges(data["servers"]);
   const asWritten = (index: number, rest: Path) => [index, ...rest];
   if (written === undefined) return { pathOf: asWritten };
-  const listed = Array.isArray(written)
-    ? listOf(written)
-    : isMapping(written)
-      ? serverMapToList(Object.entries(written), [])
-      : undefined;
+  const listed = toListed(written);
   if (!listed)
     return { servers: typeof written === "string" ? parseCellValue("epoch", written) : written, pathOf: asWritten };
   const named = listed.servers.map((server) => (isMapping(server) ? canonicalizeServer(server, data) : undefined));
@@ -71,6 +67,11 @@ export function looksLikeServer(value: unknown): boolean {
 
 interface Listed extends Pick<Servers, "pathOf"> {
   readonly servers: readonly unknown[];
+}
+
+function toListed(written: unknown): Listed | undefined {
+  if (Array.isArray(written)) return listOf(written);
+  return isMapping(written) ? serverMapToList(Object.entries(written), []) : undefined;
 }
 
 function listOf(written: readonly unknown[]): Listed {

@@ -65,14 +65,10 @@ function canonicalizeAll(original: Description): Description {
     ...(topLevelStep === "fail" && before.length === 0 && { describesFailure: true }),
     place: (path, key) => {
       const [first, index, ...rest] = path;
-      if (first === "steps" && typeof index === "number" && before.length > 0) {
-        const at = index - before.length;
-        return description.place(
-          at < 0 ? ["servers"] : topLevelStep === undefined ? ["steps", at, ...rest] : rest,
-          key,
-        );
-      }
+      const followsSetup = first === "steps" && typeof index === "number" && before.length > 0;
+      if (followsSetup && index < before.length) return description.place(["servers"], key);
       if (topLevelStep !== undefined && first === "steps") return description.place(rest, key);
+      if (followsSetup) return description.place(["steps", index - before.length, ...rest], key);
       const inList: Path =
         first === "servers" && typeof index === "number" ? ["servers", ...pathOf(index, rest)] : path;
       return description.place(isBare && first === "servers" ? inList.slice(1) : inList, key);

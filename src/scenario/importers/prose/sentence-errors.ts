@@ -56,7 +56,12 @@ export function sentenceFault(text: string): ErrorCode {
 export function rejectTooManyServers(sentences: readonly Sentence[], unused: readonly Fact[], file: string): void {
   // In a text that is not understood, a large number may be anything, such as a port.
   if (sentences.some(({ parsed }) => parsed.unparsedWords.length > 0)) return;
-  const counts = unused.map((fact) => (fact.says === "count" ? fact.count : "values" in fact ? fact.values.length : 0));
+  const counts = unused.map(countServersIn);
   const count = counts.find((one) => one > maxProseServers);
   if (count !== undefined) throw new InputError([{ file, fault: ["tooManyInSentences", maxProseServers, count] }]);
+}
+
+function countServersIn(fact: Fact): number {
+  if (fact.says === "count") return fact.count;
+  return "values" in fact ? fact.values.length : 0;
 }

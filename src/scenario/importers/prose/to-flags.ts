@@ -5,6 +5,7 @@ import { unknownZxid } from "../../model/defaults.ts";
 import type { ServerReference } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 import type { Sentence } from "./sentences.ts";
+import { orderStarts } from "./start-order.ts";
 
 /** What a list or table in the same input says about the servers. */
 export interface KnownServers {
@@ -67,10 +68,9 @@ class FlagBuilder {
     const named = this.all("zxid").flatMap(({ of }) => of);
     const count = this.all("count")[0]?.count;
     if (count === undefined && named.length > 1) {
-      const others = this.facts.flatMap((fact) =>
-        fact.says === "leader" ? [fact.sid] : fact.says === "event" ? fact.who.sids : [],
-      );
-      return [...new Set([...named, ...others])].sort((a, b) => a - b);
+      const leaders = this.all("leader").map(({ sid }) => sid);
+      const inEvents = this.all("event").flatMap(({ who }) => who.sids);
+      return [...new Set([...named, ...leaders, ...inEvents])].sort((a, b) => a - b);
     }
     const started = this.all("start").flatMap(({ who }) => who.sids);
     const listed = Math.max(0, ...this.all("zxid").map(({ values }) => values.length));
@@ -87,7 +87,8 @@ class FlagBuilder {
       // For "two servers crash", we may pick the servers ourselves only if they are interchangeable.
       const areServersAlike =
         !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
-      return any === up.length ? up : areServersAlike && any < up.length ? up.slice(-any) : undefined;
+      if (any === up.length) return up;
+      return areServersAlike && any < up.length ? up.slice(-any) : undefined;
     }
     const named = roleOrPronoun === undefined ? [] : this.meant(roleOrPronoun, others);
     return named && [...new Set([...sids, ...named])];
@@ -111,20 +112,15 @@ class FlagBuilder {
 
   conversion(): FlagConversion | undefined {
     if (this.sids.length === 0 || (!this.known && this.sids.length < 2)) return undefined;
-    const hasStartOrder = this.startOrder() !== undefined;
-    this.findLeader(hasStartOrder);
+    if (this.startOrder()) this.refuseLeadersBeforeStart();
+    else this.findLeader();
     const observers = this.all("observers").flatMap((fact) => {
       if (fact.sids.every(this.isMember)) return fact.sids;
       this.markUnused(fact);
       return [];
     });
     for (const fact of this.facts) this.addFact(fact);
-    for (const fact of this.all("unsupported")) this.markUnused(fact);
-    const given = this.known ? this.known.zxids.filter((zxid) => zxid !== undefined) : this.all("zxid");
-    const areAllEqual = !this.known && new Set(this.all("zxid").flatMap(({ values }) => values)).size === 1;
-    for (const fact of this.all("data"))
-      if (given.length === 0 || (areAllEqual && !fact.isEqual)) this.markUnused(fact);
-    for (const fact of this.all("count")) if (fact.count !== this.sids.length) this.markUnused(fact);
+    this.checkOtherFacts();
     const start = this.start() ?? this.startBeforeFailure();
     const zxid = this.values("zxid");
     const epoch = this.values("epoch");
@@ -143,17 +139,26 @@ class FlagBuilder {
     };
   }
 
-  /** Finds the initial leader. A server that only wins a later election does not count. */
-  private findLeader(hasStartOrder: boolean): void {
-    if (hasStartOrder) {
-      // There cannot be a leader before the servers start.
-      const before = this.facts.slice(
-        0,
-        this.facts.findIndex(({ says }) => says === "start"),
-      );
-      for (const fact of before) if (fact.says === "leader" && fact.sid !== this.leader) this.markUnused(fact);
-      return;
+  /** These facts give no flag, but must agree with the rest. */
+  private checkOtherFacts(): void {
+    for (const fact of this.all("unsupported")) this.markUnused(fact);
+    const given = this.known ? this.known.zxids.filter((zxid) => zxid !== undefined) : this.all("zxid");
+    const areAllEqual = !this.known && new Set(this.all("zxid").flatMap(({ values }) => values)).size === 1;
+    for (const fact of this.all("data"))
+      if (given.length === 0 || (areAllEqual && !fact.isEqual)) this.markUnused(fact);
+    for (const fact of this.all("count")) if (fact.count !== this.sids.length) this.markUnused(fact);
+  }
+
+  /** There cannot be a leader before the servers start. */
+  private refuseLeadersBeforeStart(): void {
+    const firstStart = this.facts.findIndex(({ says }) => says === "start");
+    for (const fact of this.facts.slice(0, firstStart)) {
+      if (fact.says === "leader" && fact.sid !== this.leader) this.markUnused(fact);
     }
+  }
+
+  /** Finds the initial leader. A server that only wins a later election does not count. */
+  private findLeader(): void {
     const firstEvent = this.facts.findIndex(({ says }) => says === "event");
     for (const [at, fact] of this.facts.entries()) {
       if (fact.says !== "leader" || fact.sid === this.leader) continue;
@@ -178,76 +183,93 @@ class FlagBuilder {
 
   private addFact(fact: Fact): void {
     if (fact.says === "event") this.addEvent(fact);
-    else if (fact.says === "absent") {
-      const who = this.resolveReference(fact.who);
-      const started = this.all("start").flatMap((start) => start.who.sids);
-      const isAbsent = (sid: number) => this.isMember(sid) && !started.includes(sid) && !this.down.has(sid);
-      if (fact.who.roleOrPronoun === "others" && started.length > 0) {
-        for (const sid of this.sids.filter(isAbsent)) this.absent.add(sid);
-      } else if (!who?.every(isAbsent) || fact.who.roleOrPronoun === "all") this.markUnused(fact);
-      else for (const sid of who) this.absent.add(sid);
-    } else if (fact.says === "start") {
-      // All starts are put at the beginning, so "S1 crashes, then S4 starts" would run in the wrong order.
-      const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
-      if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.roleOrPronoun ?? ""))
-        this.markUnused(fact);
-      // "Then S3 starts" implies that others started earlier, and the user has not said which.
-      const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
-      if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);
-      this.hasStarted = true;
-      if (fact.who.sids.length > 0) this.last = fact.who.sids;
-    } else if (fact.says === "up") this.checkStillUp(fact);
+    else if (fact.says === "absent") this.addAbsence(fact);
+    else if (fact.says === "start") this.addStart(fact);
+    else if (fact.says === "up") this.checkStillUp(fact);
     else if (fact.says === "split") this.split(fact);
-    else if (fact.says === "heal") {
-      if (this.steps.some(({ flag }) => flag === "partition")) this.steps.push({ flag: "heal", text: "" });
-      else this.markUnused(fact);
-    } else if (fact.says === "leader" || fact.says === "observers") {
-      this.last = fact.says === "leader" ? [fact.sid] : fact.sids;
-    }
+    else if (fact.says === "heal") this.heal(fact);
+    else if (fact.says === "leader") this.last = [fact.sid];
+    else if (fact.says === "observers") this.last = fact.sids;
+  }
+
+  private addAbsence(fact: FactOfKind<"absent">): void {
+    const who = this.resolveReference(fact.who);
+    const started = this.all("start").flatMap((start) => start.who.sids);
+    const isAbsent = (sid: number) => this.isMember(sid) && !started.includes(sid) && !this.down.has(sid);
+    if (fact.who.roleOrPronoun === "others" && started.length > 0) {
+      for (const sid of this.sids.filter(isAbsent)) this.absent.add(sid);
+    } else if (!who?.every(isAbsent) || fact.who.roleOrPronoun === "all") this.markUnused(fact);
+    else for (const sid of who) this.absent.add(sid);
+  }
+
+  private addStart(fact: FactOfKind<"start">): void {
+    // All starts are put at the beginning, so "S1 crashes, then S4 starts" would run in the wrong order.
+    const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
+    if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.roleOrPronoun ?? ""))
+      this.markUnused(fact);
+    // "Then S3 starts" implies that others started earlier, and the user has not said which.
+    const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
+    if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);
+    this.hasStarted = true;
+    if (fact.who.sids.length > 0) this.last = fact.who.sids;
+  }
+
+  private heal(fact: FactOfKind<"heal">): void {
+    if (this.steps.some(({ flag }) => flag === "partition")) this.steps.push({ flag: "heal", text: "" });
+    else this.markUnused(fact);
   }
 
   private addEvent(fact: FactOfKind<"event">): void {
-    const { event, isTogether } = fact;
+    const { event } = fact;
     const who = this.resolveReference(fact.who);
-    const isDown = (sid: number) => this.down.has(sid);
     if (!who || who.length === 0 || !who.every(this.isMember) || this.isMisplaced(fact) || this.isAmbiguous(fact)) {
       this.markUnused(fact);
       return;
     }
     this.last = who;
-    if (event === "fail" || event === "pause") this.mayHaveNewLeader ||= who.includes(this.leader ?? -1);
-    if (event === "fail") {
-      // A text may mention one crash twice: "S3 crashes. After it crashes, who leads?"
-      const sids = who.filter((sid) => !isDown(sid));
-      if (sids.length === 0) {
-        if (fact.isFurther) this.markUnused(fact);
-        return;
-      }
-      const isAll = this.sids.every((sid) => isDown(sid) || sids.includes(sid));
-      if (isAll && this.isBeforeFirstElection()) {
-        this.markUnused(fact);
-        return;
-      }
-      for (const sid of sids) this.down.add(sid);
-      const before = this.steps.at(-1);
-      if (this.isBeforeFirstElection()) for (const sid of sids) this.absent.add(sid);
-      else if (isTogether && before?.flag === "fail" && who.length === 1) {
-        this.steps.splice(-1, 1, { flag: "fail", text: `${before.text},${sids.join(",")}` });
-      } else this.steps.push({ flag: "fail", text: sids.join(",") });
+    if (event === "fail" || event === "pause") this.mayHaveNewLeader ||= this.hasLeaderAmong(who);
+    if (event === "fail") this.addCrash(fact, who);
+    else if (event === "restart") this.addRestart(fact, who);
+    else if (who.some((sid) => this.down.has(sid))) this.markUnused(fact);
+    else this.steps.push({ flag: event, text: who.join(",") });
+  }
+
+  private hasLeaderAmong(sids: readonly number[]): boolean {
+    return this.leader !== undefined && sids.includes(this.leader);
+  }
+
+  private addCrash(fact: FactOfKind<"event">, who: readonly number[]): void {
+    // A text may mention one crash twice: "S3 crashes. After it crashes, who leads?"
+    const sids = who.filter((sid) => !this.down.has(sid));
+    if (sids.length === 0) {
+      if (fact.isFurther) this.markUnused(fact);
       return;
     }
-    if (event === "restart" && who.length === this.sids.length && this.absent.size === 0) {
-      this.restartAll(who);
-      return;
-    }
-    const isPossible =
-      event === "restart" ? who.every(isDown) && !who.some((sid) => this.absent.has(sid)) : !who.some(isDown);
-    if (!isPossible) {
+    const isAll = this.sids.every((sid) => this.down.has(sid) || sids.includes(sid));
+    if (isAll && this.isBeforeFirstElection()) {
       this.markUnused(fact);
       return;
     }
-    if (event === "restart") for (const sid of who) this.down.delete(sid);
-    this.steps.push({ flag: event, text: who.join(",") });
+    for (const sid of sids) this.down.add(sid);
+    const before = this.steps.at(-1);
+    if (this.isBeforeFirstElection()) for (const sid of sids) this.absent.add(sid);
+    else if (fact.isTogether && before?.flag === "fail" && who.length === 1) {
+      this.steps.splice(-1, 1, { flag: "fail", text: `${before.text},${sids.join(",")}` });
+    } else this.steps.push({ flag: "fail", text: sids.join(",") });
+  }
+
+  private addRestart(fact: FactOfKind<"event">, who: readonly number[]): void {
+    if (who.length === this.sids.length && this.absent.size === 0) {
+      this.restartAll(who);
+      return;
+    }
+    const hasCrashed = (sid: number) => this.down.has(sid) && !this.absent.has(sid);
+    if (!who.every(hasCrashed)) {
+      this.markUnused(fact);
+      return;
+    }
+    for (const sid of who) this.down.delete(sid);
+    this.steps.push({ flag: "restart", text: who.join(",") });
   }
 
   /** As in "S1 crashes. S2 crashes first." */
@@ -260,7 +282,7 @@ class FlagBuilder {
   private isAmbiguous({ who, event, isBackReference }: FactOfKind<"event">): boolean {
     if (who.any !== undefined) return event === "fail" && this.steps.length > 0;
     if (!this.mayHaveNewLeader || (who.roleOrPronoun !== "leader" && who.roleOrPronoun !== "followers")) return false;
-    const isOldLeader = who.roleOrPronoun === "leader" && this.down.has(this.leader ?? -1);
+    const isOldLeader = who.roleOrPronoun === "leader" && this.hasLeaderAmong([...this.down]);
     return !(isOldLeader && (event === "restart" || isBackReference)) && event !== "resume";
   }
 
@@ -300,21 +322,24 @@ class FlagBuilder {
   }
 
   private split(fact: FactOfKind<"split">): void {
-    const [given = [], second] = fact.sides;
+    const [given = []] = fact.sides;
     const first = fact.who ? (this.resolveReference(fact.who) ?? []) : given;
-    const others = (sids: readonly number[]) => this.sids.filter((sid) => !sids.includes(sid));
-    const rest = others(fact.sides.flat());
-    const sides = fact.isLink
-      ? fact.sides.map((side) => [...side, ...rest])
-      : second
-        ? [...fact.sides, ...(rest.length > 0 ? [rest] : [])]
-        : [first, others(first)];
+    const sides = this.completeSides(fact, first);
     this.last = first;
     const isStale = fact.who?.roleOrPronoun === "leader" && this.mayHaveNewLeader;
     this.mayHaveNewLeader = true;
     const isClear = !isStale && sides.every((side) => side.length > 0 && side.every(this.isMember));
     if (isClear) this.steps.push({ flag: "partition", text: sides.map((side) => side.join(",")).join("/") });
     else this.markUnused(fact);
+  }
+
+  /** Adds the servers that the fact does not name. */
+  private completeSides({ sides, isLink }: FactOfKind<"split">, first: readonly number[]): (readonly number[])[] {
+    const others = (sids: readonly number[]) => this.sids.filter((sid) => !sids.includes(sid));
+    const rest = others(sides.flat());
+    if (isLink) return sides.map((side) => [...side, ...rest]);
+    if (sides.length < 2) return [first, others(first)];
+    return rest.length > 0 ? [...sides, rest] : [...sides];
   }
 
   private startOrder(): readonly FactOfKind<"start">[] | undefined {
@@ -327,95 +352,82 @@ class FlagBuilder {
 
   private start(): string | undefined {
     const starts = this.startOrder() ?? [];
-    for (const fact of this.all("start")) {
-      const isInvalidStart = fact.who.sids.some((sid) => !this.isMember(sid)) || fact.who.roleOrPronoun === "it";
-      if (isInvalidStart || (fact.who.sids.includes(this.leader ?? -1) && starts.includes(fact))) {
-        this.markUnused(fact);
-        return undefined;
-      }
+    const invalid = this.all("start").find((fact) => {
+      const { sids, roleOrPronoun } = fact.who;
+      const startsLeader = this.hasLeaderAmong(sids) && starts.includes(fact);
+      return !sids.every(this.isMember) || roleOrPronoun === "it" || startsLeader;
+    });
+    if (invalid) {
+      this.markUnused(invalid);
+      return undefined;
     }
     const up = this.sids.filter((sid) => !this.absent.has(sid) && !this.known?.down.includes(sid));
-    const startedSids = this.all("start").flatMap(({ who }) => who.sids);
-    if (starts.length === 0) {
-      if (startedSids.length > 0 && this.leader !== undefined) return startedSids.join("+");
-      const first = startedSids.length > 0 ? startedSids : up;
-      return first.length < this.sids.length && (this.absent.size > 0 || startedSids.length > 0)
-        ? first.join("+")
-        : undefined;
-    }
-    const named = new Set(starts.flatMap(({ who }) => who.sids));
-    const rest = up.filter((sid) => !named.has(sid));
-    const inTurn = starts.some(({ inOrder }) => inOrder);
-    const groupsOf = ({ who, inOrder }: FactOfKind<"start">): readonly string[] => {
-      const sids = who.sids.length > 0 ? who.sids : rest;
-      return inOrder ? sids.map(String) : [sids.join("+")];
-    };
-    const isMarked = starts.some(({ when }) => when !== undefined);
-    const isLate = ({ when }: FactOfKind<"start">) => when === "last" || when === "later";
-    const before = starts.filter((fact) => !isLate(fact)).flatMap(groupsOf);
-    const after = starts.filter(isLate).flatMap(groupsOf);
-    const isRestNamed = starts.some(({ who }) => who.sids.length === 0);
-    const between = isMarked && !isRestNamed && rest.length > 0 ? (inTurn ? rest.map(String) : [rest.join("+")]) : [];
-    for (const [at, fact] of starts.entries()) {
-      const isMisplaced =
-        (fact.when === "first" && starts.slice(0, at).some(({ when }) => when !== "first")) ||
-        (fact.when === "later" && starts.slice(at).some((other) => !isLate(other)));
-      // With three servers, "S1 starts first, then S2" does not say whether S3 ever starts.
-      const isRestUnclear =
-        between.length > 0 && starts.length > 1 && (fact.when === undefined || fact.when === "later");
-      if (isMisplaced || isRestUnclear) this.markUnused(fact);
-    }
-    const groups = [...before, ...between, ...after].filter(
-      (group, at, all) => group !== "" && all.indexOf(group) === at,
-    );
+    if (starts.length === 0) return this.startTogether(up);
+    const { all, late, unclear } = orderStarts(starts, up);
+    for (const fact of unclear) this.markUnused(fact);
     // With an initial leader, only a late server needs a start step.
-    return (this.leader === undefined ? groups : after).join(",") || undefined;
+    return (this.leader === undefined ? all : late).join(",") || undefined;
+  }
+
+  /** Returns undefined if all servers start, which needs no flag. */
+  private startTogether(up: readonly number[]): string | undefined {
+    const named = this.all("start").flatMap(({ who }) => who.sids);
+    if (named.length === 0) return this.absent.size > 0 && up.length < this.sids.length ? up.join("+") : undefined;
+    return this.leader !== undefined || named.length < this.sids.length ? named.join("+") : undefined;
   }
 
   /** Returns the value of `--zxid` or `--epoch`: one number per server, or one for all. */
   private values(says: "zxid" | "epoch"): string | undefined {
     const facts = this.all(says);
-    if (facts.length === 0) return undefined;
-    const values = new Map<number, number>();
-    for (const [index, fact] of facts.entries()) {
-      const of = fact.of.length > 0 ? fact.of : this.sids;
-      const isOne = fact.values.length === 1;
-      const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
-      // As in "All zxids are 8. S3 has zxid 9."
-      const overridesSharedValue =
-        fact.of.length > 0 &&
-        facts
-          .slice(0, index)
-          .every(
-            (other) => !other.of.some((sid) => of.includes(sid)) && (other.of.length > 0 || other.values.length === 1),
-          );
-      const isChanged = of.some((sid, at) => values.has(sid) && values.get(sid) !== fact.values[isOne ? 0 : at]);
-      // JavaScript rounds numbers above 2^53, which can make different zxids equal.
-      const isRounded = !fact.values.every(Number.isSafeInteger);
-      if (!isKnown || isRounded || (isChanged && !overridesSharedValue)) this.markUnused(fact);
-      else for (const [at, sid] of of.entries()) values.set(sid, fact.values[isOne ? 0 : at] ?? 0);
-    }
-    if (this.known) {
-      // A sentence may repeat a zxid from the list, but must not give a different one.
-      const given = this.known.zxids;
-      const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
-      const contradictsList = this.sids.some(
-        (sid, at) => values.has(sid) && !isUnknown(given[at]) && String(given[at]) !== String(values.get(sid)),
-      );
-      const [fact] = facts;
-      const isMissing = says === "epoch" ? !this.known.hasEpochs : !contradictsList && given.some(isUnknown);
-      const isNew = isMissing && values.size === this.sids.length;
-      if (fact && contradictsList && !isNew) this.markUnused(fact);
-      if (!isNew) return undefined;
-    }
+    const [first] = facts;
+    if (!first) return undefined;
+    const values = this.collectValues(facts);
+    if (this.known && !this.addsToList(first, values, this.known)) return undefined;
     if (values.size === 0) return undefined;
     const all = this.sids.map((sid) => values.get(sid));
     if (says === "epoch" && all.includes(undefined)) {
       for (const fact of facts) this.markUnused(fact);
       return undefined;
     }
-    const isAll = facts.length === 1 && facts[0]?.values.length === 1 && values.size === this.sids.length;
+    const isAll = facts.length === 1 && first.values.length === 1 && values.size === this.sids.length;
     return isAll ? String(all[0]) : all.map((value) => value ?? "-").join(",");
+  }
+
+  /** Returns the values by sid. */
+  private collectValues(facts: readonly FactOfKind<"zxid" | "epoch">[]): Map<number, number> {
+    const values = new Map<number, number>();
+    for (const [index, fact] of facts.entries()) {
+      const of = fact.of.length > 0 ? fact.of : this.sids;
+      const isOne = fact.values.length === 1;
+      const valueAt = (at: number) => fact.values[isOne ? 0 : at];
+      const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
+      // As in "All zxids are 8. S3 has zxid 9."
+      const isSharedOrUnrelated = (other: typeof fact) =>
+        other.of.length === 0 ? other.values.length === 1 : !other.of.some((sid) => of.includes(sid));
+      const overridesSharedValue = fact.of.length > 0 && facts.slice(0, index).every(isSharedOrUnrelated);
+      const isChanged = of.some((sid, at) => values.has(sid) && values.get(sid) !== valueAt(at));
+      // JavaScript rounds numbers above 2^53, which can make different zxids equal.
+      const isRounded = !fact.values.every(Number.isSafeInteger);
+      if (!isKnown || isRounded || (isChanged && !overridesSharedValue)) this.markUnused(fact);
+      else for (const [at, sid] of of.entries()) values.set(sid, valueAt(at) ?? 0);
+    }
+    return values;
+  }
+
+  /** A sentence may repeat a zxid from the list, but must not give a different one. */
+  private addsToList(
+    fact: FactOfKind<"zxid" | "epoch">,
+    values: ReadonlyMap<number, number>,
+    { zxids, hasEpochs }: KnownServers,
+  ): boolean {
+    const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
+    const contradictsList = this.sids.some(
+      (sid, at) => values.has(sid) && !isUnknown(zxids[at]) && String(zxids[at]) !== String(values.get(sid)),
+    );
+    const isMissing = fact.says === "epoch" ? !hasEpochs : !contradictsList && zxids.some(isUnknown);
+    const isNew = isMissing && values.size === this.sids.length;
+    if (contradictsList && !isNew) this.markUnused(fact);
+    return isNew;
   }
 }
 

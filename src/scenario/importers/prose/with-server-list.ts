@@ -208,14 +208,14 @@ function addMentionedServers(list: Description, facts: readonly Fact[]): Descrip
   const up = servers.map(({ sid }) => Number(sid)).filter((sid) => !isDown.has(sid));
   const addedStepFlags: StepFlag[] =
     off.length === 0 ? [] : [hasLeader ? { flag: "fail", text: off.join(",") } : { flag: "start", text: up.join("+") }];
-  const steps = isDown.size === 0 ? [] : hasLeader ? [{ fail: [...isDown] }] : [{ start: up }];
+  const step = hasLeader ? { fail: [...isDown] } : { start: up };
   const args = flagsToArgv(
     { servers: isCounted ? String(count) : servers.map(({ sid }) => sid).join(","), steps: addedStepFlags },
     {},
   );
   return {
     ...list,
-    data: { ...data, servers, ...(steps.length > 0 && { steps }) },
+    data: { ...data, servers, ...(isDown.size > 0 && { steps: [step] }) },
     implied: [...(list.implied ?? []), "steps"],
     notices: mergeNotices(list.notices, [{ kind: "read-as", args }]),
     place: (path, key) => {

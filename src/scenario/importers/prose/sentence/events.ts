@@ -21,34 +21,44 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
     state.consumeNegation();
     return;
   }
-  let who = subject;
   const isCountNext = parseServerReference(state.words, state.at)?.found.any !== undefined;
   if (isCountNext) finishSubject(state);
-  if (!who || isCountNext) {
-    while (["fill", "sign"].includes(state.words[state.at]?.kind ?? "") && state.words[state.at]?.text !== ",")
-      state.at++;
-    const following = parseServerReference(state.words, state.at);
-    const { kind } = state.words[state.at] ?? {};
-    const roleOrPronoun = kind === "leader" || kind === "it" ? kind : undefined;
-    if (following || roleOrPronoun) {
-      state.at = following?.next ?? state.at + 1;
-      who = following?.found ?? { sids: [], ...(roleOrPronoun && { roleOrPronoun }) };
-      // In `loses 2`, the bare number is a count of servers, not a sid.
-      if (following && state.words[following.next - 1]?.kind === "number" && who.sids.length === 1)
-        who = { sids: [], any: who.sids[0] ?? 0 };
-    }
-  }
+  const who = !subject || isCountNext ? (readObject(state) ?? subject) : subject;
   if ((!who && state.isInQuestion) || (who === subject && hasUnparsedSubject(state))) state.refuse();
   // Skip a sentence of a single word, such as "down".
   else if (who || state.words.length > 1) {
-    const inTurn = state.isNear("inTurn") ? (who?.sids ?? []) : [];
-    const each: readonly ServerReference[] =
-      inTurn.length > 1 ? inTurn.map((sid) => ({ sids: [sid] })) : [who ?? { sids: [], roleOrPronoun: "it" }];
-    for (const one of each) state.add({ says: "event", event, who: one, ...order, ...(isTogether && { isTogether }) });
+    for (const one of splitIfInTurn(state, who))
+      state.add({ says: "event", event, who: one, ...order, ...(isTogether && { isTogether }) });
     state.subject = who;
   }
   state.hasPredicate = true;
 }
+
+/** Reads the servers that are named after the verb. */
+function readObject(state: ParserState): ServerReference | undefined {
+  while (["fill", "sign"].includes(state.words[state.at]?.kind ?? "") && state.words[state.at]?.text !== ",")
+    state.at++;
+  const following = parseServerReference(state.words, state.at);
+  if (following) {
+    const { found, next } = following;
+    state.at = next;
+    // In `loses 2`, the bare number is a count of servers, not a sid.
+    const isCount = state.words[next - 1]?.kind === "number" && found.sids.length === 1;
+    return isCount ? { sids: [], any: found.sids[0] ?? 0 } : found;
+  }
+  const kind = state.words[state.at]?.kind;
+  if (kind !== "leader" && kind !== "it") return undefined;
+  state.at++;
+  return { sids: [], roleOrPronoun: kind };
+}
+
+/** "S4 and S5 crash in turn" is two events. */
+function splitIfInTurn(state: ParserState, who: ServerReference | undefined): ServerReference[] {
+  if (!who) return [{ sids: [], roleOrPronoun: "it" }];
+  return state.isNear("inTurn") && who.sids.length > 1 ? who.sids.map((sid) => ({ sids: [sid] })) : [who];
+}
+
+const orderWords = { first: /^(?:first|最先|首先|最早|先)$/, last: /^(?:last|最晚)$/ };
 
 function orderOfEvent(
   state: ParserState,
@@ -57,7 +67,7 @@ function orderOfEvent(
   const from = state.words.indexOf(clause[0] as Token);
   const [opener = "", closer = ""] = [state.words[from - 1]?.text, state.words[from + clause.length]?.text];
   const has = (pattern: RegExp) => clause.some(({ text }) => pattern.test(text));
-  const when = has(/^(?:first|最先|首先|最早|先)$/) ? "first" : has(/^(?:last|最晚)$/) ? "last" : undefined;
+  const when = (["first", "last"] as const).find((one) => has(orderWords[one]));
   return {
     isFurther: state.isAfterThen || /^[又再]$/.test(opener) || has(/^(?:again|too|also|as well|也)$/),
     isBackReference: /^(?:after|once|when|since|because|if)$/.test(opener) || /^(?:[之以]?后|时)$/.test(closer),
@@ -112,49 +122,46 @@ export function readStart(state: ParserState): void {
   ) {
     // In "S1, S2 and S3 in turn start", "in turn" has already recorded the starts.
     state.consume();
-  } else {
-    const isLate =
-      /join|加入/.test(state.words[state.at - 1]?.text ?? "") ||
-      (state.words.some(({ kind, text }) => kind === "joint" && /^(?:after|once|[之以]?[后後])$/.test(text)) &&
-        state.words.some(({ kind, text }) => kind === "elected" || /election|选举/.test(text)));
-    const isLast = clauseAround(state.words, state.currentToken).some(
-      ({ kind, text }) => kind === "last" && text !== "later",
-    );
-    const when = isLast
-      ? "last"
-      : isLate || state.isNear("last")
-        ? "later"
-        : state.isNear("first")
-          ? "first"
-          : undefined;
-    const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
-    // In `3 servers: start S1, then S2`, finish the old subject, so that 3 is recorded as the ensemble's size.
-    if (following) finishSubject(state);
-    const who = following?.found ?? subject;
-    state.at = following?.next ?? state.at;
-    // "At startup" names no server, and all start by default.
-    if (
-      !who &&
-      !clauseAround(state.words, state.currentToken).some(
-        ({ kind, text }) => kind === "unit" || /^(?:an?|word)$/.test(text) || kind === "word",
-      )
-    )
-      state.consume();
-    // "5 servers start with S3" is not supported.
-    const hasNumbersAfterVerb =
-      who === subject &&
-      clauseAround(state.words, state.currentToken).some(
-        ({ at, value }) => value !== undefined && at > (state.words[state.currentToken]?.at ?? 0),
-      ) &&
-      !state.isNear("inTurn") &&
-      !state.isNear("zxid");
-    if (who?.any !== undefined && hasNumbersAfterVerb) state.refuse();
-    else if (who?.any !== undefined) state.add({ says: "count", count: who.any });
-    const opener = state.words[state.words.indexOf(clauseAround(state.words, state.currentToken)[0] as Token) - 1];
-    const isFurther = opener?.kind === "joint" && /then|后|再|接着/.test(opener.text);
-    if (who && who.any === undefined) state.add({ says: "start", who, isFurther, ...(when && { when }) });
-  }
+  } else addStart(state);
   state.hasPredicate = true;
+}
+
+function addStart(state: ParserState): void {
+  const { subject } = state;
+  const clause = clauseAround(state.words, state.currentToken);
+  const when = orderOfStart(state, clause);
+  const following = subject && subject.any === undefined ? undefined : parseServerReference(state.words, state.at);
+  // In `3 servers: start S1, then S2`, finish the old subject, so that 3 is recorded as the ensemble's size.
+  if (following) finishSubject(state);
+  const who = following?.found ?? subject;
+  state.at = following?.next ?? state.at;
+  if (!who) {
+    // "At startup" names no server, and all start by default.
+    const mayNameServer = ({ kind, text }: Token) => kind === "unit" || kind === "word" || /^(?:an?|word)$/.test(text);
+    if (!clause.some(mayNameServer)) state.consume();
+  } else if (who.any === undefined) {
+    const opener = state.words[state.words.indexOf(clause[0] as Token) - 1];
+    const isFurther = opener?.kind === "joint" && /then|后|再|接着/.test(opener.text);
+    state.add({ says: "start", who, isFurther, ...(when && { when }) });
+  } else if (who === subject && hasNumbersAfterVerb(state, clause)) state.refuse();
+  else state.add({ says: "count", count: who.any });
+}
+
+function orderOfStart(state: ParserState, clause: readonly Token[]): "first" | "later" | "last" | undefined {
+  if (clause.some(({ kind, text }) => kind === "last" && text !== "later")) return "last";
+  const joins = /join|加入/.test(state.words[state.at - 1]?.text ?? "");
+  const isAfterElection =
+    state.words.some(({ kind, text }) => kind === "joint" && /^(?:after|once|[之以]?[后後])$/.test(text)) &&
+    state.words.some(({ kind, text }) => kind === "elected" || /election|选举/.test(text));
+  if (joins || isAfterElection || state.isNear("last")) return "later";
+  return state.isNear("first") ? "first" : undefined;
+}
+
+/** "5 servers start with S3" is not supported. */
+function hasNumbersAfterVerb(state: ParserState, clause: readonly Token[]): boolean {
+  const verbOffset = state.words[state.currentToken]?.at ?? 0;
+  const hasNumbers = clause.some(({ at, value }) => value !== undefined && at > verbOffset);
+  return hasNumbers && !state.isNear("inTurn") && !state.isNear("zxid");
 }
 
 /** Handles "one after another" or "in the order". A descending order is rejected. */

@@ -101,20 +101,22 @@ export function readServerReference(state: ParserState, who: ServerReference, ne
     state.subject = { ...state.subject, sids: [...new Set([...state.subject.sids, ...who.sids])] };
     return;
   } else if (state.subject && !state.hasPredicate && !isOrderAt(state, next)) {
-    // `3 servers: 1, 2 and 4` lists the whole ensemble.
-    const { subject } = state;
-    if (subject.any !== undefined && subject.any === new Set(who.sids).size) {
-      state.addPredicate({ says: "members", sids: who.sids });
-      state.subject = who;
-      return;
-    }
-    if (who.any !== undefined && who.any === subject.sids.length) {
-      state.addPredicate({ says: "members", sids: subject.sids });
-      return;
-    }
+    if (readMembers(state, state.subject, who)) return;
   }
   finishSubject(state);
   state.subject = who;
+}
+
+/** `3 servers: 1, 2 and 4` lists the whole ensemble. Returns false if the two phrases are no such count and list. */
+function readMembers(state: ParserState, first: ServerReference, second: ServerReference): boolean {
+  if (first.any === new Set(second.sids).size) {
+    state.addPredicate({ says: "members", sids: second.sids });
+    state.subject = second;
+    return true;
+  }
+  if (second.any !== first.sids.length) return false;
+  state.addPredicate({ says: "members", sids: first.sids });
+  return true;
 }
 
 function isOrderAt(state: ParserState, next: number): boolean {
