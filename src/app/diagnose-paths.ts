@@ -61,7 +61,7 @@ function isNonComposeYaml(file: string): boolean {
   return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/\\]*$/i.test(file);
 }
 
-function isCompanionFile(name: string, beginning: () => string): boolean {
+export function isCompanionFile(name: string, beginning: () => string): boolean {
   if (isMyidFile(name) || isEpochFile(name) || isDataFileName(name) || isStatusResponseName(name)) return true;
   if (/(?:^|[-_.])(?:describe|events?|pods?|journal(?:ctl)?|dmesg)(?![a-z]).*\.txt$/i.test(name)) return true;
   // Kafka and NiFi use this name for zoo.cfg.

@@ -13,7 +13,7 @@ import { protectInputs } from "./protect-inputs.ts";
 import { reportError } from "./terminal/report-error.ts";
 import { createHelpConfiguration, groupCommands } from "./usage/help-format.ts";
 import { moveCommandFirst, resolveOptionAliases } from "./usage/normalize-argv.ts";
-import { addCommandSuggestion } from "./usage/suggest.ts";
+import { addCommandSuggestion, addInputSuggestion } from "./usage/suggest.ts";
 
 type AnyCommand = CommandDefinition<unknown, object>;
 
@@ -90,6 +90,8 @@ export async function main(args: readonly string[], platform: Platform): Promise
     else await program.parseAsync(resolveOptionAliases(argv, program), { from: "user" });
     return code;
   } catch (error) {
-    return reportError(await addCommandSuggestion(error, argv, io), io, languageFromArgv(argv, io.env));
+    const command = program.commands.find((one) => one.name() === argv[0]);
+    const helpful = await addCommandSuggestion(await addInputSuggestion(error, command, io), argv, io);
+    return reportError(helpful, io, languageFromArgv(argv, io.env));
   }
 }

@@ -12,6 +12,18 @@ export type UnknownNameKind =
   | "step"
   | "term";
 
+/** What a command's argument can be. `disks` are data directories, and `status` is a saved answer to `srvr`. */
+export type InputKind =
+  | "builtin"
+  | "scenario"
+  | "config"
+  | "configFolder"
+  | "trace"
+  | "logs"
+  | "disks"
+  | "status"
+  | "address";
+
 /** A list of server ids, shortened for a message: either a range ("1 to 9") or the first few ids. */
 export type SidSummary = { from: number; to: number } | { first: readonly number[]; more: boolean };
 
@@ -266,16 +278,16 @@ export type ErrorCode = Readonly<
   | ["noBuiltin", name: string]
   | ["noBuiltinNear", name: string, meant: string]
   | ["noTrace"]
-  /**
-   * The user passed the name of a built-in scenario where a trace is needed. `command` is a suggested command line for
-   * running that scenario.
-   */
-  | ["scenarioAsTrace", name: string, command: string]
-  /**
-   * The user passed a scenario or a log where a trace is needed. `command` is a suggested command line that accepts
-   * such a file.
-   */
-  | ["otherThanTrace", kind: "description" | "log", command: string]
+  /** The command `name` does not read this kind of input. `suggested` is a command line that does. */
+  | ["otherInput", kind: InputKind, name: string, suggested: string]
+  /** Standard input has the problem `fault`, and may be meant for another command. */
+  | ["pipeToExplain", fault: Readonly<["notTrace", header: string] | ["notLog"] | ["notServerLog"]>]
+  | ["onlyLogs"]
+  /** A flag has a role, such as "leader", where it needs server ids. */
+  | ["roleAsServer", found: string, example: string]
+  | ["noShell"]
+  /** `learn` has no option that resets the progress. `file` is undefined if there is no place to save it. */
+  | ["noReset", option: string, file: string | undefined]
   | ["wholeTrace", format: string]
   | ["onlyScenario"]
   | ["notIn", protocol: string]

@@ -1,4 +1,4 @@
-import type { MessagePart, SidSummary } from "../errors/error-codes.ts";
+import type { ErrorCode, InputKind, MessagePart, SidSummary } from "../errors/error-codes.ts";
 import { type ErrorMessages, flagExample, formatByCode, type MessagePartCatalog } from "./error-catalog.ts";
 import { list, plural, pluralForm, servers } from "./grammar.en.ts";
 
@@ -105,6 +105,18 @@ const havingServers = (sids: readonly number[]) =>
 const countElections = (total: number) => (total === 0 ? "no elections" : plural(total, "election"));
 const didYouMean = (words: readonly string[]) =>
   `did you mean ${words.length > 1 ? "one of " : ""}${words.join(", ")}?`;
+
+const inputKinds: Record<InputKind, { noun: string; use: string }> = {
+  builtin: { noun: "a built-in scenario", use: "see its election" },
+  scenario: { noun: "a scenario", use: "see its election" },
+  config: { noun: "a configuration", use: "check it" },
+  configFolder: { noun: "a folder of configurations", use: "check them" },
+  trace: { noun: "a trace", use: "show it" },
+  logs: { noun: "server logs", use: "see their elections" },
+  disks: { noun: "data directories", use: "see which server would lead" },
+  status: { noun: "a server's status output", use: "check it" },
+  address: { noun: "a server's address", use: "ask the server" },
+};
 
 export const texts: ErrorMessages = {
   // A whole file.
@@ -360,9 +372,16 @@ export const texts: ErrorMessages = {
   noBuiltin: (name) => `no built-in scenario ${name}; zk-elect scenarios lists them`,
   noBuiltinNear: (name, meant) => `no built-in scenario ${name}; ${didYouMean([meant])}`,
   noTrace: "no trace was given; pass a trace file, or use a pipe: zk-elect simulate --json | zk-elect table",
-  otherThanTrace: (kind, command) =>
-    `this input is ${kind === "log" ? "a server log, not a trace; to see its elections" : "a scenario, not a trace; to run it"}: ${command}`,
-  scenarioAsTrace: (name, command) => `${name} is a built-in scenario, not a trace; to run it: ${command}`,
+  otherInput: (kind, name, suggested) =>
+    `${name} does not read ${inputKinds[kind].noun}; to ${inputKinds[kind].use}, run: ${suggested}`,
+  pipeToExplain: (fault) =>
+    `${formatByCode<ErrorCode>(texts, fault)}. For a scenario, a trace or server logs, use zk-elect explain`,
+  onlyLogs: "this option applies only to server logs",
+  roleAsServer: (found, example) =>
+    `expected server ids, found the role ${found}; name the server by its id, as in ${example}`,
+  noShell: "name your shell (bash, zsh or fish), as in: source <(zk-elect completion bash)",
+  noReset: (option, file) =>
+    `unknown option ${option}; to start again, run: zk-elect learn 1${file === undefined ? "" : `. To erase your scores, delete ${file}`}`,
   wholeTrace: (format) => `--rounds and --server apply only to tables, so they cannot be used with --format ${format}`,
   onlyScenario: "this option applies only to a scenario, but the input is a trace or a log",
   notIn: (protocol) => `this feature works only for ZooKeeper's own election, not for protocol ${protocol}`,
@@ -390,10 +409,11 @@ export const texts: ErrorMessages = {
   notServerLog: "this input is not a ZooKeeper server log, or contains nothing about elections",
   noFileNear: (meant) => `no such file or directory; ${didYouMean([meant])}`,
   noLogs: "no logs given; expected files, directories or patterns, or logs on standard input",
-  noElectionThen: (total) => `no election in that period; the logs have ${countElections(total)} (see --list)`,
+  noElectionThen: (total) =>
+    `no election in that period; the logs have ${countElections(total)} (see zk-elect trace --list)`,
   noLinesThen: (first, last) => `no log lines in that period; the logs cover ${first} to ${last}`,
   noElection: (number, total) =>
-    `election ${number} is not in these logs; they have ${countElections(total)} (see --list)`,
+    `election ${number} is not in these logs; they have ${countElections(total)} (see zk-elect trace --list)`,
   counterexampleRerun:
     "this trace comes from the command zk-elect check, and cannot be simulated again: the simulator cannot repeat its message delays",
   nothingToCheck:

@@ -1,4 +1,4 @@
-import type { MessagePart, SidSummary, UnknownNameKind } from "../errors/error-codes.ts";
+import type { ErrorCode, InputKind, MessagePart, SidSummary, UnknownNameKind } from "../errors/error-codes.ts";
 import { type ErrorMessages, flagExample, formatByCode, type MessagePartCatalog } from "./error-catalog.ts";
 import { list, padAfterChinese, padBeforeChinese, padWithinChinese, servers } from "./grammar.zh-CN.ts";
 
@@ -125,6 +125,18 @@ const unknown: Record<UnknownNameKind, string> = {
   protocol: "未知协议",
   step: "未知步骤",
   term: "未知术语",
+};
+
+const inputKinds: Record<InputKind, { noun: string; use: string }> = {
+  builtin: { noun: "内置场景", use: "查看它的选举" },
+  scenario: { noun: "场景文件", use: "查看它的选举" },
+  config: { noun: "配置文件", use: "检查它" },
+  configFolder: { noun: "配置目录", use: "检查它" },
+  trace: { noun: " trace", use: "显示它" },
+  logs: { noun: "服务器日志", use: "查看其中的选举" },
+  disks: { noun: "数据目录", use: "知道谁会当选" },
+  status: { noun: "服务器的状态输出", use: "检查它" },
+  address: { noun: "服务器地址", use: "询问这台服务器" },
 };
 
 export const texts: ErrorMessages = {
@@ -349,9 +361,15 @@ export const texts: ErrorMessages = {
   noBuiltin: (name) => `没有内置场景 ${name}；zk-elect scenarios 列出全部`,
   noBuiltinNear: (name, meant) => `没有内置场景 ${name}；${didYouMean([meant])}`,
   noTrace: "没有 trace；请给出文件，或通过管道输入：zk-elect simulate --json | zk-elect table",
-  otherThanTrace: (kind, command) =>
-    `不是 trace，而是${kind === "log" ? "服务器日志；查看其中的选举" : "场景描述；运行它"}：${command}`,
-  scenarioAsTrace: (name, command) => `${name} 是内置场景，不是 trace；运行它：${command}`,
+  otherInput: (kind, name, suggested) =>
+    `${name} 不能读取${inputKinds[kind].noun}；要${inputKinds[kind].use}，请运行：${suggested}`,
+  pipeToExplain: (fault) =>
+    `${formatByCode<ErrorCode>(texts, fault)}。如果是场景、trace 或服务器日志，请用 zk-elect explain`,
+  onlyLogs: "这个选项只用于服务器日志",
+  roleAsServer: (found, example) => `应为 sid，实际是角色 ${found}；请写出这台服务器的 sid，例如 ${example}`,
+  noShell: "请指定 shell（bash、zsh 或 fish），例如：source <(zk-elect completion bash)",
+  noReset: (option, file) =>
+    `未知选项 ${option}；要从头开始，请运行：zk-elect learn 1${file === undefined ? "" : `。要清除成绩，请删除 ${file}`}`,
   wholeTrace: (format) => `--rounds 和 --server 只用于表格；trace 总是完整的（--format ${format}）`,
   onlyScenario: "只适用于场景，而输入是 trace 或日志",
   notIn: (protocol) => `不适用于协议 ${protocol}，只用于 ZooKeeper 自己的选举`,
@@ -374,10 +392,11 @@ export const texts: ErrorMessages = {
   notServerLog: "不是 ZooKeeper 服务器的日志，或其中没有与选举有关的内容",
   noFileNear: (meant) => `没有这个文件或目录；${didYouMean([meant])}`,
   noLogs: "没有给出日志；应为文件、目录或通配模式，或从标准输入读取",
-  noElectionThen: (of) => `那段时间里没有选举；这些日志${of === 0 ? "一次也没有" : `共有 ${of} 次`}（--list 列出全部）`,
+  noElectionThen: (of) =>
+    `那段时间里没有选举；这些日志${of === 0 ? "一次也没有" : `共有 ${of} 次`}（zk-elect trace --list 列出全部）`,
   noLinesThen: (first, last) => `这些日志没有那段时间的内容；时间范围是 ${first} 到 ${last}`,
   noElection: (number, of) =>
-    `这些日志里没有第 ${number} 次选举；${of === 0 ? "一次也没有" : `共有 ${of} 次`}（--list 列出全部）`,
+    `这些日志里没有第 ${number} 次选举；${of === 0 ? "一次也没有" : `共有 ${of} 次`}（zk-elect trace --list 列出全部）`,
   counterexampleRerun: "这份 trace 无法重新模拟：其中的消息延迟由 zk-elect check 选定，模拟器无法重现",
   nothingToCheck: "场景中没有可检查的选举；请添加一个会引发选举的步骤，例如用 --fail 让 Leader 宕机",
   tooManyVoters: (found, max) => `check 最多支持 ${max} 台有投票权的服务器，场景中有 ${found} 台`,

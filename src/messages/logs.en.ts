@@ -92,7 +92,7 @@ export const texts = {
   picked: (shown: number, total: number) =>
     `note: showing ${shown} of ${plural(total, "election")}; use --list to list them, or --all to show them all`,
   last: (total: number) =>
-    `note: showing the last of ${total} elections. To list them, run "zk-elect trace … --list". To explain another one, run "zk-elect trace … --election N | zk-elect explain"`,
+    `note: showing the last of ${total} elections. To list them, run "zk-elect trace … --list". To explain another one, run "zk-elect explain … --election N"`,
   disksNotRead: (command: string) => `note: reading the server logs. To read the data directories instead: ${command}`,
   reading: (megabytes: number) => `reading: ${megabytes} MB`,
 

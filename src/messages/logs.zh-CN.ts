@@ -62,7 +62,7 @@ export const texts: LogMessages = {
   diverged: (count) => `注意：有 ${count} 行与选举算法不符；--replay 会指出是哪些`,
   picked: (shown, of) => `注意：共 ${of} 次选举，这里是 ${shown} 次；--list 列出全部，--all 显示全部`,
   last: (of) =>
-    `注意：这是 ${of} 次选举中的最后一次；zk-elect trace … --list 列出全部，zk-elect trace … --election N | zk-elect explain 说明其中某一次`,
+    `注意：这是 ${of} 次选举中的最后一次；zk-elect trace … --list 列出全部，zk-elect explain … --election N 说明其中某一次`,
   disksNotRead: (command) => `注意：这里读的是服务器的运行日志。要改读数据目录：${command}`,
   reading: (megabytes) => `正在读取：${megabytes} MB`,
 

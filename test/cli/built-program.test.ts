@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { closeSync, existsSync, openSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { slowTest } from "../tiers.ts";
 import { run } from "./fake-io.ts";
@@ -57,7 +58,8 @@ describe("the built program", () => {
 
   test.each(["simulate", "table"])("%s refuses a directory", async (command) => {
     const refused = { code: 2, out: "", err: "zk-elect: .: this path is a directory; expected a file\n" };
-    expect(await runProgram([command, "."])).toEqual(refused);
+    // This folder holds no input of any command.
+    expect(await runProgram([command, "."], { cwd: join(import.meta.dirname, "usage") })).toEqual(refused);
   });
 
   test("table without a trace asks for one", async () => {

@@ -16,6 +16,8 @@ interface FakeEnvironment {
   directories?: string[];
   env?: Record<string, string>;
   isWindows?: boolean;
+  /** The command that started the program. */
+  program?: string;
   /** If set, standard output is a terminal of this width. */
   columns?: number;
   /** The height of the terminal. */
@@ -101,6 +103,7 @@ export function fakeIo(
     },
     waitForStdin: async () => (world.stdin === "" ? "end" : "text"),
     elapsedMs: () => 0,
+    stateFile,
     loadState: () => (typeof ran.files[stateFile] === "string" ? ran.files[stateFile] : undefined),
     saveState: (text) => {
       if (world.createError) return false;
@@ -109,7 +112,7 @@ export function fakeIo(
     },
     seed: () => 1,
     stdinIsPiped: world.stdin !== undefined && !world.isTyped,
-    program: "zk-elect",
+    program: world.program ?? "zk-elect",
     isWindows: world.isWindows ?? false,
     env,
     stdin: () => stdinChunksOf(world.stdin),

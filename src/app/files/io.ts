@@ -49,13 +49,15 @@ export interface Platform {
   waitForStdin(ms: number): Promise<"text" | "end" | "silent">;
   /** Since the program started. */
   elapsedMs(): number;
+  /** Where the lesson progress is saved. Undefined if the user has no folder for it. */
+  readonly stateFile: string | undefined;
   /** The lesson progress of an earlier run, or undefined if it cannot be read. */
   loadState(): string | undefined;
   /** Returns true on success. */
   saveState(text: string): boolean;
   /** A new random seed from 0 to 2^32-1. */
   seed(): number;
-  /** The command that runs this program: `zk-elect`, or `node bin/zk-elect.cjs` in a git checkout. */
+  /** The command that runs this program: `zk-elect`, or in a git checkout `npm start --` or `node bin/zk-elect.cjs`. */
   readonly program: string;
   readonly isWindows?: boolean;
   readonly env: Readonly<Record<string, string | undefined>>;

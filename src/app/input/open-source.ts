@@ -18,6 +18,8 @@ export interface ResolvedSource {
   readonly source: Source;
   /** The arguments that open this input again. Undefined if it was read from a pipe. */
   readonly arguments: readonly string[] | undefined;
+  /** The source is a trace that was made from server logs. */
+  readonly isLog?: true;
 }
 
 /**
@@ -30,7 +32,7 @@ export async function resolveSource(
   name: string | undefined,
   others: readonly string[],
   flags: ScenarioFlags,
-  options: ProtocolOptions & { brief?: true },
+  options: ProtocolOptions & { brief?: true; election?: number },
   context: LogContext,
 ): Promise<ResolvedSource | NoElection> {
   const { notify } = context;
@@ -55,10 +57,11 @@ export async function resolveSource(
     const command = formatDisksCommand(diskInputs);
     if (command !== undefined) context.createLogListener().notify({ kind: "disks-not-read", command });
     const all = [name, ...others];
-    const found = await openLogsAsSource(all, { ...context, io }, firstLogChunks);
-    return "standalone" in found
-      ? found
-      : { ...found, arguments: isPipe(name) ? undefined : all.flatMap(toInputArgument) };
+    const found = await openLogsAsSource(all, options.election, { ...context, io }, firstLogChunks);
+    if ("standalone" in found) return found;
+    const election = options.election === undefined ? [] : ["--election", String(options.election)];
+    const words = [...all.flatMap(toInputArgument), ...election];
+    return { ...found, isLog: true, arguments: isPipe(name) ? undefined : words } as const;
   };
   if (isLog || others.length > 0 || isDirectoryOrPattern(name, io)) return openAsLogs();
   const known = await resolveBuiltin(name, io);

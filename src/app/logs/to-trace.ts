@@ -7,7 +7,7 @@ import type { Source } from "../explain.ts";
 import type { Io } from "../files/io.ts";
 import { headLength, isLogName } from "../files/recognize-log-files.ts";
 import { startsLikeTrace } from "../input/open-trace.ts";
-import { traceElections } from "./elections.ts";
+import { checkElectionsFound, createElectionFilter, traceElections } from "./elections.ts";
 import { openLogFiles } from "./open-log-files.ts";
 import type { LogContext } from "./warnings.ts";
 
@@ -36,7 +36,7 @@ export async function detectLogFile(name: string, io: Io): Promise<{ readonly is
 }
 
 /** Matches the `servers` field of a YAML or JSON scenario, in English or Chinese. */
-const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
+export const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
 
 export interface NoElection {
   /** The records that show a standalone server. Empty if no log could be read. */
@@ -44,12 +44,13 @@ export interface NoElection {
 }
 
 /**
- * The trace has the last election that chose a leader, and any later ones.
- *
+ * @param election its number in `trace --list`. Without it, the trace has the last election that chose a leader, and
+ * any later ones.
  * @param firstLogChunks the bytes of the first log, if the caller has already started to read it
  */
 export async function openLogsAsSource(
   names: readonly string[],
+  election: number | undefined,
   context: LogContext,
   firstLogChunks?: LogSource["chunks"],
 ): Promise<{ readonly source: Source } | NoElection> {
@@ -57,9 +58,14 @@ export async function openLogsAsSource(
   const { logs } = await openLogFiles(names, { command: "explain", firstLogChunks }, context, listener);
   if (logs.standaloneRecords.length > 0 || logs.logged.size === 0) return { standalone: logs.standaloneRecords };
   const lines: AnyLine[] = [];
-  const { shown, elections } = await traceElections(logs, null, (line) => lines.push(line));
+  const { shown, elections } = await traceElections(
+    logs,
+    createElectionFilter({ election }, 0),
+    (line) => lines.push(line),
+    (found, total) => checkElectionsFound(found, total, { election }, "--"),
+  );
   listener.end();
-  if (shown < elections) listener.notify({ kind: "last-election-only", elections });
+  if (election === undefined && shown < elections) listener.notify({ kind: "last-election-only", elections });
   const name = names.join(" ");
   return { source: { kind: "trace", name, protocol: "zookeeper", lines: numberLines(lines) } };
 }

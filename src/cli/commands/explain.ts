@@ -4,11 +4,13 @@ import { resolveInputName } from "../../app/input/load-scenario.ts";
 import { resolveSource } from "../../app/input/open-source.ts";
 import { clusterToArguments } from "../../app/input/to-command-line.ts";
 import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
+import { InputError } from "../../errors/input-error.ts";
 import { normalizeSidList } from "../../scenario/flags/parse-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import {
   addTextOptions,
+  electionOption,
   optionValueError,
   parseSids,
   parseStep,
@@ -30,6 +32,7 @@ import { writeOutput } from "../terminal/write-output.ts";
 const explainFormats = ["text", "markdown", "json", "document", "html"] as const;
 
 interface ExplainOptions extends ProtocolOptions, ScenarioOptions, TextOptions<(typeof explainFormats)[number]> {
+  election?: number;
   whyNot?: number;
   whatIf?: string;
   server?: number[];
@@ -42,6 +45,7 @@ interface ExplainOptions extends ProtocolOptions, ScenarioOptions, TextOptions<(
 
 function addExplainOptions(command: Command): Command {
   const own = addProtocolOptions(addScenarioOptions(command))
+    .addOption(electionOption())
     .addOption(new Option("--why-not <sid>").argParser(parseSid("why-not")))
     .option("--what-if <changes>")
     .addOption(new Option("--server <sids>").argParser(parseSids))
@@ -67,6 +71,8 @@ export const explainCommand: CommandDefinition<readonly string[], ExplainOptions
   run,
 };
 
+const pictureCommands = { trace: "table", cluster: "simulate" } as const;
+
 async function run(inputs: readonly string[], options: ExplainOptions, context: CommandContext): Promise<number> {
   const { io, language, notify } = context;
   const flags = toScenarioFlags(options);
@@ -79,6 +85,8 @@ async function run(inputs: readonly string[], options: ExplainOptions, context: 
     );
     return exitCode.negative;
   }
+  if (options.election !== undefined && !resolved.isLog)
+    throw new InputError([{ path: "--election", fault: ["onlyLogs"] }]);
   const { source, arguments: scenarioArguments } = resolved;
   if (source.kind === "cluster") await io.prepareHeapFor?.(source.cluster.servers.length);
   const { format, brief, whyNot, whatIf, lang, output } = options;
@@ -97,7 +105,7 @@ async function run(inputs: readonly string[], options: ExplainOptions, context: 
   if (followersAhead) notify({ ...followersAhead, kind: "followers-ahead" });
   await writeOutput(io, options, (to) => to.write(text));
   if (format === "text" && !describesDisks && !brief && whyNot === undefined && whatIf === undefined) {
-    const picture = source.kind === "trace" ? "table" : "simulate";
+    const picture = resolved.isLog ? "trace" : pictureCommands[source.kind];
     const ending = source.kind === "cluster" && outcome ? summarizeEnding(source.cluster.servers, outcome) : undefined;
     printExplainHints({ scenarioArguments, lang, output }, ending, { picture, full: options.full }, context);
   }

@@ -2,7 +2,9 @@ import { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
 import { langOption, resolveLanguage } from "../options/language-option.ts";
 import { helpTopicsOf } from "../translations.ts";
 
@@ -11,7 +13,7 @@ export function helpCommand(program: Command, io: Io): Command {
   return new Command("help")
     .argument("[command]")
     .addOption(langOption())
-    .action((asked: string | undefined, { lang }: { lang?: Language }) => {
+    .action(async (asked: string | undefined, { lang }: { lang?: Language }) => {
       // `help cluster` means `help scenario`, because `zk-elect schema` calls the scenario format "cluster".
       const name = asked === "cluster" ? "scenario" : asked;
       const topics: Readonly<Record<string, string>> = helpTopicsOf(resolveLanguage(lang, io.env));
@@ -22,6 +24,10 @@ export function helpCommand(program: Command, io: Io): Command {
         return;
       }
       if (name !== undefined && !named) {
+        const { isTerm } = await import("../../app/input/glossary-term-names.ts");
+        if (isTerm(name)) {
+          throw new InputError([{ fault: ["questionAsCommand", quote(name), formatShellCommand(["rules", name])] }]);
+        }
         const names = program.commands.map((command) => command.name());
         throw new InputError([{ fault: unknownNameErrorCode("command", name, [...names, ...Object.keys(topics)]) }]);
       }

@@ -100,12 +100,12 @@ async function formatSheet(number: number, options: Options, context: CommandCon
   ].join("\n");
 }
 
-function endBlocks({ number, more }: Lesson, language: Language): Block[] {
+function endBlocks({ number, more }: Lesson, language: Language, program = "zk-elect"): Block[] {
   const texts = loadLessonMessages(language);
   const next =
-    number < lessonIds.length ? texts.next(`zk-elect learn ${number + 1}`) : texts.end("zk-elect quiz --random");
+    number < lessonIds.length ? texts.next(`${program} learn ${number + 1}`) : texts.end(`${program} quiz --random`);
   return [
-    { kind: "line", text: texts.more(more), tone: "quiet" },
+    { kind: "line", text: texts.more(more.replace(/^zk-elect/, () => program)), tone: "quiet" },
     { kind: "line", text: next, tone: "quiet" },
   ];
 }
@@ -130,7 +130,7 @@ async function teach(first: number | undefined, options: Options, context: Comma
     const { right, asked, stopped } = await askQuestions(lesson.questions, lesson.questions.length, session);
     if (stopped) return;
     save({ at: number, done: { ...progress.done, [number]: { right, of: asked } } });
-    await screen.print(`\n${renderBlocks(endBlocks(lesson, language), "text", style)}`);
+    await screen.print(`\n${renderBlocks(endBlocks(lesson, language, io.program), "text", style)}`);
     number = number < lessonIds.length ? await askForLesson(number + 1, session) : undefined;
   }
 }

@@ -50,8 +50,8 @@ function parseQuestions(text: string): number {
   throw optionValueError("questions", ["integer", 1, maxQuestions], text);
 }
 
-export const quizCommand: CommandDefinition<string | undefined, QuizOptions> = {
-  define: () => addQuizOptions(new Command("quiz").argument("[scenario]")),
+export const quizCommand: CommandDefinition<readonly string[], QuizOptions> = {
+  define: () => addQuizOptions(new Command("quiz").argument("[scenario...]")),
   run,
 };
 
@@ -62,13 +62,13 @@ interface QuizPlan {
   readonly whatIf: WhatIfQuestion | undefined;
 }
 
-async function run(scenario: string | undefined, options: QuizOptions, context: CommandContext): Promise<number> {
+async function run(inputs: readonly string[], options: QuizOptions, context: CommandContext): Promise<number> {
   const { io, language } = context;
   const texts = new QuizFormatter(language);
   const style = resolveStyle(options, context);
   const isInteractive =
     io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
-  const asked = await (options.random ? quizOnRandomElections : quizOnOneElection)(scenario, options, context);
+  const asked = await (options.random ? quizOnRandomElections : quizOnOneElection)(inputs, options, context);
   if ("standalone" in asked) {
     const reason = asked.standalone.length > 0 ? formatStandaloneNotice(asked.standalone, language) : "";
     await writeOutput(io, { ...options, format: "text" }, (output) => output.write(`${reason}\n`));
@@ -89,13 +89,13 @@ async function run(scenario: string | undefined, options: QuizOptions, context: 
 }
 
 async function quizOnOneElection(
-  scenario: string | undefined,
+  inputs: readonly string[],
   options: QuizOptions,
   context: CommandContext,
 ): Promise<QuizPlan | NoElection> {
   const flags = toScenarioFlags(options);
-  const name = await resolveInputName(scenario, flags, context);
-  const resolved = await resolveSource(name, [], flags, {}, withLogNotices(context));
+  const name = await resolveInputName(inputs[0], flags, context);
+  const resolved = await resolveSource(name, inputs.slice(1), flags, {}, withLogNotices(context));
   if ("standalone" in resolved) return resolved;
   const { source, arguments: words } = resolved;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
@@ -115,12 +115,12 @@ async function quizOnOneElection(
 }
 
 async function quizOnRandomElections(
-  scenario: string | undefined,
+  inputs: readonly string[],
   options: QuizOptions,
   context: CommandContext,
 ): Promise<QuizPlan> {
   const { seed, ...others } = toScenarioFlags(options);
-  const given = [...(scenario === undefined ? [] : [scenario]), ...flagsToArgv(others, {})];
+  const given = [...inputs, ...flagsToArgv(others, {})];
   const [first] = given;
   if (first !== undefined) throw new InputError([{ path: first, fault: ["goesNotWith", "--random"] }]);
   const style = resolveStyle(options, context);

@@ -1,5 +1,5 @@
 import { Command } from "commander";
-import { readTraceFile, rejectScenarioName } from "../../app/input/read-trace.ts";
+import { readTraceFile } from "../../app/input/read-trace.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTraceOutputOptions, type TraceOutputOptions } from "../options/output-options.ts";
@@ -15,7 +15,6 @@ async function run(trace: string | undefined, options: TraceOutputOptions, conte
   const { io } = context;
   if (trace === undefined && !io.stdinIsPiped) throw new InputError([{ fault: ["noTrace"] }]);
   const file = trace ?? "-";
-  rejectScenarioName(file, io);
   const result = await writeOutput(io, options, (output) =>
     readTraceFile(file, context, (protocol) => createTracePrinter(protocol, options, output, context)),
   );

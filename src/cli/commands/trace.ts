@@ -1,4 +1,4 @@
-import { Command, Option } from "commander";
+import { Command } from "commander";
 import type { ElectionFilter, ElectionSelection } from "../../app/logs/elections.ts";
 import {
   checkElectionsFound,
@@ -17,7 +17,7 @@ import { InputError } from "../../errors/input-error.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import type { Format, TraceOutputOptions } from "../options/output-options.ts";
-import { addTraceOutputOptions, isStdout, optionValueError, traceOutputFormats } from "../options/output-options.ts";
+import { addTraceOutputOptions, electionOption, isStdout, traceOutputFormats } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
 import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
@@ -44,7 +44,7 @@ export const traceCommand: CommandDefinition<readonly string[], TraceOptions> = 
     const command = new Command("trace")
       .argument("[logs...]")
       .option("--list")
-      .addOption(new Option("--election <number>").argParser(parseNumber))
+      .addOption(electionOption())
       .option("--since <time>")
       .option("--until <time>")
       .option("--all")
@@ -107,13 +107,8 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
   );
   const showsHint =
     io.stdout.isTTY && isStdout(options.output) && !options.isFormatExplicit && !options.list && !options.replay;
-  if (showsHint) io.notes.write(noticeMessagesOf(context.language).afterTrace);
+  if (showsHint) io.notes.write(noticeMessagesOf(context.language).afterTrace(io.program));
   return hasUnreadableFiles ? exitCode.badInput : code;
-}
-
-function parseNumber(text: string): number {
-  if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
-  throw optionValueError("election", ["electionNumber"], text);
 }
 
 interface PrintJob {

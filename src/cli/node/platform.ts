@@ -20,6 +20,7 @@ export function createNodeIo(): Platform {
     waitForStdin: waitForStdinData,
     elapsedMs: () => performance.now(),
     prepareHeapFor,
+    stateFile: stateFile(),
     loadState: loadLessonState,
     saveState: saveLessonState,
     seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
@@ -73,7 +74,8 @@ async function* readTerminal(): AsyncGenerator<string> {
   for await (const text of process.stdin) yield String(text);
 }
 
-function programName(script: string): string {
+export function programName(script: string): string {
+  if (path.basename(script) === "npm-start.cjs") return "npm start --";
   // On Windows, npm installs a batch file that runs the script, where other systems get a link named zk-elect.
   const isInstalled = !/\.[cm]?js$/.test(script) || script.includes("\\node_modules\\");
   return isInstalled ? "zk-elect" : `node ${path.relative("", script)}`;

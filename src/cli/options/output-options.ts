@@ -122,6 +122,13 @@ export function parseStep(text: string): number {
   throw optionValueError("step", ["integer", 1, 999_999_999], text);
 }
 
+export function electionOption(): Option {
+  return new Option("--election <number>").argParser((text: string) => {
+    if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
+    throw optionValueError("election", ["electionNumber"], text);
+  });
+}
+
 export function parseSids(text: string): number[] {
   const items = splitList(normalizeSidList(text));
   if (items.every((item) => /^\d{1,16}$/.test(item) && Number.isSafeInteger(Number(item)))) return items.map(Number);

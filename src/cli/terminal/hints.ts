@@ -77,7 +77,7 @@ export function printSimulateHints(
 export function printExplainHints(
   typed: CopiedArguments,
   ending: ElectionEnding | undefined,
-  { picture, full = false }: { readonly picture: "simulate" | "table"; readonly full?: boolean | undefined },
+  { picture, full = false }: { readonly picture: "simulate" | "table" | "trace"; readonly full?: boolean | undefined },
   context: CommandContext,
 ): void {
   const { highestLoser, highestDownVoter } = ending ?? {};

@@ -24,11 +24,11 @@ export const texts = {
   },
   play: (row: number, total: number) => `Row ${row} of ${total} (Enter: next row; a number: go to that row; q: stop) `,
   continue: "(Enter: continue, q: stop) ",
-  afterTrace: `
-  zk-elect explain …       explain the result
-  zk-elect trace … --list  list all elections in the logs
-  zk-elect diagnose …      find problems and their fixes
-  zk-elect trace … --json  print the trace for other programs
+  afterTrace: (program: string) => `
+  ${program} explain …       explain the result
+  ${program} trace … --list  list all elections in the logs
+  ${program} diagnose …      find problems and their fixes
+  ${program} trace … --json  print the trace for other programs
 `,
   ignored: (protocols: readonly string[], what: readonly string[]) =>
     `note: ${list(protocols)} ${pluralForm(protocols, "ignores", "ignore")} ${list(what)} in your input`,

@@ -17,11 +17,11 @@ export const texts: NoticeMessages = {
   },
   play: (row, of) => `第 ${row}/${of} 行（回车：下一行，数字：跳到该行，q：结束）`,
   continue: "（回车：继续，q：结束）",
-  afterTrace: `
-  zk-elect explain …       用文字说明为什么
-  zk-elect trace … --list  日志里的所有选举
-  zk-elect diagnose …      哪里有问题，如何解决
-  zk-elect trace … --json  供其他程序读取的 trace
+  afterTrace: (program) => `
+  ${program} explain …       用文字说明为什么
+  ${program} trace … --list  日志里的所有选举
+  ${program} diagnose …      哪里有问题，如何解决
+  ${program} trace … --json  供其他程序读取的 trace
 `,
   readAs: (command) => `注意：输入的文字被理解为：${command}`,
   votesAs: (vote, order) =>

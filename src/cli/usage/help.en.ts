@@ -1,3 +1,4 @@
+import { lessonIds } from "../../teaching/learn/lessons.ts";
 export type Example = readonly [command: string, note: string];
 
 /** Arguments and options are keyed by name, without the leading `--`. */
@@ -54,7 +55,7 @@ export const texts = {
       ["zk-elect simulate", "the classic example: five servers, two fail"],
       ["zk-elect explain", "why that server won"],
       ["zk-elect playground", "watch and change elections in your browser"],
-      ["zk-elect learn", "learn the election in sixteen short lessons"],
+      ["zk-elect learn", `learn the election in ${lessonIds.length} short lessons`],
       ["zk-elect scenarios", "list the built-in examples"],
       ["zk-elect diagnose logs/", "find problems in your own ensemble"],
       ["zk-elect explain logs/", "explain your ensemble's last election"],
@@ -127,6 +128,7 @@ export const texts = {
       description: "explain the result of an election",
       arguments: { input: `${input}; ${directories}` },
       options: {
+        election: "for logs: explain the election with this number in trace --list (default: the last one)",
         "why-not": "explain why this server lost, and what would make it win",
         "what-if":
           'compare the result before and after a change, such as "4.zxid=9" (give S4 zxid 9) or "5.up" (S5 is up)',
@@ -144,6 +146,11 @@ export const texts = {
         ['zk-elect explain five-server-restart --what-if "4.zxid=9"', ""],
         ["zk-elect simulate late-joiner --json | zk-elect explain --server 5", ""],
         ["zk-elect explain logs/", ""],
+        ["zk-elect explain logs/ --election 2", ""],
+        [
+          "zk-elect explain late-joiner --json | jq .answer.leader",
+          "who leads in the end; .leader is the initial leader",
+        ],
         ["zk-elect explain zk1/data zk2/data zk3/data", "which has the newest data"],
       ],
     },
@@ -287,8 +294,8 @@ export const texts = {
       ],
     },
     learn: {
-      description: "sixteen short lessons on elections, each with questions",
-      arguments: { n: "lesson number, 1 to 15; omit it to see the list and your progress" },
+      description: `${lessonIds.length} short lessons on elections, each with questions`,
+      arguments: { n: `lesson number, 1 to ${lessonIds.length}; omit it to see the list and your progress` },
       options: {
         "no-save":
           "do not save your progress (normally saved in zk-elect/learn.json, under $XDG_STATE_HOME or %LOCALAPPDATA%)",

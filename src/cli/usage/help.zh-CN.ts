@@ -1,4 +1,5 @@
 import { list } from "../../messages/grammar.zh-CN.ts";
+import { lessonIds } from "../../teaching/learn/lessons.ts";
 import type { HelpMessages } from "./help.en.ts";
 
 const input = "trace、真实服务器的日志、场景文件、内置场景的名称，或 -（标准输入）";
@@ -45,7 +46,7 @@ export const texts: HelpMessages = {
       ["zk-elect simulate", "经典例子：五台服务器，两台宕机"],
       ["zk-elect explain", "用文字说明为什么是这个结果"],
       ["zk-elect playground", "在浏览器里看选举，动手改一改"],
-      ["zk-elect learn", "十六节短课，从头学起"],
+      ["zk-elect learn", `${lessonIds.length} 节短课，从头学起`],
       ["zk-elect scenarios", "列出全部例子"],
       ["zk-elect diagnose logs/", "诊断自己的集群：哪里出了问题"],
       ["zk-elect explain logs/", "解释自己集群的最近一次选举"],
@@ -112,6 +113,7 @@ export const texts: HelpMessages = {
       description: "用文字说明选举为什么是这个结果",
       arguments: { input: `${input}；${directories}` },
       options: {
+        election: "用于日志：解释 trace --list 中这个编号的选举（默认：最后一次）",
         "why-not": "说明这台服务器为什么落选，怎样才能当选",
         "what-if": '并列显示改动前后的结果，例如 "4.zxid=9"（S4 的 zxid 改为 9）或 "5.up"（S5 在线）',
         server: "只讲这些服务器看到的经过，例如 1,4",
@@ -128,6 +130,8 @@ export const texts: HelpMessages = {
         ['zk-elect explain five-server-restart --what-if "4.zxid=9"', ""],
         ["zk-elect simulate late-joiner --json | zk-elect explain --server 5", ""],
         ["zk-elect explain logs/", ""],
+        ["zk-elect explain logs/ --election 2", ""],
+        ["zk-elect explain late-joiner --json | jq .answer.leader", "最终的 Leader；.leader 是初始 Leader"],
         ["zk-elect explain zk1/data zk2/data zk3/data", "哪台的数据最新"],
       ],
     },
@@ -268,8 +272,8 @@ export const texts: HelpMessages = {
       ],
     },
     learn: {
-      description: "十六节关于选举的短课，每课有几道题",
-      arguments: { n: "第几课，1 到 15；不写则列出全部课程和学习进度" },
+      description: `${lessonIds.length} 节关于选举的短课，每课有几道题`,
+      arguments: { n: `第几课，1 到 ${lessonIds.length}；不写则列出全部课程和学习进度` },
       options: {
         "no-save": "不保存学习进度（默认保存在 $XDG_STATE_HOME 或 %LOCALAPPDATA% 下的 zk-elect/learn.json）",
         json: "输出 JSON（等同于 --format json）",

@@ -1,4 +1,4 @@
-import { CommanderError } from "commander";
+import { type Command, CommanderError } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { isLogName } from "../../app/files/recognize-log-files.ts";
 import { parseProtocolNames } from "../../app/protocols/registry.ts";
@@ -9,6 +9,15 @@ import { quote } from "../../errors/quote-value.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { resolveStyle } from "../options/output-options.ts";
+
+/** Returns the original error if the command's arguments are not the input of another command. */
+export async function addInputSuggestion(error: unknown, command: Command | undefined, io: Io): Promise<unknown> {
+  const hasTooManyInputs = error instanceof CommanderError && error.code === "commander.excessArguments";
+  if (!command || !(error instanceof InputError || hasTooManyInputs)) return error;
+  const { suggestOtherCommand } = await import("./other-command.ts");
+  const faults = await suggestOtherCommand(command, error instanceof InputError ? error.faults : [], io);
+  return faults ? new InputError(faults) : error;
+}
 
 export async function addCommandSuggestion(error: unknown, argv: readonly string[], io: Io): Promise<unknown> {
   const end = argv.findIndex((word) => word.startsWith("-"));
@@ -55,7 +64,7 @@ const outputOptions = "format json output lang ascii no-color";
 export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   Object.entries({
     simulate: `${scenarioOptions} ${outputOptions} set protocol messages step full rounds server phases play`,
-    explain: `${scenarioOptions} ${outputOptions} set protocol why-not what-if server round full step brief source`,
+    explain: `${scenarioOptions} ${outputOptions} set protocol election why-not what-if server round full step brief source`,
     playground: `${scenarioOptions} set protocol output lang`,
     table: `${outputOptions} messages step full rounds server phases`,
     trace: `${outputOptions} messages step full rounds server phases all config election list replay since until tz`,
@@ -139,6 +148,7 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
     return ["inputAsCommand", quote(name), formatShellCommand([isLog ? "diagnose" : "simulate", ...argv])];
   }
   if (error.code === "commander.excessArguments") return detectSeparatedValues(argv);
+  if (error.code === "commander.missingArgument" && name === "completion") return ["noShell"];
   if (error.code !== "commander.unknownOption") return undefined;
   const [, option = ""] = /'(.*)'(?:\n\(Did you mean .*)?$/s.exec(error.message) ?? [];
   const long = option.replace(/^--|=.*/gs, "");
@@ -148,6 +158,7 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
     if (command === undefined) return undefined;
     return ["commandFirst", formatShellCommand([command, ...argv.filter((word) => word !== command)])];
   }
+  if (name === "learn" && /^(?:reset|restart|clear)$/.test(long)) return ["noReset", quote(option), io.stateFile];
   const file = argv[argv.indexOf(option) + 1];
   if (file !== undefined && isFile(file, io) && !owners.includes(name) && inputFileOption.test(option))
     return suggestFileArgument(file, argv);

@@ -3,6 +3,7 @@ import type { Path } from "../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
+import { splitList } from "../../text/split-list.ts";
 import { epochOf, parseZxid } from "../../zxid.ts";
 import type { Description, ImportNotice, PodOrder } from "../model/description.ts";
 import { mergeNotices, renamedServerNotices } from "../model/description.ts";
@@ -60,9 +61,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   // What a Compose or Kubernetes file says about containers holds only if no flag overrides it.
   const keepsContainers = keepsStartOrder && !values.servers;
   const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
-  const lettered = findLetteredServers(
-    flags.servers === undefined ? [] : toAsciiPunctuation(flags.servers).split(/\s*,\s*/),
-  );
+  const lettered = findLetteredServers(splitList(toAsciiPunctuation(flags.servers ?? "")));
   return {
     data,
     faults,

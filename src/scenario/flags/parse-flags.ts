@@ -3,6 +3,7 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { maxServers } from "../model/limits.ts";
 import { replaceNamesWithSids } from "../model/server-names.ts";
+import { parseStatusWords } from "../model/server-states.ts";
 import { parseNumberWithUnit } from "../parse-values/quantities.ts";
 
 /**
@@ -131,7 +132,8 @@ export function parseFlags(flags: ScenarioFlags): FlagValues {
     const text = normalizeFlagValue(name, written);
     const { pattern, expected } = flagSyntax[name];
     if (pattern.test(text)) return text;
-    const fault: ErrorCode = findRangeFault(name, written) ?? ["expected", expected, ["written", quote(written)]];
+    const fault: ErrorCode = findRangeFault(name, written) ??
+      findRoleFault(name, written) ?? ["expected", expected, ["written", quote(written)]];
     faults.push({ path: `--${name}`, fault });
     return undefined;
   }
@@ -202,6 +204,14 @@ export function findRangeFault(name: string, written: string): ErrorCode | undef
   const ranges = [...normalizeFlagValue(name, written).matchAll(sidRange)];
   const count = ranges.map(([, first, last]) => Number(last) - Number(first) + 1).find((one) => one > maxServers);
   return count === undefined ? undefined : ["tooManyItems", maxServers, count];
+}
+
+/** For `--fail leader`. */
+function findRoleFault(name: string, written: string): ErrorCode | undefined {
+  if (name !== "fail" && name !== "pause") return undefined;
+  const role = parseStatusWords(written)?.role;
+  if (role === undefined) return undefined;
+  return ["roleAsServer", quote(written), role === "leader" ? `--leader 3 --${name} 3` : `--${name} 1`];
 }
 
 function parseStepArguments(flag: StepFlag["flag"], text: string): unknown[] {

@@ -35,7 +35,7 @@ describe("a configuration among the logs", () => {
 
   test("is rejected if no log is given", async () => {
     const { code, err } = await runIn(join(folder, "leader-crash"), ["trace", "zoo-1.cfg"]);
-    expect([code, err]).toEqual([2, expect.stringContaining("is not a ZooKeeper server log")]);
+    expect([code, err]).toEqual([2, expect.stringContaining("run: zk-elect diagnose zoo-1.cfg")]);
   });
 });
 
@@ -196,14 +196,14 @@ describe("trace --replay", () => {
 describe("an error is reported in one line", () => {
   test.each([
     [["nothing.log"], "zk-elect: nothing.log: no such file or directory\n"],
-    [["leader-crash/zoo-1.cfg"], "is not a ZooKeeper server log, or contains nothing about elections\n"],
+    [["leader-crash/observed.txt"], "is not a ZooKeeper server log, or contains nothing about elections\n"],
     [
       ["leader-crash", "--election", "9"],
-      "--election: election 9 is not in these logs; they have 4 elections (see --list)\n",
+      "--election: election 9 is not in these logs; they have 4 elections (see zk-elect trace --list)\n",
     ],
     [
       ["leader-crash", "--since", "10:00"],
-      "--since: no election in that period; the logs have 4 elections (see --list)\n",
+      "--since: no election in that period; the logs have 4 elections (see zk-elect trace --list)\n",
     ],
     [
       ["leader-crash", "--since", "25:00"],

@@ -152,8 +152,10 @@ test("a bad output extension lists the formats, and table on a scenario suggests
   };
   const table = async (file: string) => (await run(["table", file], { files })).err;
   expect(await table("e.md")).toBe(
-    "zk-elect: e.md: this input is a scenario, not a trace; to run it: zk-elect simulate e.md\n",
+    "zk-elect: e.md: table does not read a scenario; to see its election, run: zk-elect simulate e.md\n",
   );
-  expect(await table("a.log")).toContain("a server log, not a trace; to see its elections: zk-elect trace a.log");
+  expect(await table("a.log")).toContain(
+    "does not read server logs; to see their elections, run: zk-elect trace a.log",
+  );
   expect(await table("a.txt")).toContain("a.txt:1: this input is not a trace; a trace begins with the header");
 });

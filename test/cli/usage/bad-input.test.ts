@@ -5,12 +5,14 @@ import { run, runAndGetErrors, systemError } from "../fake-io.ts";
 /** Returns the errors for a file, without the file name. Also checks that standard input gives the same errors. */
 async function problemsOf(command: "simulate" | "table", file: string, text: string): Promise<string[]> {
   const found = await runAndGetErrors([command, file], { files: { [file]: text } });
-  expect(await runAndGetErrors([command, "-"], { stdin: text })).toEqual(found.map((line) => line.replace(file, "-")));
+  const piped = await runAndGetErrors([command, "-"], { stdin: text });
+  expect(piped.map((line) => line.replace(pipeAdvice, ""))).toEqual(found.map((line) => line.replace(file, "-")));
   return found.map((line) => line.replace(`${file}:`, ""));
 }
 
 const notATrace =
   '1: this input is not a trace; a trace begins with the header {"type":"trace","version":1,…}, like the output of zk-elect simulate --json';
+const pipeAdvice = ". For a scenario, a trace or server logs, use zk-elect explain";
 const hexOrPair = 'expected a zxid (an integer, "0x…" or "epoch:counter")';
 const tooLarge = "does not fit in 64 bits (0x0 to 0xffffffffffffffff)";
 
@@ -152,9 +154,9 @@ describe("an invalid trace", async () => {
     '{\n  "servers": 3\n}\n',
   ])("that is really a scenario gets a suggestion to run simulate: %j", async (text) => {
     expect(await runAndGetErrors(["table", "a.txt"], { files: { "a.txt": text } })).toEqual([
-      "a.txt: this input is a scenario, not a trace; to run it: zk-elect simulate a.txt",
+      "a.txt: table does not read a scenario; to see its election, run: zk-elect simulate a.txt",
     ]);
-    expect(await runAndGetErrors(["table", "-"], { stdin: text })).toEqual([`-:${notATrace}`]);
+    expect(await runAndGetErrors(["table", "-"], { stdin: text })).toEqual([`-:${notATrace}${pipeAdvice}`]);
   });
 
   test("given to simulate gets a pointer to the commands that read traces", async () => {
@@ -211,7 +213,7 @@ describe("an input file", () => {
 
   test.each([
     ["simulate", "-: this input has more than 5000000 characters, too many for a scenario"],
-    ["table", `-:${notATrace}`],
+    ["table", `-:${notATrace}${pipeAdvice}`],
   ])("that never ends is not read to its end by %s", async (command, problem) => {
     async function* endless(): AsyncGenerator<string> {
       for (let piece = 0; piece < 10; piece++) yield "x".repeat(1_000_000);

@@ -82,7 +82,7 @@ describe("with --lang zh-CN, the program", () => {
       ["trace.ndjson: 是 trace，不是场景描述；请用 zk-elect table 显示，用 zk-elect explain 解释"],
     ],
     ["simulate five-server-restar", ['没有场景或文件 "five-server-restar"；是否想写 five-server-restart？']],
-    ["simulate .", [".: 是目录，应为文件"]],
+    ["simulate .", [".: simulate 不能读取配置目录；要检查它，请运行：zk-elect diagnose ."]],
     [
       "simulate --servers 5 --leader 9 --zxid 1,2",
       [
@@ -98,7 +98,7 @@ describe("with --lang zh-CN, the program", () => {
     [
       "help frobnicate",
       [
-        '未知命令 "frobnicate"；可用：simulate、explain、learn、quiz、rules、scenarios、compare、check、lab、diagnose、status、trace、table、schema、help、completion、scenario、json、exit-codes',
+        '未知命令 "frobnicate"；可用：simulate、explain、playground、learn、quiz、rules、scenarios、compare、check、lab、diagnose、status、trace、table、schema、help、completion、scenario、json、exit-codes',
       ],
     ],
     ["scenarios late-joine", ['没有内置场景 "late-joine"；是否想写 late-joiner？']],
@@ -106,7 +106,10 @@ describe("with --lang zh-CN, the program", () => {
     ["schema clustre", ['未知格式 "clustre"；是否想写 cluster？']],
     ["table trace.ndjson", ["trace.ndjson:1: version: 应为 1，实际是 2"]],
     ["table cut.ndjson", ["cut.ndjson:1: 不是 JSON 或被截断，每行应为一个 JSON 对象"]],
-    ["table fields.yaml", ["fields.yaml: 不是 trace，而是场景描述；运行它：zk-elect simulate fields.yaml"]],
+    [
+      "table fields.yaml",
+      ["fields.yaml: table 不能读取场景文件；要查看它的选举，请运行：zk-elect simulate fields.yaml"],
+    ],
     ["table nowhere", ["nowhere: 没有这个文件或目录"]],
     ["simulate observer -o nowhere/new", ["nowhere/new: 没有这个文件或目录"]],
   ])("translates the errors of %s", async (line, expected) => {

@@ -158,7 +158,7 @@ describe("wrong usage", () => {
     ],
     [
       "diagnose localhost:2181",
-      "localhost:2181: this input is a network address, but only files can be read; save its content to a file first: echo srvr | nc localhost 2181 > srvr.txt",
+      "localhost:2181: diagnose does not read a server's address; to ask the server, run: zk-elect status localhost:2181",
     ],
     ["simulate -x", 'unknown option "-x"'],
     ["simulate --it's", `unknown option "--it's"`],
@@ -205,7 +205,7 @@ describe("wrong usage", () => {
     ],
     [
       "table late-joiner",
-      '"late-joiner" is a built-in scenario, not a trace; to run it: zk-elect simulate late-joiner',
+      "late-joiner: table does not read a built-in scenario; to see its election, run: zk-elect simulate late-joiner",
     ],
     ["simulate one two", 'too many arguments for "simulate"; expected 1 argument but got 2'],
     ["table one two", 'too many arguments for "table"; expected 1 argument but got 2'],

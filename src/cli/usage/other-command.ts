@@ -1,0 +1,60 @@
+/** Names the right command if a command was given the input of another. */
+
+import type { Command } from "commander";
+import type { Io } from "../../app/files/io.ts";
+import { identifyInput } from "../../app/input/identify-input.ts";
+import { toInputArgument } from "../../app/input/to-command-line.ts";
+import type { ErrorCode, InputKind } from "../../errors/error-codes.ts";
+import type { LocatedError } from "../../errors/input-error.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
+
+const scenarioReaders = ["simulate", "explain", "playground", "quiz", "compare", "check", "lab"] as const;
+
+/** The commands that read each kind of input. The first one is suggested. */
+const readers: Readonly<Record<InputKind, readonly [string, ...string[]]>> = {
+  builtin: [...scenarioReaders, "scenarios"],
+  scenario: scenarioReaders,
+  config: ["diagnose", "status", ...scenarioReaders],
+  configFolder: ["diagnose"],
+  trace: ["table", "explain", "quiz"],
+  logs: ["trace", "explain", "diagnose", "quiz"],
+  disks: ["explain", "simulate", "diagnose", "quiz"],
+  status: ["diagnose"],
+  address: ["status"],
+};
+
+/** These errors already say what to do with the input. */
+const helpfulErrors: readonly ErrorCode[0][] = ["isLog", "isTrace", "isStatus", "isDescription", "isOperatorResource"];
+
+/** Returns the errors to print instead of `faults`, or undefined if the kind of input is not the problem. */
+export async function suggestOtherCommand(
+  command: Command,
+  faults: readonly LocatedError[],
+  io: Io,
+): Promise<readonly LocatedError[] | undefined> {
+  if (faults.some(({ file }) => file === "-")) return faults.map(suggestExplain);
+  const isAboutOption = ({ file, path = "" }: LocatedError) =>
+    path.startsWith("--") || (file !== undefined && file === command.getOptionValue("output"));
+  if (faults.some((one) => isAboutOption(one) || helpfulErrors.includes(one.fault[0]))) return undefined;
+  const input = await identifyMainInput(command.args, io);
+  const [kind] = input?.kinds ?? [];
+  if (!input || !kind || input.kinds.some((one) => readers[one].includes(command.name()))) return undefined;
+  const suggested = formatShellCommand([readers[kind][0], ...command.args.flatMap(toInputArgument)], io.isWindows);
+  return [{ file: input.name, fault: ["otherInput", kind, command.name(), suggested] }];
+}
+
+/** In `logs/*`, the logs matter and not the zoo.cfg among them. Only logs and disks come as several arguments. */
+async function identifyMainInput(args: readonly string[], io: Io) {
+  for (const name of args) {
+    const kinds = await identifyInput(name, io);
+    if (args.length === 1 || kinds.includes("logs") || kinds.includes("disks")) return { name, kinds };
+  }
+  return undefined;
+}
+
+/** Standard input cannot be read again, so its kind stays unknown. `explain` reads the most kinds. */
+function suggestExplain(error: LocatedError): LocatedError {
+  const { file, fault } = error;
+  const isWrongKind = fault[0] === "notTrace" || fault[0] === "notLog" || fault[0] === "notServerLog";
+  return file === "-" && isWrongKind ? { ...error, fault: ["pipeToExplain", fault] } : error;
+}
