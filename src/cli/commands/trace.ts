@@ -96,7 +96,7 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
     return hasUnreadableFiles ? exitCode.badInput : exitCode.negative;
   }
   if (logs.logged.size === 0) return exitCode.badInput;
-  const print = options.replay ? printReplay : options.list ? printElectionList : printElectionTrace;
+  const print = choosePrinter(options);
   const wanted = createElectionFilter(selection, tz);
   const isText = (options.list || options.replay) && !options.isFormatExplicit;
   const code = await writeOutput(
@@ -109,6 +109,11 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
     io.stdout.isTTY && isStdout(options.output) && !options.isFormatExplicit && !options.list && !options.replay;
   if (showsHint) io.notes.write(noticeMessagesOf(context.language).afterTrace(io.program));
   return hasUnreadableFiles ? exitCode.badInput : code;
+}
+
+function choosePrinter({ replay, list }: TraceOptions) {
+  if (replay) return printReplay;
+  return list ? printElectionList : printElectionTrace;
 }
 
 interface PrintJob {

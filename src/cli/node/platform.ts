@@ -6,6 +6,7 @@ import type { ByteSource } from "../../formats/archives/byte-stream.ts";
 import { gunzipBounded } from "../../formats/archives/size-limit.ts";
 import { decodeBytes, decodeStream } from "../../text/detect-encoding.ts";
 import { limitHeapGrowth, prepareHeapFor } from "./heap.ts";
+import { loadLessonState, saveLessonState, stateFile } from "./lesson-state.ts";
 import { readFileBytes, readFileRange } from "./read-file.ts";
 import { hasPipeWriter, markIdlePeriods } from "./stdin.ts";
 import { createOutputFile, writeAll } from "./write-file.ts";
@@ -98,6 +99,8 @@ function nullDevice(): number | undefined {
   return fs.statSync("/dev/null", { throwIfNoEntry: false })?.rdev;
 }
 
+const streamNames = ["stdin", "stdout", "stderr"] as const;
+
 /** Rules out pipes and files first, to avoid loading Node's tty module. */
 function isTerminal(fd: 0 | 1 | 2): boolean {
   try {
@@ -106,8 +109,7 @@ function isTerminal(fd: 0 | 1 | 2): boolean {
   } catch {
     return false;
   }
-  const stream = fd === 0 ? process.stdin : fd === 1 ? process.stdout : process.stderr;
-  return stream.isTTY === true;
+  return process[streamNames[fd]].isTTY === true;
 }
 
 function raw(file: string): ByteSource {
@@ -132,10 +134,11 @@ function beginning(file: string): string {
 }
 
 function list(directory: string): { name: string; kind: "file" | "directory" }[] {
-  return fs.readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
-    const isFile = entry.isFile() || (entry.isSymbolicLink() && isRegular(path.join(directory, entry.name)));
-    const kind = isFile ? "file" : entry.isDirectory() ? "directory" : undefined;
-    return kind ? [{ name: entry.name, kind } as const] : [];
+  return fs.readdirSync(directory, { withFileTypes: true }).flatMap((entry): ReturnType<typeof list> => {
+    const { name } = entry;
+    if (entry.isDirectory()) return [{ name, kind: "directory" }];
+    const isFile = entry.isFile() || (entry.isSymbolicLink() && isRegular(path.join(directory, name)));
+    return isFile ? [{ name, kind: "file" }] : [];
   });
 }
 
@@ -207,34 +210,4 @@ function ignoreWriteErrors(to: Sink): Sink {
     } catch {}
   };
   return { ...to, write };
-}
-
-/** A relative XDG_STATE_HOME is ignored, as the XDG specification requires. */
-function stateFile(): string | undefined {
-  const { XDG_STATE_HOME: given = "", HOME: home = "", LOCALAPPDATA: appData = "" } = process.env;
-  const folder = [given, path.join(home, ".local/state"), appData].find((one) => path.isAbsolute(one));
-  return folder && path.join(folder, "zk-elect", "learn.json");
-}
-
-function loadLessonState(): string | undefined {
-  const file = stateFile();
-  try {
-    return file && fs.readFileSync(file, "utf8");
-  } catch {
-    return undefined;
-  }
-}
-
-function saveLessonState(text: string): boolean {
-  const file = stateFile();
-  if (file === undefined) return false;
-  try {
-    fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
-    const written = createOutputFile(file);
-    written.write(text);
-    written.commit();
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -10,7 +10,10 @@ const helpWords: readonly string[] = ["-h", "--help"];
 function joinColorValues(words: readonly string[]): readonly string[] {
   const isWhen = (at: number) =>
     /^--colou?r$/.test(words[at - 1] ?? "") && /^(?:always|never|auto)$/.test(words[at] ?? "");
-  return words.flatMap((word, at) => (isWhen(at) ? [] : isWhen(at + 1) ? `${word}=${words[at + 1]}` : word));
+  return words.flatMap((word, at) => {
+    if (isWhen(at)) return [];
+    return isWhen(at + 1) ? `${word}=${words[at + 1]}` : word;
+  });
 }
 
 /**

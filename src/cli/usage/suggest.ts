@@ -85,13 +85,16 @@ export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> =
 
 /** Returns the original error if there is no suggestion. */
 function addSuggestion(error: unknown, argv: readonly string[], io: Io): unknown {
-  const fault =
-    error instanceof InputError
-      ? (detectFileAsFormat(error, argv, io) ?? (mayBeSeparatedValues(error) ? detectSeparatedValues(argv) : undefined))
-      : error instanceof CommanderError
-        ? suggestForUsageError(error, argv, io)
-        : undefined;
+  let fault: ErrorCode | undefined;
+  if (error instanceof InputError) fault = suggestForInputError(error, argv, io);
+  else if (error instanceof CommanderError) fault = suggestForUsageError(error, argv, io);
   return fault ? new InputError([{ fault }]) : error;
+}
+
+function suggestForInputError(error: InputError, argv: readonly string[], io: Io): ErrorCode | undefined {
+  const fileFault = detectFileAsFormat(error, argv, io);
+  if (fileFault) return fileFault;
+  return mayBeSeparatedValues(error) ? detectSeparatedValues(argv) : undefined;
 }
 
 /** Detects `-f FILE`. Other tools use `-f` for the input file, but here it means `--format`. */
@@ -137,19 +140,33 @@ function mayBeSeparatedValues({ faults: [first] }: InputError): boolean {
 }
 
 function suggestForUsageError(error: CommanderError, argv: readonly string[], io: Io): ErrorCode | undefined {
-  const [name = ""] = argv;
-  if (error.code === "commander.unknownCommand") {
-    const isScenario = builtinScenarios().some((scenario) => scenario.name === name);
-    if (!isScenario && !isFile(name, io)) {
-      const known = unknownNameErrorCode("command", name, Object.keys(optionNamesByCommand));
-      return known[0] === "unknownNear" ? known : undefined;
-    }
-    const isLog = isLogName(name) || (!isScenario && io.find(name) === "directory");
-    return ["inputAsCommand", quote(name), formatShellCommand([isLog ? "diagnose" : "simulate", ...argv])];
+  switch (error.code) {
+    case "commander.unknownCommand":
+      return suggestForUnknownCommand(argv, io);
+    case "commander.excessArguments":
+      return detectSeparatedValues(argv);
+    case "commander.missingArgument":
+      return argv[0] === "completion" ? ["noShell"] : undefined;
+    case "commander.unknownOption":
+      return suggestForUnknownOption(error, argv, io);
+    default:
+      return undefined;
   }
-  if (error.code === "commander.excessArguments") return detectSeparatedValues(argv);
-  if (error.code === "commander.missingArgument" && name === "completion") return ["noShell"];
-  if (error.code !== "commander.unknownOption") return undefined;
+}
+
+function suggestForUnknownCommand(argv: readonly string[], io: Io): ErrorCode | undefined {
+  const [name = ""] = argv;
+  const isScenario = builtinScenarios().some((scenario) => scenario.name === name);
+  if (!isScenario && !isFile(name, io)) {
+    const known = unknownNameErrorCode("command", name, Object.keys(optionNamesByCommand));
+    return known[0] === "unknownNear" ? known : undefined;
+  }
+  const isLog = isLogName(name) || (!isScenario && io.find(name) === "directory");
+  return ["inputAsCommand", quote(name), formatShellCommand([isLog ? "diagnose" : "simulate", ...argv])];
+}
+
+function suggestForUnknownOption(error: CommanderError, argv: readonly string[], io: Io): ErrorCode | undefined {
+  const [name = ""] = argv;
   const [, option = ""] = /'(.*)'(?:\n\(Did you mean .*)?$/s.exec(error.message) ?? [];
   const long = option.replace(/^--|=.*/gs, "");
   const owners = Object.keys(optionNamesByCommand).filter((command) => optionNamesByCommand[command]?.includes(long));
