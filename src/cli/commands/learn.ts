@@ -1,4 +1,4 @@
-import { Command } from "commander";
+import { Argument, Command } from "commander";
 import { renderLessonTable } from "../../app/teaching.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
@@ -23,8 +23,11 @@ interface Options extends TextOptions<(typeof formats)[number]> {
   save: boolean;
 }
 
-export const learnCommand: CommandDefinition<string | undefined, Options> = {
-  define: () => addTextOptions(new Command("learn").argument("[n]").option("--no-save"), formats),
+export const learnCommand: CommandDefinition<number | undefined, Options> = {
+  define: () => {
+    const lesson = new Argument("[n]").choices(lessonIds.map((_, at) => String(at + 1))).argParser(parseLessonNumber);
+    return addTextOptions(new Command("learn").addArgument(lesson).option("--no-save"), formats);
+  },
   run,
 };
 
@@ -35,9 +38,8 @@ function parseLessonNumber(text: string): number {
   throw new InputError([{ path: "learn", fault: ["expected", expected, ["written", quote(text)]] }]);
 }
 
-async function run(n: string | undefined, options: Options, context: CommandContext): Promise<number> {
+async function run(number: number | undefined, options: Options, context: CommandContext): Promise<number> {
   const { io } = context;
-  const number = n === undefined ? undefined : parseLessonNumber(n);
   const isInteractive =
     io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
   if (isInteractive) await teach(number, options, context);

@@ -31,7 +31,10 @@ export function createHelpConfiguration(command: Command, language: () => Langua
     commandDescription: () => own()?.description ?? texts().program.description,
     subcommandTerm: (sub) => sub.name(),
     subcommandDescription: (sub) => commandHelp(texts(), sub.name())?.description ?? "",
-    argumentDescription: (argument) => own()?.arguments[argument.name()] ?? "",
+    argumentDescription: (argument) => {
+      const text = own()?.arguments[argument.name()] ?? "";
+      return typeof text === "string" ? text : text(argument.argChoices ?? []);
+    },
     optionDescription: (option) => optionText(option, own(), texts()),
     formatHelp: (_, helper) => {
       // Remove the space that Commander puts after a full-width colon in a Chinese heading.

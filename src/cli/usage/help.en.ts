@@ -1,10 +1,10 @@
-import { lessonIds } from "../../teaching/learn/lessons.ts";
 export type Example = readonly [command: string, note: string];
 
 /** Arguments and options are keyed by name, without the leading `--`. */
 export interface CommandHelp {
   readonly description: string;
-  readonly arguments: Readonly<Record<string, string>>;
+  /** A function gets the argument's choices. */
+  readonly arguments: Readonly<Record<string, string | ((choices: readonly string[]) => string)>>;
   /** These override the shared descriptions. */
   readonly options: Readonly<Record<string, string>>;
   readonly examples: readonly Example[];
@@ -55,7 +55,7 @@ export const texts = {
       ["zk-elect simulate", "the classic example: five servers, two fail"],
       ["zk-elect explain", "why that server won"],
       ["zk-elect playground", "watch and change elections in your browser"],
-      ["zk-elect learn", `learn the election in ${lessonIds.length} short lessons`],
+      ["zk-elect learn", "learn the election in short lessons"],
       ["zk-elect scenarios", "list the built-in examples"],
       ["zk-elect diagnose logs/", "find problems in your own ensemble"],
       ["zk-elect explain logs/", "explain your ensemble's last election"],
@@ -294,8 +294,11 @@ export const texts = {
       ],
     },
     learn: {
-      description: `${lessonIds.length} short lessons on elections, each with questions`,
-      arguments: { n: `lesson number, 1 to ${lessonIds.length}; omit it to see the list and your progress` },
+      description: "short lessons on elections, each with questions",
+      arguments: {
+        n: (choices: readonly string[]) =>
+          `lesson number, 1 to ${choices.length}; omit it to see the list and your progress`,
+      },
       options: {
         "no-save":
           "do not save your progress (normally saved in zk-elect/learn.json, under $XDG_STATE_HOME or %LOCALAPPDATA%)",

@@ -1,5 +1,4 @@
 import { list } from "../../messages/grammar.zh-CN.ts";
-import { lessonIds } from "../../teaching/learn/lessons.ts";
 import type { HelpMessages } from "./help.en.ts";
 
 const input = "trace、真实服务器的日志、场景文件、内置场景的名称，或 -（标准输入）";
@@ -46,7 +45,7 @@ export const texts: HelpMessages = {
       ["zk-elect simulate", "经典例子：五台服务器，两台宕机"],
       ["zk-elect explain", "用文字说明为什么是这个结果"],
       ["zk-elect playground", "在浏览器里看选举，动手改一改"],
-      ["zk-elect learn", `${lessonIds.length} 节短课，从头学起`],
+      ["zk-elect learn", "一组短课，从头学起"],
       ["zk-elect scenarios", "列出全部例子"],
       ["zk-elect diagnose logs/", "诊断自己的集群：哪里出了问题"],
       ["zk-elect explain logs/", "解释自己集群的最近一次选举"],
@@ -272,8 +271,8 @@ export const texts: HelpMessages = {
       ],
     },
     learn: {
-      description: `${lessonIds.length} 节关于选举的短课，每课有几道题`,
-      arguments: { n: `第几课，1 到 ${lessonIds.length}；不写则列出全部课程和学习进度` },
+      description: "关于选举的一组短课，每课有几道题",
+      arguments: { n: (choices) => `第几课，1 到 ${choices.length}；不写则列出全部课程和学习进度` },
       options: {
         "no-save": "不保存学习进度（默认保存在 $XDG_STATE_HOME 或 %LOCALAPPDATA% 下的 zk-elect/learn.json）",
         json: "输出 JSON（等同于 --format json）",

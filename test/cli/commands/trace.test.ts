@@ -196,7 +196,7 @@ describe("trace --replay", () => {
 describe("an error is reported in one line", () => {
   test.each([
     [["nothing.log"], "zk-elect: nothing.log: no such file or directory\n"],
-    [["leader-crash/observed.txt"], "is not a ZooKeeper server log, or contains nothing about elections\n"],
+    [["leader-crash/zoo-1.cfg"], "to check it, run: zk-elect diagnose leader-crash/zoo-1.cfg\n"],
     [
       ["leader-crash", "--election", "9"],
       "--election: election 9 is not in these logs; they have 4 elections (see zk-elect trace --list)\n",

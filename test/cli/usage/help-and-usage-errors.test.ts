@@ -52,8 +52,9 @@ describe("help", () => {
       for (const [line, , text] of terms) expect(text, line).toMatch(/^ {2,}\S/);
       const names = terms.map(([, name]) => name);
       expect(names).toEqual(expect.arrayContaining(Object.keys(own.options)));
-      for (const [name, text] of Object.entries(own.arguments)) {
-        expect(out.split("\n").some((line) => line.trim().startsWith(name) && line.includes(text.slice(0, 10)))).toBe(
+      for (const [name, message] of Object.entries(own.arguments)) {
+        const text = typeof message === "string" ? message : message([]);
+        expect(out.split("\n").some((line) => line.trim().startsWith(name) && line.includes(text.slice(0, 6)))).toBe(
           true,
         );
       }
