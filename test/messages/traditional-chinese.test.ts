@@ -24,6 +24,8 @@ const mainlandTerms = [
     "概率",
     "臺",
     "鍾",
+    "生成",
+    "擴充套件",
     "箇",
   ],
 ];
@@ -59,10 +61,21 @@ test.each([
     "它的会话过期；会话超时",
     "它的 session 過期；session 逾時",
   ],
+  ["columns and rows", "每一列是一台服务器，每一行是一个事件", "每一欄是一台伺服器，每一列是一個事件"],
+  ["lists and lines of text", "逐一列出日志的每一行", "逐一列出日誌的每一行"],
+  ["the two meanings of 帮助", "显示主题的帮助；多一台并没有帮助", "顯示主題的說明；多一台並沒有幫助"],
   ["quotation marks", "“zxid 更大的‘总是’当选”", "「zxid 較大的『總是』當選」"],
   ["text that is not Chinese", '"(1, 8) “en”\\n"', '"(1, 8) 「en」\\n"'],
 ])("the conversion handles %s", (_, simplified, expected) => {
   expect(traditional(simplified)).toBe(expected);
+});
+
+test("no 列 that is a column in simplified Chinese stays 列, which is a row in Taiwan", () => {
+  const rows = ["每一列是一個事件", "相同的一列", "一次顯示一列", "下一列"];
+  const phrases = chineseTexts.flatMap(
+    ({ "zh-TW": text }) => text.match(/.{0,6}(?:一列(?!出)|(?<![佇序])列[名數]).{0,6}/g) ?? [],
+  );
+  expect(phrases.filter((phrase) => !rows.some((row) => phrase.includes(row)))).toEqual([]);
 });
 
 test("a message file imports other messages in the same script, and its other neighbours unchanged", () => {
