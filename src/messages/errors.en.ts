@@ -161,7 +161,7 @@ export const texts: ErrorMessages = {
     `expected a scenario (YAML, JSON, a table or zoo.cfg), found ${line}; try describing the cluster with flags, for example: ${flagExample}`,
   isImage: (kind) => `this input is an image (${kind}); only text files can be read`,
   isData: (which) =>
-    `this input is a ZooKeeper ${which === "log" ? "transaction log" : "snapshot"}, which holds only data; pass the server's log instead: zookeeper*.out, zookeeper.log, or the output of docker logs, kubectl logs or journalctl`,
+    `this input is a ZooKeeper ${which === "log" ? "transaction log" : "snapshot"}, which holds only data; pass its whole data directory to explain or diagnose, or pass the server's log: zookeeper*.out, zookeeper.log, or the output of docker logs, kubectl logs or journalctl`,
   notText: "this input is not a text file",
   isDocument: (kind) =>
     `this input is a document (${kind}), not a text file; save it as plain text, or as CSV if it is a table`,

@@ -178,7 +178,7 @@ export const texts: ErrorMessages = {
     `应为场景描述（YAML、JSON、表格或 zoo.cfg），实际是 ${line}；可以改用选项描述集群，例如：${flagExample}`,
   isImage: (kind) => `是 ${kind} 图片，只能读取文字`,
   isData: (which) =>
-    `是 ZooKeeper 的${which === "log" ? "事务日志" : "快照"}，只存数据，看不出服务器的状况；请给出服务器的运行日志：zookeeper*.out、zookeeper.log，或 docker logs、kubectl logs、journalctl 的输出`,
+    `是 ZooKeeper 的${which === "log" ? "事务日志" : "快照"}，只存数据，看不出服务器的状况；请把整个数据目录交给 explain 或 diagnose，或给出服务器的运行日志：zookeeper*.out、zookeeper.log，或 docker logs、kubectl logs、journalctl 的输出`,
   notText: "不是文本文件",
   isDocument: (kind) => `是 ${kind} 文档，不是纯文本；请另存为纯文本，表格存为 CSV`,
   tooLong: (max) => `超过 ${max} 个字符，作为场景描述太长`,

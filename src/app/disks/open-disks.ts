@@ -57,7 +57,8 @@ export async function findDiskInputs(names: readonly string[], context: LogConte
   }
   const all = [...files];
   const found = findDataDirectories(all);
-  const others = all.filter((file) => !isDiskFile(file));
+  const folders = [...found.directories.flatMap((one) => [one.dataFolder, one.logFolder]), ...found.unpaired];
+  const others = all.filter((file) => (isDataFile(file) ? !folders.includes(parentOf(file)) : !isDiskFile(file)));
   const hasData = found.directories.some(({ dataFolder }) => dataFolder !== undefined) || found.unpaired.length > 0;
   return {
     ...found,
@@ -76,18 +77,29 @@ function isDiskFile(file: string): boolean {
 async function listFiles(path: string, io: Io, faults: LocatedError[]): Promise<string[]> {
   try {
     const kind = io.find(path);
+    if (kind === "file" && isDataFile(path)) throw new InputError([{ file: path, fault: ["noDataDirectory"] }]);
     const files = kind === "directory" ? findFilesRecursively(path, io, () => true) : [path];
     // Reading reports why a file is missing, or why an archive could not be opened.
     const isUnreadable = kind === undefined || io.archive?.(path) === "closed";
     if (isUnreadable && !isPipe(path)) for await (const _ of io.readBytes(path)) break;
     const myid = `${parentOf(path)}/myid`;
     if (nameOf(path) === "version-2" && io.find(myid) === "file") files.push(myid);
+    files.push(...findLinkedData(files, io));
     if (!files.some(isDiskFile)) faults.push({ file: path, fault: ["noDataDirectory"] });
     return files;
   } catch (error) {
     faults.push(...(error instanceof InputError ? error : fileError(path, error)).faults);
     return [];
   }
+}
+
+/** A search does not follow links to folders, but a server whose version-2 is such a link is not empty. */
+function findLinkedData(files: readonly string[], io: Io): string[] {
+  const folders = files.filter((file) => nameOf(file) === "myid").map((myid) => myid.replace(/myid$/, "version-2"));
+  const unseen = folders.filter((folder) => !files.some((file) => parentOf(file) === folder));
+  return unseen.flatMap((folder) =>
+    io.find(folder) === "directory" ? findFilesRecursively(folder, io, () => true) : [],
+  );
 }
 
 /** Logs next to the data come first, unless there are flags, which logs cannot take. */
@@ -162,7 +174,8 @@ async function readDisks(
 }
 
 async function identify({ path }: DataDirectory, io: Io): Promise<Pick<Disk, "sid" | "isSidFromName">> {
-  const file = `${path}/myid`;
+  // "." may be a version-2 folder.
+  const file = path === "." && !io.find("myid") && !io.find("version-2") ? "../myid" : `${path}/myid`;
   const isSidFromName = io.find(file) !== "file";
   const sid = isSidFromName ? sidFromName(path, false) : readMyidFile(file, await readInputText(file, io)).id;
   if (sid === undefined) throw new InputError([{ file: path, fault: ["noMyid"] }]);

@@ -27,6 +27,7 @@ export const texts = {
   onlyHoles: "Do not start the servers yet: every first quorum would elect a leader with a hole in its data.",
   unread: (sids: readonly number[]) =>
     `It is unknown which server has the newest data, because the data of ${servers(sids)} could not be read.`,
+  tooFewDisks: "To find a safe start order, pass the data directories of the other servers too.",
   anyOrder: "The servers can start in any order: every first quorum elects a leader with all the writes.",
   sameLoss: "The start order makes no difference to the data.",
   exclude: (sids: readonly number[]) =>

@@ -22,6 +22,7 @@ export const texts: QuorumMessages = {
   noQuorum: "能启动的服务器太少，无法过半。",
   onlyHoles: "先不要启动服务器：无论哪些服务器先过半，选出的领导者的数据都有缺口。",
   unread: (sids) => `无法确定哪台服务器的数据最新，因为读不到 ${servers(sids)} 的数据。`,
+  tooFewDisks: "要找出安全的启动顺序，请同时给出其他服务器的数据目录。",
   anyOrder: "服务器可以按任意顺序启动：无论哪些先过半，选出的领导者都有全部写入。",
   sameLoss: "启动顺序对数据没有影响。",
   exclude: (sids) => `最先过半的服务器中不能有 ${servers(sids)}：其数据不是最好的，却会当选。`,

@@ -31,7 +31,7 @@ export function renderDisks(
   const line = (text: string): Block => ({ kind: "line", text });
   const faults = describeFaults(cluster, disks, diskMessages);
   return [
-    ...describeAdvice(advice, messages).map((text): Block => ({ kind: "line", text, tone: "strong" })),
+    ...describeAdvice(advice, disks, messages).map((text): Block => ({ kind: "line", text, tone: "strong" })),
     ...faults.map((text): Block => ({ kind: "line", text, tone: "bad" })),
     line(describeMembers(cluster, disks, diskMessages)),
     toTable(
@@ -44,10 +44,12 @@ export function renderDisks(
   ];
 }
 
-function describeAdvice(advice: QuorumAdvice, messages: QuorumMessages): string[] {
+function describeAdvice(advice: QuorumAdvice, { members, disks }: DiskSet, messages: QuorumMessages): string[] {
   const { quorums, best, include, exclude, onlyIncluded, unread } = advice;
   if (quorums.length === 0) return [messages.noQuorum];
   if (!best) return [messages.onlyHoles];
+  // A real ensemble has at least three voters, so the others could form another quorum.
+  if (members === "assumed" && disks.length < 3) return [messages.tooFewDisks];
   const sentences: string[] = [];
   if (exclude.length > 0) sentences.push(messages.exclude(exclude));
   if (include.length > 0) {

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
@@ -91,7 +91,8 @@ describe("explain", () => {
     ["a", "S1 must be in the first quorum: only S1 has the writes 1:8 to 1:15."],
     ["c", "The start order makes no difference to the data. No leader has everything: even S3 lacks the writes 1:8"],
     ["i", "S3 must not be in the first quorum: it would win with worse data than others have. S3 has a hole"],
-    ["i/zk1 i/zk2", "The servers can start in any order"],
+    ["i/zk1 i/zk2 b/zk3", "The servers can start in any order"],
+    ["a/zk1 a/zk3", "To find a safe start order, pass the data directories of the other servers too."],
     ["i --down 1", "Do not start the servers yet"],
     ["a/zk1 --servers 3", "Too few servers can start to form a quorum."],
     ["one/after-snap-no-write empty", "S3 must be in the first quorum: S3 has the newest data."],
@@ -157,6 +158,18 @@ describe("explain", () => {
 });
 
 describe("layouts", () => {
+  test("a rotated server log named log.1 is no data", async () => {
+    const log = "2026-01-01 10:00:00,000 [myid:2] - INFO  [QuorumPeer[myid=2]:QuorumPeer@1] - LOOKING\n";
+    const { out, err } = await runAt(folderWith({}, { "zk2/myid": "2", "zk2/log.1": log }), "explain zk2");
+    expect(out + err).not.toContain("director");
+  });
+
+  test("reads the current folder, also if it is version-2", async () => {
+    for (const folder of ["a/zk3", "a/zk3/version-2"]) {
+      expect(await votesOf(join(disks, folder), ".")).toBe("S3 0x100000007 epoch 1");
+    }
+  });
+
   test.each([
     ["a parent folder", { "copy/a": "a" }, "copy/"],
     ["version-2 folders", { a: "a" }, "a/zk1/version-2 a/zk2 a/zk3/version-2/"],
@@ -178,6 +191,13 @@ describe("layouts", () => {
       renameSync(join(folder, `a/zk${sid}/version-2/log.100000001`), join(target, "log.100000001"));
     }
     expect(await votesOf(folder, ".")).toBe(votesOfA);
+  });
+
+  test("follows a version-2 that is a link", async () => {
+    const folder = folderWith({ a: "a" });
+    renameSync(join(folder, "a/zk1/version-2"), join(folder, "elsewhere"));
+    symlinkSync(join(folder, "elsewhere"), join(folder, "a/zk1/version-2"));
+    expect(await votesOf(folder, "a")).toBe(votesOfA);
   });
 
   test("warns if a dataLogDir may have been left out", async () => {
