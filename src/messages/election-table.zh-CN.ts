@@ -17,7 +17,7 @@ import { describeStuck, describeWeights } from "./quorum.zh-CN.ts";
 import { extractNumbers, formatCrashPoint, parseLinkNames, parseWriteStep } from "./scenario-steps.ts";
 import { type CandidateCount, isOneVoteEach, selectCounts } from "./vote-counts.ts";
 
-const inElection = (epoch: number | undefined) => (epoch === undefined ? "" : `，选举 ${epoch}`);
+const inElection = (epoch: number | undefined) => (epoch === undefined ? "" : `，选举轮次 ${epoch}`);
 
 const moments = {
   "epoch-accepted": "刚接受新 epoch 就",
@@ -270,7 +270,7 @@ export const texts: ElectionTableMessages = {
   sendsAll: (leader, sids, maxMissingWrites) =>
     `${servers(sids)} 最多缺少 ${maxMissingWrites} 个事务，由 S${leader} 同步补齐。`,
   newerElection: (sids, epoch, sidInNewerElection) =>
-    `${sidInNewerElection === undefined ? "有服务器" : `S${sidInNewerElection} `}已在选举 ${epoch} 中，${servers(sids)} 便加入它，重新投票。${epoch} 是选举轮次（日志中的 n.round），不决定谁胜出。`,
+    `${sidInNewerElection === undefined ? "有服务器" : `S${sidInNewerElection} `}已在选举轮次 ${epoch}，${servers(sids)} 便加入它，重新投票。选举轮次（日志中的 n.round）不决定谁胜出。`,
   repeats: (ms, choices) =>
     `如果不加干预，每隔 ${duration(ms)}就会重复一次，没有尽头：${choices.map(failedChoiceText).join("；")}。`,
   fromSnapshot: (zxid, sids, leader) =>

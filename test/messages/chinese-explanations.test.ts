@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { run } from "../cli/fake-io.ts";
+import { chineseTexts } from "./chinese-messages.ts";
 
 const golden = join(import.meta.dirname, "../../fixtures/golden");
 const folder = join(golden, "explain");
@@ -128,4 +129,10 @@ test("a server that receives only its own vote is fully explained", async () => 
   });
   expect(out).toContain("S3 stays LOOKING");
   expect(out).not.toContain("What the trace does not show");
+});
+
+test("simplified Chinese has one term for an election epoch, and one for changing a vote", () => {
+  // The glossary also lists the other term, so that `rules` finds it.
+  const lines = chineseTexts.flatMap(({ file, "zh-CN": text }) => (file.includes("glossary") ? [] : text.split("\n")));
+  expect(lines.filter((line) => /改票|选举 \$\{(?:epoch|election)\}/.test(line))).toEqual([]);
 });

@@ -81,7 +81,7 @@ export const texts: QuizMessages = {
     decision: (waitMs) => `票数已够，但还要等 ${duration(waitMs)}，因为更优的选票可能还在路上`,
     epoch: (accepted) => `它们已知的最新 epoch 是 ${accepted}，新的再加一`,
     clock: (newer) =>
-      newer ? "收到较新选举的选票，就加入那次选举" : "选举轮次在服务器进入 LOOKING 时加一，改票时不变",
+      newer ? "收到较新选举的选票，就加入那次选举" : "选举轮次在服务器进入 LOOKING 时加一，改投时不变",
     data(fate, sid, leader) {
       if (fate === "drops") return `以 Leader S${leader} 的日志为准，跟随者截掉只有自己才有的写入`;
       if (fate === "copies") return `S${leader} 已经不能逐个补发 S${sid} 缺少的写入`;
@@ -105,7 +105,7 @@ export const texts: QuizMessages = {
     "old-leader-stays": "失去过半支持的 Leader 还会运行一会儿，但不能确认任何写入，最终必须退位。",
     "epoch-stays": "每个新 Leader 都开始新的 epoch，它的写入因此比以前的都新。",
     "epoch-is-clock": "你选的是选举轮次（日志里的 n.round），它只是选举的计数。题目问的是 Leader 的 epoch。",
-    "epoch-per-vote": "选举轮次不随改票增加，只在服务器进入 LOOKING 时加一。",
+    "epoch-per-vote": "选举轮次不随改投增加，只在服务器进入 LOOKING 时加一。",
     "clock-stays": "进入 LOOKING 就是开始一次新的选举，选举轮次加一。",
     "clock-counts-up": "服务器进入 LOOKING 时，选举轮次确实加一。但它随后得知有更新的选举，就改用那次选举的轮次。",
     "learner-keeps": "所有日志都会与 Leader 一致，所以服务器之间不会有分歧。",
