@@ -280,7 +280,7 @@ export type ErrorCode = Readonly<
   | ["noTrace"]
   /** The command `name` does not read this kind of input. `suggested` is a command line that does. */
   | ["otherInput", kind: InputKind, name: string, suggested: string]
-  /** Standard input has the problem `fault`, and may be meant for another command. */
+  /** A pipe has the problem `fault`, and may be meant for another command. */
   | ["pipeToExplain", fault: Readonly<["notTrace", header: string] | ["notLog"] | ["notServerLog"]>]
   | ["onlyLogs"]
   /** A flag has a role, such as "leader", where it needs server ids. */

@@ -3,7 +3,7 @@
 import type { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { identifyInput } from "../../app/input/identify-input.ts";
-import { toInputArgument } from "../../app/input/to-command-line.ts";
+import { isPipe, toInputArgument } from "../../app/input/to-command-line.ts";
 import type { ErrorCode, InputKind } from "../../errors/error-codes.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
@@ -32,7 +32,7 @@ export async function suggestOtherCommand(
   faults: readonly LocatedError[],
   io: Io,
 ): Promise<readonly LocatedError[] | undefined> {
-  if (faults.some(({ file }) => file === "-")) return faults.map(suggestExplain);
+  if (faults.some(isAboutPipe)) return faults.map(suggestExplain);
   const isAboutOption = ({ file, path = "" }: LocatedError) =>
     path.startsWith("--") || (file !== undefined && file === command.getOptionValue("output"));
   if (faults.some((one) => isAboutOption(one) || helpfulErrors.includes(one.fault[0]))) return undefined;
@@ -52,9 +52,13 @@ async function identifyMainInput(args: readonly string[], io: Io) {
   return undefined;
 }
 
-/** Standard input cannot be read again, so its kind stays unknown. `explain` reads the most kinds. */
+function isAboutPipe({ file }: LocatedError): boolean {
+  return file !== undefined && isPipe(file);
+}
+
+/** A pipe cannot be read again, so its kind stays unknown. `explain` reads the most kinds. */
 function suggestExplain(error: LocatedError): LocatedError {
-  const { file, fault } = error;
+  const { fault } = error;
   const isWrongKind = fault[0] === "notTrace" || fault[0] === "notLog" || fault[0] === "notServerLog";
-  return file === "-" && isWrongKind ? { ...error, fault: ["pipeToExplain", fault] } : error;
+  return isAboutPipe(error) && isWrongKind ? { ...error, fault: ["pipeToExplain", fault] } : error;
 }

@@ -24,7 +24,7 @@ const resolve = (schema: Schema) => root.$defs?.[schema.$ref?.replace("#/$defs/"
 const isSid = (schema: Schema | false | undefined) => schema && schema.type === "integer" && schema.maximum === maxSid;
 
 /** These have the range of a sid, but are not servers. */
-const otherFields = ["group", "zxid", "snapshot", "log", "committed"];
+const otherFields = ["group", "zxid", "snapshot", "log", "history", "committed"];
 
 /** Valid values for the fields that are required next to a tested one. */
 const fillers: Record<string, unknown> = {
@@ -101,4 +101,9 @@ test("an unknown name in a list is blamed, and its neighbours are not", async ()
   expect(await problemsOf("servers: 3\ndown: [S1, foo]", "f")).toEqual([
     expect.stringMatching(/^f:2:12: down\[1\]: .*"foo"/),
   ]);
+});
+
+test("a list of three-digit sids is not read as one number with thousands", async () => {
+  const servers = "servers: [101, 102, 103, 104, 105]\n";
+  expect(await read(`${servers}down: 101,102`)).toEqual(await read(`${servers}down: [101, 102]`));
 });

@@ -293,6 +293,7 @@ describe("a row with an unusual cell is not read as a sentence", () => {
   test.each([
     ["sid,zxid\n1,8\n2,8\n3,7\n", "S1, S2 crash."],
     ["sid,zxid\n1,8\n2,8\n3,7\n", "S1, S2 crash"],
+    ["sid host\n1 a\n2 b\n3 c\n", "S4 crashes"],
     ["sid zxid role\n1 8 participant\n2 8 participant\n3 7 participant\n", "S4 is down"],
   ])("below %j, %j is still a sentence", async (table, sentence) => {
     expect((await readDescription(table + sentence, "f")).notices).toContainEqual(

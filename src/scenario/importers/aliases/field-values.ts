@@ -62,8 +62,10 @@ function isOneServer(value: unknown): boolean {
 
 /** Parses one server, or several as in `S1-S3`. */
 export function parseServers(value: unknown): unknown[] | undefined {
-  const sid = typeof value === "string" ? parseCellValue("sid", value) : value;
-  if (typeof sid === "number") return [sid];
-  const [sids] = typeof value === "string" ? (parseStepFlag("fail", value) ?? []) : [];
-  return Array.isArray(sids) ? sids : undefined;
+  if (typeof value !== "string") return typeof value === "number" ? [value] : undefined;
+  // As a cell of a table, `101,102` would be one number.
+  const [sids] = parseStepFlag("fail", value) ?? [];
+  if (Array.isArray(sids)) return sids;
+  const sid = parseCellValue("sid", value);
+  return typeof sid === "number" ? [sid] : undefined;
 }

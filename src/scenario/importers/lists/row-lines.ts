@@ -30,10 +30,14 @@ export function blankTableRows(text: string): string {
 
 function fitsHeader({ cells }: Row, header: Row, { isSure }: Separator): boolean {
   if (cells.length !== header.cells.length || /[.。]$/.test(cells.at(-1)?.text ?? "")) return false;
+  const sidCell = cells[findSidColumn(header)];
+  // If spaces separate the cells, "S4 is down" has three.
+  if (!isSure && !cells.some((cell) => cell !== sidCell && /^\d/.test(cell.text))) return false;
   const [bad, secondBad] = cells.filter(({ text }, at) => !fitsColumn(text, header.cells[at]?.text ?? ""));
-  if (!bad || secondBad) return !bad;
-  // One word is too little to tell: "S4 is down" has three cells if spaces separate them.
-  return /^\d/.test(bad.text) || (isSure === true && cells.length > 2);
+  if (!bad) return true;
+  if (secondBad) return false;
+  // A cell of words may be part of a sentence, unless a server and another value are next to it.
+  return /^\d/.test(bad.text) || (isSure === true && bad !== sidCell && cells.length > 2);
 }
 
 function fitsColumn(cell: string, heading: string): boolean {
