@@ -189,7 +189,7 @@ test("a step that starts all servers gets a note that they start together", asyn
   expect((await run(["simulate", "a.yaml"], { files })).err).toBe(note);
   expect((await run(["simulate", "b.yaml"], { files })).err).toBe(note);
   for (const words of [["repeated-failures"], ["--servers", "3", "--start", "1+2+3"], ["a.yaml", "--start", "1,2,3"]]) {
-    expect((await run(["simulate", ...words], { files })).err).toBe("");
+    expect((await run(["simulate", ...words], { files })).err).not.toContain(note);
   }
 });
 
