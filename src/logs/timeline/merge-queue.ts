@@ -1,6 +1,7 @@
 import { isBeforeStart } from "../patterns/startup-errors.ts";
 import type { LogRecord, LogWarning } from "../records.ts";
 import { CausalOrder } from "./causal-order.ts";
+import { ConnectionWatch, isRefused } from "./connections.ts";
 import { MonotonicClock, outOfOrderMs, type TimedRecord } from "./timed-record.ts";
 
 /** After a connection breaks, the peer counts as dead if it refuses a new connection within this many ms. */
@@ -41,11 +42,7 @@ export class MergeQueue {
   /** For each sid, the `LogRecord.stream` that is being read now. */
   readonly #currentStreams = new Map<number, number>();
   readonly #dead = new Set<number>();
-  /**
-   * Whether server a is connected to server b, as `#links.get(a).get(b)`: true after a vote arrives, false after a
-   * disconnect.
-   */
-  readonly #links = new Map<number, Map<number, boolean>>();
+  readonly #connections = new ConnectionWatch();
   /** The last server that logged that it was leading. */
   #leader: number | undefined;
   #log = 0;
@@ -118,7 +115,8 @@ export class MergeQueue {
     if (record.entry.kind === "unreachable") this.#refused.get(record.entry.to)?.delete(record);
     this.#dead.delete(record.sid);
     if (record.entry.kind === "notification") this.#dead.delete(record.entry.from);
-    this.#link(record);
+    this.#noteLeader(record);
+    this.#connections.add(record, firstMs);
     const died = this.#deathsSeenBy(record, firstMs, first);
     this.#log = first.log;
     const { processNumber } = first;
@@ -235,40 +233,63 @@ export class MergeQueue {
     return claims.filter((other) => other !== stream).length;
   }
 
-  #link({ sid, entry }: LogRecord): void {
+  #noteLeader({ sid, entry }: LogRecord): void {
     if ((entry.kind === "state" || entry.kind === "phase") && entry.state === "LEADING") this.#leader = sid;
-    if (entry.kind === "start") this.#links.set(sid, new Map());
-    else if (entry.kind === "notification" && entry.from !== sid) this.#links.get(sid)?.set(entry.from, true);
-    else if (entry.kind === "broken") this.#links.get(sid)?.set(entry.to, false);
   }
 
-  /**
-   * A server is dead if it refuses connections and its process logs nothing more. If the leader is dead, other silent
-   * servers can count as dead too.
-   */
+  /** If the leader is dead, other silent servers can count as dead too. */
   #deathsSeenBy(record: LogRecord, ms: number, stream: Stream): readonly number[] {
-    const { entry } = record;
-    const isLost = entry.kind === "broken" || entry.kind === "unreachable";
-    // A server connects to all its peers when it starts or begins an election.
-    const begins = stream.processNumber === 0 && (entry.kind === "start" || entry.kind === "look");
-    if (!isLost && !begins) return noServers;
-    const suspects = isLost ? [entry.to] : this.#refusingServers(stream);
-    const isSure = !isLost || isRefused(record) || (entry.kind === "broken" && this.#isRefusedSoon(entry.to, ms));
-    const died = isSure ? suspects.filter((sid) => this.#mayBeGone(sid) && this.#isReallyDown(sid, record.sid)) : [];
+    const died = this.#findStopped(record, ms, stream);
     for (const sid of died) this.#dead.add(sid);
     if (this.#leader === undefined || !died.includes(this.#leader)) return died;
-    const silent = this.#silentAfterLeaderDied(entry.kind === "start");
+    const silent = this.#silentAfterLeaderDied(record.entry.kind === "start");
     for (const sid of silent) this.#dead.add(sid);
     return [...died, ...silent];
   }
 
-  /**
-   * A peer that failed to reach `sid` may have the wrong address, so `sid` can still be up if another peer is
-   * connected.
-   */
-  #isReallyDown(sid: number, by: number): boolean {
-    if (this.#links.get(by)?.has(sid) !== false) return true;
-    return ![...this.#links].some(([other, links]) => links.get(sid) && this.#nextOf(other)?.entry.kind !== "start");
+  /** A server has stopped if it closes or refuses a connection, and its process logs nothing more. */
+  #findStopped(record: LogRecord, ms: number, stream: Stream): readonly number[] {
+    const { entry, sid: by } = record;
+    switch (entry.kind) {
+      case "start":
+      case "look":
+        // A server connects to all its peers when it starts or begins an election.
+        if (stream.processNumber !== 0) return noServers;
+        return this.#refusingServers(stream).filter((sid) => this.#isRefusalProof(sid, by));
+      case "unreachable":
+        return isRefused(record) && this.#isRefusalProof(entry.to, by) ? [entry.to] : noServers;
+      case "broken": {
+        const isRefusing = this.#isRefusedSoon(entry.to, ms) && this.#isRefusalProof(entry.to, by);
+        return isRefusing || this.#isClosedByStop(entry.to, record, ms) ? [entry.to] : noServers;
+      }
+      default:
+        return noServers;
+    }
+  }
+
+  /** Nobody reconnects to a follower that stopped, so the end of its connections is the only sign. */
+  #isClosedByStop(sid: number, broken: LogRecord, ms: number): boolean {
+    if (this.#dead.has(sid) || !this.#connections.isClosedUnnoticed(sid, broken, ms)) return false;
+    const next = this.#nextOf(sid) ?? firstAfterConfig(this.#nextFileOf(sid));
+    if (next) return next.entry.kind === "start";
+    // The log may have been copied earlier than the others. A firewall can reset a connection, but does not close it.
+    return /EOFException/.test(broken.cause ?? "") && !this.#sendsLaterVote(sid);
+  }
+
+  #nextFileOf(sid: number): Stream | undefined {
+    let next: Stream | undefined;
+    for (const stream of this.#unstarted.get(sid) ?? []) {
+      if (!next || (this.#timeOf(stream) as number) < (this.#timeOf(next) as number)) next = stream;
+    }
+    return next;
+  }
+
+  /** Whether `sid` is down, given that it refuses the connections of `by`. */
+  #isRefusalProof(sid: number, by: number): boolean {
+    if (!this.#mayBeGone(sid) || this.#connections.refusesWhileRunning(sid, by)) return false;
+    // A peer that has never reached `sid` may have the wrong address, so `sid` is up if another peer is connected.
+    if (!this.#connections.hasNeverReached(sid, by)) return true;
+    return this.#connections.connectedTo(sid).every((other) => this.#nextOf(other)?.entry.kind === "start");
   }
 
   /**
@@ -288,15 +309,8 @@ export class MergeQueue {
     );
   }
 
-  /** Skips the configuration that a starting server logs before its start message. */
   #nextOf(sid: number): LogRecord | undefined {
-    const { records = [], at = 0 } = this.#currentStreamOf(sid) ?? {};
-    for (let next = at; next < Math.min(records.length, at + maxAhead); next++) {
-      const record = records[next] as LogRecord;
-      if (record.entry.kind === "start") return record;
-      if (!isBeforeStart(record.entry)) break;
-    }
-    return records[at];
+    return firstAfterConfig(this.#currentStreamOf(sid));
   }
 
   /** The peers that refuse this server's next connection attempt. */
@@ -349,8 +363,15 @@ function lastOf({ records }: Stream): LogRecord | undefined {
   return records.at(-1);
 }
 
-function isRefused({ entry, cause = "" }: LogRecord): boolean {
-  return entry.kind === "unreachable" && /refused/i.test(cause);
+/** The next record, skipping the configuration that a starting server logs before its start message. */
+function firstAfterConfig(stream: Stream | undefined): LogRecord | undefined {
+  const { records = [], at = 0 } = stream ?? {};
+  for (let next = at; next < Math.min(records.length, at + maxAhead); next++) {
+    const record = records[next] as LogRecord;
+    if (record.entry.kind === "start") return record;
+    if (!isBeforeStart(record.entry)) break;
+  }
+  return records[at];
 }
 
 /** Only active logs are searched for the next record, so the merge stays fast with thousands of files. */

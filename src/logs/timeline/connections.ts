@@ -1,0 +1,84 @@
+import type { LogRecord } from "../records.ts";
+
+/** Both ends of a connection log its end within this many ms, even if their clocks differ a little. */
+const sameBreakMs = 5000;
+
+/** What one process has logged about its election connections. The maps and sets are by peer. */
+interface Connections {
+  /** True after a vote arrives, false after a disconnect. Undefined if the log lacks the start of the process. */
+  readonly isOpen: Map<number, boolean> | undefined;
+  readonly heard: Set<number>;
+  readonly brokenMs: Map<number, number>;
+  /** When the process first refused the peer, since that peer last heard from it. */
+  readonly refusingSinceMs: Map<number, number>;
+  /** The last line of an election or a role. A log at level WARN has none. */
+  activeMs: number | undefined;
+}
+
+export function isRefused({ entry, cause = "" }: LogRecord): boolean {
+  return entry.kind === "unreachable" && /refused/i.test(cause);
+}
+
+/** Follows the election connections in the merged records, to tell a server that stopped from one that is blocked. */
+export class ConnectionWatch {
+  readonly #servers = new Map<number, Connections>();
+
+  add(record: LogRecord, ms: number): void {
+    const { sid, entry } = record;
+    let own = this.#servers.get(sid);
+    if (!own || entry.kind === "start") {
+      const isOpen = entry.kind === "start" ? new Map() : undefined;
+      own = { isOpen, heard: new Set(), brokenMs: new Map(), refusingSinceMs: new Map(), activeMs: undefined };
+      this.#servers.set(sid, own);
+    }
+    switch (entry.kind) {
+      case "notification":
+        own.activeMs = ms;
+        if (entry.from === sid) break;
+        own.isOpen?.set(entry.from, true);
+        if (this.#servers.has(entry.from)) own.heard.add(entry.from);
+        this.#servers.get(entry.from)?.refusingSinceMs.delete(sid);
+        break;
+      case "state":
+      case "phase":
+      case "timeout":
+        own.activeMs = ms;
+        break;
+      case "broken":
+        own.isOpen?.set(entry.to, false);
+        if (this.#servers.has(entry.to)) own.brokenMs.set(entry.to, ms);
+        break;
+      case "unreachable": {
+        const peer = this.#servers.get(entry.to);
+        // A server that is still starting does not listen yet.
+        if (peer?.activeMs === undefined || peer.refusingSinceMs.has(sid)) break;
+        if (isRefused(record)) peer.refusingSinceMs.set(sid, ms);
+      }
+    }
+  }
+
+  /** Whether `sid` ended the connection without logging it. A running server logs each connection that it closes. */
+  isClosedUnnoticed(sid: number, { sid: peer, cause = "" }: LogRecord, ms: number): boolean {
+    const own = this.#servers.get(sid);
+    if (own?.activeMs === undefined || !/EOFException|Connection reset/.test(cause)) return false;
+    // A connection that never carried a vote may have ended at a proxy, or at the wrong port.
+    const other = this.#servers.get(peer);
+    if (other?.isOpen && !other.heard.has(sid)) return false;
+    return ms - (own.brokenMs.get(peer) ?? Number.NEGATIVE_INFINITY) > sameBreakMs;
+  }
+
+  /** Whether `sid` has logged since it began to refuse `peer`, as a server behind a firewall does. */
+  refusesWhileRunning(sid: number, peer: number): boolean {
+    const own = this.#servers.get(sid);
+    const sinceMs = own?.refusingSinceMs.get(peer);
+    return sinceMs !== undefined && (own?.activeMs ?? sinceMs) > sinceMs;
+  }
+
+  hasNeverReached(sid: number, peer: number): boolean {
+    return this.#servers.get(peer)?.isOpen?.has(sid) === false;
+  }
+
+  connectedTo(sid: number): number[] {
+    return [...this.#servers].flatMap(([peer, { isOpen }]) => (isOpen?.get(sid) ? [peer] : []));
+  }
+}
