@@ -1,17 +1,23 @@
+import { isBeforeStart } from "../patterns/startup-errors.ts";
 import type { LogRecord } from "../records.ts";
 
 /** Both ends of a connection log its end within this many ms, even if their clocks differ a little. */
 const sameBreakMs = 5000;
+
+/** Limits the memory used for a damaged log. */
+const maxPeers = 1000;
 
 /** What one process has logged about its election connections. The maps and sets are by peer. */
 interface Connections {
   /** True after a vote arrives, false after a disconnect. Undefined if the log lacks the start of the process. */
   readonly isOpen: Map<number, boolean> | undefined;
   readonly heard: Set<number>;
+  /** The peers whose last connection was reset, and not closed. */
+  readonly reset: Set<number>;
   readonly brokenMs: Map<number, number>;
   /** When the process first refused the peer, since that peer last heard from it. */
   readonly refusingSinceMs: Map<number, number>;
-  /** The last line of an election or a role. A log at level WARN has none. */
+  /** The time of the last line, once the process has logged a state or a vote. At level WARN, it logs neither. */
   activeMs: number | undefined;
 }
 
@@ -28,24 +34,30 @@ export class ConnectionWatch {
     let own = this.#servers.get(sid);
     if (!own || entry.kind === "start") {
       const isOpen = entry.kind === "start" ? new Map() : undefined;
-      own = { isOpen, heard: new Set(), brokenMs: new Map(), refusingSinceMs: new Map(), activeMs: undefined };
+      own = {
+        isOpen,
+        heard: new Set(),
+        reset: new Set(),
+        brokenMs: new Map(),
+        refusingSinceMs: new Map(),
+        activeMs: undefined,
+      };
       this.#servers.set(sid, own);
     }
+    const showsState = entry.kind === "notification" || entry.kind === "state" || entry.kind === "phase";
+    if (showsState || (own.activeMs !== undefined && !isBeforeStart(entry))) own.activeMs = ms;
     switch (entry.kind) {
       case "notification":
-        own.activeMs = ms;
         if (entry.from === sid) break;
         own.isOpen?.set(entry.from, true);
+        own.reset.delete(entry.from);
         if (this.#servers.has(entry.from)) own.heard.add(entry.from);
         this.#servers.get(entry.from)?.refusingSinceMs.delete(sid);
         break;
-      case "state":
-      case "phase":
-      case "timeout":
-        own.activeMs = ms;
-        break;
       case "broken":
         own.isOpen?.set(entry.to, false);
+        if (!/Connection reset/.test(record.cause ?? "")) own.reset.delete(entry.to);
+        else if (own.reset.size < maxPeers) own.reset.add(entry.to);
         if (this.#servers.has(entry.to)) own.brokenMs.set(entry.to, ms);
         break;
       case "unreachable": {
@@ -72,6 +84,10 @@ export class ConnectionWatch {
     const own = this.#servers.get(sid);
     const sinceMs = own?.refusingSinceMs.get(peer);
     return sinceMs !== undefined && (own?.activeMs ?? sinceMs) > sinceMs;
+  }
+
+  wasReset(sid: number, peer: number): boolean {
+    return this.#servers.get(peer)?.reset.has(sid) ?? false;
   }
 
   hasNeverReached(sid: number, peer: number): boolean {

@@ -287,6 +287,8 @@ export class MergeQueue {
   /** Whether `sid` is down, given that it refuses the connections of `by`. */
   #isRefusalProof(sid: number, by: number): boolean {
     if (!this.#mayBeGone(sid) || this.#connections.refusesWhileRunning(sid, by)) return false;
+    // A firewall that rejects packets resets the open connection, and then refuses new ones.
+    if (!this.#unstarted.has(sid) && this.#connections.wasReset(sid, by)) return false;
     // A peer that has never reached `sid` may have the wrong address, so `sid` is up if another peer is connected.
     if (!this.#connections.hasNeverReached(sid, by)) return true;
     return this.#connections.connectedTo(sid).every((other) => this.#nextOf(other)?.entry.kind === "start");
