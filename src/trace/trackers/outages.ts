@@ -163,6 +163,10 @@ export class OutageTracker {
   }
 
   #handleState({ sid, to, reason }: StateEvent): void {
+    if (to === "LEADING" && reason === "reconfigured") {
+      // The followers move to the new leader without an election.
+      for (const follower of [sid, ...this.#following.keys()]) this.#following.set(follower, sid);
+    }
     if (to !== "LOOKING" && to !== "DOWN") return;
     this.#changed = true;
     this.#following.delete(sid);

@@ -3,8 +3,9 @@ import type { Ensemble } from "../../logs/membership/ensemble.ts";
 import type { Member } from "../../logs/membership/members.ts";
 import type { LogRecord } from "../../logs/records.ts";
 import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
+import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { DecideEvent, StateEvent, TraceEvent, TraceServer } from "../../trace/format/events.ts";
-import { sortUnique } from "../../trace/lists.ts";
+import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import { type Outage, OutageTracker } from "../../trace/trackers/outages.ts";
 import type { Divergence, ElectionTimeouts } from "./context.ts";
 import type { OlderLists } from "./list-changes.ts";
@@ -36,7 +37,12 @@ export class ElectionFinder implements SegmentSink {
 
   constructor(ensemble: Ensemble, logged: ReadonlySet<number>, waits: ElectionTimeouts, listener: ElectionListener) {
     this.#listener = listener;
-    this.#segmenter = new Segmenter(this, logged);
+    this.#segmenter = new Segmenter(this, logged, (down) => {
+      // After a reconfiguration, the members at that time are not known here.
+      if (ensemble.history) return true;
+      const up = sidsOf(ensemble.members).filter((sid) => !down.has(sid));
+      return isQuorum(supportOf({ servers: ensemble.members.map(emptyServer) }, up));
+    });
     this.#replay = new Replay(ensemble, logged, waits, {
       event: (event, record) => this.#emit(event, record),
       divergence: (divergence) => listener.divergence(divergence),

@@ -31,14 +31,18 @@ export class Segmenter {
   #leader: number | undefined;
   /** True if an election is about to start or in progress. */
   #isElectionOpen = false;
+  readonly #isQuorumWithout: (sids: ReadonlySet<number>) => boolean;
+  readonly #down = new Set<number>();
 
-  constructor(to: SegmentSink, logged: ReadonlySet<number>) {
+  constructor(to: SegmentSink, logged: ReadonlySet<number>, isQuorumWithout: (sids: ReadonlySet<number>) => boolean) {
     this.#sink = to;
+    this.#isQuorumWithout = isQuorumWithout;
     this.#lookingTracker = new InferredLookingTracker(logged);
   }
 
   add(timed: TimedRecord): void {
     const inferredLooking = this.#lookingTracker.classifyRecord(timed);
+    this.#trackDown(timed);
     const opens = this.#startsElection(timed);
     if (!this.#isElectionOpen && (opens || inferredLooking === "first")) {
       // A vote from a server without a log may have just marked the start of this same election.
@@ -73,7 +77,16 @@ export class Segmenter {
     if (entry.kind === "exit" && sid === this.#leader) return true;
     if (entry.kind === "notification") return entry.myState === "LOOKING" && !this.#hasLoggedState.has(sid);
     // A leader's death that is first noticed when another server starts means that the whole ensemble was down.
-    return entry.kind !== "start" && this.#leader !== undefined && died?.includes(this.#leader) === true;
+    if (entry.kind === "start" || this.#leader === undefined || !died) return false;
+    // The outage begins with the stop that ends the quorum. The leader notices it up to a tick later.
+    return died.includes(this.#leader) || (entry.kind === "broken" && !this.#isQuorumWithout(this.#down));
+  }
+
+  #trackDown({ record: { sid, entry }, died }: TimedRecord): void {
+    if (died) for (const gone of died) this.#down.add(gone);
+    if (this.#down.size === 0) return;
+    this.#down.delete(sid);
+    if (entry.kind === "notification") this.#down.delete(entry.from);
   }
 
   #flush(): void {
