@@ -59,6 +59,12 @@ export const startupErrorPatterns: readonly Pattern[] = [
   // The server is starting (ServerCnxnFactory.initMaxCnxns, since 3.6). If the log level is WARN, no other line shows a
   // start.
   defineFailure("begins", ["maxCnxns is not configured"], /^maxCnxns is not configured/),
+  // The two settings that say how long servers wait for a silent peer (QuorumPeer.setTickTime, setSyncLimit).
+  defineFailure(
+    "timing",
+    ["tickTime set to ", "syncLimit set to "],
+    /^(?<key>tickTime|syncLimit) set to (?<value>\d{1,9})$/,
+  ),
   // zoo.cfg or myid is invalid (QuorumPeerMain.main). The exception below this log line gives the reason
   // (QuorumPeerConfig.parse).
   defineFailure("invalid-config", ["Invalid config, exiting abnormally"], /^Invalid config, exiting abnormally/),

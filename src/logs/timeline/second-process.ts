@@ -18,7 +18,7 @@ export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>)
       const held = starting.get(stream);
       if (held && isAborted(entry)) {
         starting.delete(stream);
-        if (portTaken.test(record.cause ?? "")) failedStreams.add(stream);
+        if (isAbortedByTakenPort(record)) failedStreams.add(stream);
         else all.push(...held, record);
       } else if (entry.kind === "start") {
         all.push(...(held ?? []));
@@ -43,6 +43,10 @@ function drain(starting: Map<number, LogRecord[]>): LogRecord[] {
   const records = [...starting.values()].flat();
   starting.clear();
   return records;
+}
+
+export function isAbortedByTakenPort({ entry, cause = "" }: LogRecord): boolean {
+  return isAborted(entry) && portTaken.test(cause);
 }
 
 function isAborted(entry: Entry): boolean {

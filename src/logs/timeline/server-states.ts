@@ -1,0 +1,300 @@
+import { countLeading } from "../../binary-search.ts";
+import type { LogPoint } from "../election-summary.ts";
+import type { LoggedChange, ServerState, StateChange, StateRecorder, Timeout } from "./state-recorder.ts";
+import { outOfOrderMs } from "./timed-record.ts";
+
+/** In ms since 1970. */
+export interface TimeSpan {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** What the records of the logs do not show. */
+export interface StateContext {
+  readonly voters: readonly number[];
+  /** Undefined if the members are only guessed. */
+  readonly isQuorum: ((sids: readonly number[]) => boolean) | undefined;
+  /** Before this time, the ensemble had other members than `voters`. */
+  readonly membersSinceMs: number;
+  /** syncLimit × tickTime. */
+  readonly syncLimitMs: number | undefined;
+  /** The time of each server's last line, even if it was not recognized. */
+  readonly lastLineMs: ReadonlyMap<number, number>;
+  readonly endMs: number;
+  /** The servers whose logs have gaps. */
+  readonly excerpts: ReadonlySet<number>;
+}
+
+/** Both ends of a dead link time out within this many ms, because the leader pings twice a tick. */
+export const sameTimeoutMs = 2000;
+
+/** A follower may seem to be in sync this long before its leader was elected, if their clocks differ. */
+const clockSlackMs = 5000;
+
+/** A LOOKING server logs a timeout at least once a minute. */
+const maxQuietMs = 65_000;
+
+const notServing: ReadonlySet<ServerState> = new Set([
+  "starting",
+  "looking",
+  "synchronizing",
+  "down",
+  "silent",
+  "cut-off",
+]);
+
+/** Undefined if the state does not say. */
+export function isServingState(state: ServerState): boolean | undefined {
+  if (state === "serving") return true;
+  return notServing.has(state) ? false : undefined;
+}
+
+/** Whether the server logs nothing, because it has stopped or is frozen. */
+export function isOutState(state: ServerState): boolean {
+  return state === "down" || state === "silent";
+}
+
+/** Each server's states over time. A server without a log is always in the state "unknown". */
+export class ServerStates {
+  readonly timeouts: readonly Timeout[];
+  /** In ms since 1970. */
+  readonly completeSinceMs: number;
+  readonly #changes = new Map<number, StateChange[]>();
+  /** From the first to the last line of each process. */
+  readonly #runs = new Map<number, TimeSpan[]>();
+  readonly #context: StateContext;
+
+  constructor(recorder: StateRecorder, context: StateContext) {
+    this.#context = context;
+    this.timeouts = recorder.timeouts;
+    this.completeSinceMs = recorder.completeSinceMs;
+    for (const [sid, { changes }] of recorder.servers) {
+      const isExcerpt = context.excerpts.has(sid);
+      this.#changes.set(
+        sid,
+        changes.map((change) => dropDoubtfulState(change, isExcerpt)),
+      );
+      this.#runs.set(sid, findRuns(changes, context.lastLineMs.get(sid)));
+    }
+    // The order matters: only a server that still serves can become silent or unknown.
+    for (const timeout of this.timeouts) if (timeout.follower === undefined) this.#markCutOff(timeout);
+    for (const timeout of this.timeouts) if (timeout.follower === undefined) this.#markSilentLeader(timeout);
+    for (const timeout of this.timeouts) this.#markSilentFollower(timeout);
+    this.#endEarlierTerms();
+    for (const [sid, { changes }] of recorder.servers) {
+      this.#markUnseenEnds(changes);
+      this.#markEndOfLog(changes.at(-1), recorder.lastHeard.get(sid));
+    }
+  }
+
+  /** The servers that have a log. */
+  get sids(): number[] {
+    return [...this.#changes.keys()];
+  }
+
+  /** In time order. */
+  changesOf(sid: number): readonly StateChange[] {
+    return this.#changes.get(sid) ?? [];
+  }
+
+  changesWithin(sid: number, { from, to }: TimeSpan): StateChange[] {
+    const changes = this.changesOf(sid);
+    return changes.slice(countUpTo(changes, from - 1), countUpTo(changes, to));
+  }
+
+  changeAt(sid: number, ms: number): StateChange | undefined {
+    const changes = this.changesOf(sid);
+    return changes[countUpTo(changes, ms) - 1];
+  }
+
+  changeBefore(change: StateChange): StateChange | undefined {
+    return this.changesOf(change.sid)[this.#indexOf(change) - 1];
+  }
+
+  stateAt(sid: number, ms: number): ServerState {
+    return this.changeAt(sid, ms)?.state ?? "unknown";
+  }
+
+  finalState(sid: number): ServerState {
+    return this.stateAt(sid, Number.POSITIVE_INFINITY);
+  }
+
+  /** Whether one process of the server is known to have run for at least `minMs` of the span. */
+  ranDuring(sid: number, { from, to }: TimeSpan, minMs: number): boolean {
+    const runs = this.#runs.get(sid) ?? [];
+    return runs.some((run) => Math.min(run.to, to) - Math.max(run.from, from) >= minMs);
+  }
+
+  /** Whether the server served clients at some time after `ms`. */
+  servedAfter(sid: number, ms: number): boolean {
+    const changes = this.changesOf(sid);
+    const index = changes.findLastIndex(({ state }) => state === "serving");
+    const serving = changes[index];
+    const untilMs = changes[index + 1]?.ms ?? Number.POSITIVE_INFINITY;
+    return serving !== undefined && (serving.ms > ms || untilMs > ms + outOfOrderMs);
+  }
+
+  /** When the server first started after `ms`. */
+  nextStartMs(sid: number, ms: number): number | undefined {
+    return this.changesOf(sid).find((change) => change.state === "starting" && change.ms > ms)?.ms;
+  }
+
+  /** For a follower that timed out at `ms`: true if initLimit applied, and false if syncLimit did. */
+  wasSynchronizingAt(sid: number, ms: number): boolean | undefined {
+    // The follower may have noticed the timeout first.
+    const state = this.stateAt(sid, ms - sameTimeoutMs);
+    if (state === "synchronizing") return true;
+    return state === "serving" || state === "silent" || state === "cut-off" ? false : undefined;
+  }
+
+  /** Whether a quorum served clients. Undefined if the logs do not show it. */
+  quorumAt(ms: number): boolean | undefined {
+    const { isQuorum, membersSinceMs } = this.#context;
+    const isAnyServing = this.sids.some((sid) => this.stateAt(sid, ms) === "serving");
+    if (isAnyServing && ms < membersSinceMs) return true;
+    if (isQuorum && !isQuorum(this.#mayServeAt(ms))) return false;
+    return isAnyServing || undefined;
+  }
+
+  #mayServeAt(ms: number): number[] {
+    const termMs = this.#leaderAt(ms)?.ms ?? Number.NEGATIVE_INFINITY;
+    return this.#context.voters.filter((sid) => {
+      const change = this.changeAt(sid, ms);
+      // A leader serves as soon as a quorum has its data. Those followers log it a moment later.
+      const isAboutToServe = change?.state === "synchronizing" && change.ms <= termMs;
+      return !change || isAboutToServe || isServingState(change.state) !== false;
+    });
+  }
+
+  /** The latest of the leaders that serve. */
+  #leaderAt(ms: number): StateChange | undefined {
+    const leaders = this.sids.flatMap((sid) => this.changeAt(sid, ms) ?? []).filter(isServingLeader);
+    return leaders.sort((a, b) => b.ms - a.ms)[0];
+  }
+
+  #markCutOff({ by, evidence }: Timeout): void {
+    this.#markSilence(by, "cut-off", evidence);
+  }
+
+  /** A leader is the silent one if the timeouts leave it without a quorum, or if it never noticed its successor. */
+  #markSilentLeader({ evidence }: Timeout): void {
+    const beforeMs = evidence.ms - sameTimeoutMs;
+    const leader = this.#leaderAt(beforeMs);
+    if (!leader) return;
+    const near = this.timeouts.filter((one) => Math.abs(one.evidence.ms - evidence.ms) <= sameTimeoutMs);
+    const kept = this.#mayServeAt(beforeMs).filter((sid) => !near.some((one) => (one.follower ?? one.by) === sid));
+    const isReplaced = this.sids.some((sid) => {
+      const term = this.changesWithin(sid, { from: evidence.ms, to: evidence.ms + maxQuietMs }).find(isServingLeader);
+      return term !== undefined && this.changeAt(leader.sid, term.ms) === leader;
+    });
+    if (isReplaced || this.#context.isQuorum?.(kept) === false) this.#markSilence(leader.sid, "silent", evidence);
+  }
+
+  /** A leader that resumes after a pause also times out on its former followers. */
+  #markSilentFollower({ by, follower, evidence }: Timeout): void {
+    if (follower === undefined || this.stateAt(by, evidence.ms - sameTimeoutMs) !== "serving") return;
+    this.#markSilence(follower, "silent", evidence);
+  }
+
+  /** The silence began syncLimit before its timeout. */
+  #markSilence(sid: number, state: "silent" | "cut-off", evidence: LogPoint): void {
+    const { syncLimitMs } = this.#context;
+    const before = this.changeAt(sid, evidence.ms - Math.min(sameTimeoutMs, (syncLimitMs ?? sameTimeoutMs) / 2));
+    if (before?.state !== "serving") return;
+    const ms = Math.max(before.ms, evidence.ms - (syncLimitMs ?? 0));
+    const bound = syncLimitMs === undefined ? "latest" : undefined;
+    this.#insertAfter(before, { ...before, state, ms, evidence, bound });
+  }
+
+  /** A running server would have logged the change of leader, so its log has a gap or has ended. */
+  #endEarlierTerms(): void {
+    for (const sid of this.sids) {
+      for (const term of this.changesOf(sid).filter(isServingLeader)) {
+        const electedMs = this.changeAt(sid, term.ms - 1)?.ms ?? term.ms;
+        for (const other of this.sids) {
+          const stale = this.changeAt(other, term.ms);
+          if (stale?.state !== "serving" || stale.ms >= electedMs - clockSlackMs || other === sid) continue;
+          this.#insertAfter(stale, { sid: other, state: "unknown", ms: term.ms, evidence: term.evidence });
+        }
+      }
+    }
+  }
+
+  /** If no peer saw a process end, it ended at some time between its last line and the next start. */
+  #markUnseenEnds(logged: readonly LoggedChange[]): void {
+    for (const [index, { sid, state, last }] of logged.entries()) {
+      const next = logged[index + 1];
+      const current = next && this.changeAt(sid, next.ms - 1);
+      const isUnseen = next?.state === "starting" || next?.bound === "latest";
+      if (state === "down" || current?.state !== state || !isUnseen) continue;
+      // A server that serves may log nothing for hours. In the other states, it would log something within a minute.
+      if (isServingState(state) === false) {
+        this.#insertAfter(current, { sid, state: "down", ms: last.ms, evidence: last, bound: "earliest" });
+        continue;
+      }
+      if (next.state === "starting")
+        this.#insertAfter(current, { sid, state: "down", ms: next.ms, evidence: next.evidence, bound: "latest" });
+      this.#insertAfter(current, { sid, state: "unknown", ms: last.ms + 1, evidence: last });
+    }
+  }
+
+  /** The log of a server may have been copied earlier than the others. */
+  #markEndOfLog(logged: LoggedChange | undefined, lastHeard: LogPoint | undefined): void {
+    const final = logged && this.changesOf(logged.sid).at(-1);
+    if (!final || isServingState(final.state) !== false) return;
+    // Without a later start, a refusal may also come from a wrong address or a firewall.
+    const isOnlyRefused = final.state === "down" && final.bound === "latest";
+    if (isOnlyRefused) {
+      this.#changes.get(final.sid)?.pop();
+      return;
+    }
+    const lastMs = Math.max(final.evidence.ms, logged.last.ms, this.#context.lastLineMs.get(final.sid) ?? final.ms);
+    const isHeardLater = lastHeard !== undefined && lastHeard.ms > lastMs + outOfOrderMs;
+    const isOverdue = !isOutState(final.state) && this.#context.endMs - lastMs > maxQuietMs;
+    if (!isHeardLater && !isOverdue) return;
+    this.#insertAfter(final, { sid: final.sid, state: "unknown", ms: lastMs, evidence: logged.last });
+  }
+
+  #indexOf(change: StateChange): number {
+    const changes = this.changesOf(change.sid);
+    return changes.lastIndexOf(change, countUpTo(changes, change.ms));
+  }
+
+  #insertAfter(before: StateChange, change: StateChange): void {
+    const changes = this.#changes.get(before.sid) ?? [];
+    const index = this.#indexOf(before) + 1;
+    const ms = Math.min(Math.max(change.ms, before.ms), changes[index]?.ms ?? Number.POSITIVE_INFINITY);
+    changes.splice(index, 0, { ...change, ms });
+  }
+}
+
+function isServingLeader({ state, isLeader }: StateChange): boolean {
+  return state === "serving" && isLeader === true;
+}
+
+/** In an excerpt, the line that ends a state may be missing. */
+function dropDoubtfulState(change: LoggedChange, isExcerpt: boolean): StateChange {
+  const isOpenEnded = change.state === "looking" || change.state === "synchronizing";
+  return change.isDoubtful || (isExcerpt && isOpenEnded) ? { ...change, state: "running" } : change;
+}
+
+function findRuns(changes: readonly LoggedChange[], lastLineMs: number | undefined): TimeSpan[] {
+  const runs: TimeSpan[] = [];
+  let from: number | undefined;
+  for (const [index, { state, ms, last }] of changes.entries()) {
+    if (state === "down") continue;
+    from ??= ms;
+    const next = changes[index + 1];
+    if (next && next.state !== "down" && next.state !== "starting") continue;
+    // A peer that saw the stop was connected until then.
+    const isSeen = next?.state === "down" && next.bound === undefined;
+    const seenMs = isSeen ? next.ms : last.ms;
+    runs.push({ from, to: Math.max(seenMs, next ? last.ms : (lastLineMs ?? last.ms)) });
+    from = undefined;
+  }
+  return runs;
+}
+
+function countUpTo(changes: readonly StateChange[], ms: number): number {
+  return countLeading(changes, (change) => change.ms <= ms);
+}
