@@ -151,10 +151,10 @@ async function diagnoseFiles(
     const { skew } = logs.known;
     const own = new Set(logs.known.files);
     const tally = new ReplayCounters(({ start, end }) => !(end && isBeforeSince(end)) && !isAfterUntil(start.ms));
-    await readElections(logs, tally, ({ record, processNumber }) => {
+    await readElections(logs, tally, ({ record, processNumber, died }) => {
       const corrected = correctSkew(record, skew);
       periodCheck.add(corrected);
-      if (!isAfterUntil(corrected.ms)) diagnoser.add(corrected, processNumber > 0);
+      if (!isAfterUntil(corrected.ms)) diagnoser.add(corrected, processNumber > 0, died);
     });
     for (const [sid, ms] of logs.timeline.clocksApart) notes.skew(sid, ms, Math.min(...logs.logged));
     for (const { source, tail } of sources.filter(({ source }) => own.has(source.file))) {
@@ -181,7 +181,9 @@ async function diagnoseFiles(
     if (logged) diagnoser.given.addAll(logged.store);
     configured[at] = configured[at]?.filter((one) => one !== logged) ?? [];
     periodCheck.end(diagnoser.endMs);
-    diagnoses.push(diagnoser.diagnose(tally.elections, isReported));
+    const diagnosis = diagnoser.diagnose(tally.elections, isReported);
+    const incidents = diagnosis.incidents.filter(({ to, fromMs, ms }) => !to || !isBeforeSince({ ms: fromMs + ms }));
+    diagnoses.push({ ...diagnosis, incidents });
   }
   periodCheck.check();
   const groups = hasStream ? undefined : findMixedEnsembles(diagnoses, files);

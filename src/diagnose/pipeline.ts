@@ -10,7 +10,7 @@ import {
   quoteStartupComplaint,
 } from "./engine/merge-findings.ts";
 import { addQuorumImpact } from "./engine/quorum-impact.ts";
-import { markByClosingStatus, markByLaterStatus, markRestarted, markServingAtEnd } from "./engine/resolved-problems.ts";
+import { downgradePast, markByClosingStatus, markByLaterStatus, markOver } from "./engine/resolved-problems.ts";
 import type { AnyRule } from "./engine/rule.ts";
 import { putObservedCausesFirst, registryOrder, reportOrder } from "./engine/sort-findings.ts";
 import type { Facts } from "./facts/facts.ts";
@@ -31,10 +31,10 @@ export function runRules(facts: Facts): LinkedFindings {
 
   let reported = absorb(causes, explained, facts);
   reported = addQuorumImpact(reported, facts, rules);
-  reported = markServingAtEnd(reported, facts, rules);
+  reported = downgradePast(reported, facts, rules);
   reported = markByClosingStatus(reported, facts, rules);
   reported = runLateChecks(reported, findings, facts);
-  return { causes: reported, explained };
+  return { causes: reported, explained: downgradePast(explained, facts, rules) };
 }
 
 /** Reports only unrecognized errors, because the usual rules would compare unrelated servers. */
@@ -61,7 +61,7 @@ function runChecks(facts: Facts): Finding[] {
     rules.all.flatMap((rule) =>
       rule.stage === stage ? rule.check(facts, { all: earlier, reported: earlier, absent: rules.absent }) : [],
     );
-  const independent = markRestarted(check(undefined, []), facts, rules);
+  const independent = markOver(check(undefined, []), facts, rules);
   return [...independent, ...check("dependent", independent)].sort(registryOrder(facts, rules));
 }
 

@@ -160,9 +160,11 @@ function isWorthReporting(
   return trustsExcerpt || endsWithError || lasted >= graceMs || absenceMs >= minAbsenceMs;
 }
 
-/** Returns whether the server was running after `ms`. A log that ends with its exit does not count. */
-function isBack(sid: number, ms: number, { logs }: Facts): boolean {
-  return logs.some((log) => (log.sid === sid ? !log.exit && log.until > ms : (log.heard.get(sid)?.last ?? ms) > ms));
+/** Whether the server ran after `ms`, and has not exited since. */
+function isBack(sid: number, ms: number, { logs, states }: Facts): boolean {
+  const hasExited = logs.some((log) => log.sid === sid && log.exit);
+  if (!hasExited && states.ranDuring(sid, { from: ms, to: Number.POSITIVE_INFINITY }, 1)) return true;
+  return logs.some((log) => (log.heard.get(sid)?.last ?? ms) > ms);
 }
 
 function firstAttemptMs({ seen, cause }: Pick<FailedConnections, "seen" | "cause">): number {
@@ -170,14 +172,11 @@ function firstAttemptMs({ seen, cause }: Pick<FailedConnections, "seen" | "cause
 }
 
 function isPeerRunning({ unreachable }: ServerLog, peer: number, facts: Facts): boolean {
-  const { logs } = facts;
+  const { states } = facts;
   const failedAttempts = unreachable.get(peer);
   const [from, to] = failedAttempts ? [firstAttemptMs(failedAttempts), failedAttempts.seen.last.ms ?? 0] : [0, 0];
   if (isServing(peer, facts) && quorumSinceMs(facts) <= to) return true;
-  return logs.some((log) => {
-    const began = Math.max((log.start ?? log.first).ms ?? 0, from);
-    return log.sid === peer && !log.exit && Math.min(log.until, to) - began >= graceMs;
-  });
+  return states.finalState(peer) !== "down" && states.ranDuring(peer, { from, to }, graceMs);
 }
 
 /** glibc's message for a DNS server that does not answer (EAI_AGAIN), as opposed to an unknown name. */

@@ -143,7 +143,7 @@ function classifyExit(server: Server, end: ProcessEnd, facts: Facts): Finding {
     code: end.code,
     said: errorLine?.text ?? null,
     reason: exception === null ? null : reason,
-    thread: exitedBy("thread-died") && end.code === null,
+    thread: end.code === null && (exitedBy("thread-died") || keptRunning(server, end, facts)),
     flaw: knownFlaw(cause),
   });
 }
@@ -184,14 +184,9 @@ function knownFlaw(cause: string) {
   return bugException.test(cause) ? "bug" : null;
 }
 
-function keptRunning({ stream }: Server, { seen }: ProcessEnd, { logs }: Facts): boolean {
+/** Whether the process that logged the error is still running at the end of its log. */
+function keptRunning({ sid }: Server, { seen }: ProcessEnd, { states }: Facts): boolean {
   const failedMs = seen.last.ms ?? 0;
-  return logs.some(
-    (log) =>
-      log.stream === stream &&
-      log.state !== undefined &&
-      !log.exit &&
-      log.until - failedMs > minSurvivalMs &&
-      (log.start?.ms ?? 0) < failedMs,
-  );
+  if (states.finalState(sid) === "down" || states.nextStartMs(sid, failedMs) !== undefined) return false;
+  return states.ranDuring(sid, { from: failedMs, to: Number.POSITIVE_INFINITY }, minSurvivalMs);
 }

@@ -1,6 +1,6 @@
+import { sameTimeoutMs, type TimeSpan } from "../../logs/timeline/server-states.ts";
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
-import type { TimeSpan } from "../evidence/server-log/periods.ts";
 import {
   type LookingPeriod,
   longerPeriod,
@@ -13,7 +13,6 @@ import { findConfigOwner, isWildcard } from "../evidence/zoo-cfg.ts";
 import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
-import { lastLogs } from "../facts/logs.ts";
 import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
 import type { Occurrence } from "../model/occurrence.ts";
 
@@ -109,6 +108,7 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
   const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
+  if (!isDropped && hasSentNoVote(peer, silence, facts)) return undefined;
   // A gap after the first vote may be normal, because the peer waits before it resends.
   const isBeforeFirstVote = (looking.firstVoteMs.get(peer) ?? to) >= to;
   // A LOOKING peer resends on its own timeout. A peer with a leader only answers, so our timeout matters too.
@@ -131,25 +131,32 @@ function longestRetryMs(sid: number, { logs }: Facts): number {
   return own.length === 0 ? defaultTiming.maxNotificationInterval : Math.max(...waits);
 }
 
-function wasRunningDuring({ from, to }: TimeSpan, peer: number, log: ServerLog, facts: Facts): boolean {
-  const { logs } = facts;
-  const own = lastLogs(logs).find(({ sid }) => sid === peer);
-  const presences = logs.filter(({ sid }) => sid === peer).map(({ uptime }) => uptime);
-  const isUp = (first: number, last: number) =>
-    presences
-      .reduce(
-        (left, presence) => left.flatMap((one) => presence.uptimeWithin(one)),
-        [{ from: Math.max(first, from), to: Math.min(last, to) }],
-      )
-      .some((one) => one.to - one.from >= graceMs);
-  const serves = isServing(peer, facts);
+function wasRunningDuring(span: TimeSpan, peer: number, log: ServerLog, facts: Facts): boolean {
+  const { logs, states } = facts;
+  if (states.ranDuring(peer, span, graceMs)) return true;
+  // A server that serves may log nothing for hours.
+  const { state, ms = span.to } = states.changesOf(peer).at(-1) ?? {};
+  if (state === "serving" && isServing(peer, facts)) return span.to - Math.max(ms, span.from) >= graceMs;
+  if (state !== undefined) return false;
+  // Without its log, only the votes that the other servers got from one process show that it ran.
   return logs.some((other) => {
-    if (other.sid === peer) {
-      return isUp(other.first.ms ?? 0, serves && other === own ? Math.max(other.until, to) : other.until);
-    }
     const heard = other.sid === log.sid ? undefined : other.heard.get(peer);
-    return heard !== undefined && isUp(heard.first, heard.last);
+    if (!heard || !other.votes.hasVoteWithin(peer, withoutEdges(span))) return false;
+    return Math.min(heard.last, span.to) - Math.max(heard.first, span.from) >= graceMs;
   });
+}
+
+/** A LOOKING server resends its vote only after a time without any message, so it may not have sent one. */
+function hasSentNoVote(peer: number, span: TimeSpan, { logs, states }: Facts): boolean {
+  const inner = withoutEdges(span);
+  const change = states.changeAt(peer, inner.from);
+  if (change?.state !== "looking" || states.changeAt(peer, inner.to) !== change) return false;
+  return logs.some((log) => log.sid === peer && log.votes.hasVoteWithin(peer, inner) === false);
+}
+
+/** When a link heals, the delayed votes of both directions arrive at about the same time. */
+function withoutEdges({ from, to }: TimeSpan): TimeSpan {
+  return { from, to: to - sameTimeoutMs };
 }
 
 export function isServing(sid: number, facts: Facts): boolean {
@@ -157,12 +164,8 @@ export function isServing(sid: number, facts: Facts): boolean {
   return isSeen && (sid === leader || following.includes(sid)) && !isServerGone(sid, facts);
 }
 
-/** A guess: only the times of the first and last vote are compared with the span. */
-function isHeardBy(peer: number, sid: number, { from, to }: TimeSpan, { logs }: Facts): boolean {
-  return logs.some((log) => {
-    const heard = log.sid === peer ? log.heard.get(sid) : undefined;
-    return heard !== undefined && heard.first < to && heard.last > from;
-  });
+function isHeardBy(peer: number, sid: number, span: TimeSpan, { logs }: Facts): boolean {
+  return logs.some((log) => log.sid === peer && log.votes.hasVoteWithin(sid, withoutEdges(span)));
 }
 
 function isKnownBlocked(peer: number, sid: number, { logs }: Facts): boolean {

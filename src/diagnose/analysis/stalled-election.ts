@@ -4,7 +4,7 @@ import { lookingDurationMs } from "../evidence/server-log/periods.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import { versionOf } from "../evidence/zoo-cfg.ts";
-import { isServerGone, isSilentSinceTimeout } from "../facts/down-servers.ts";
+import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import { lastLogs } from "../facts/logs.ts";
@@ -42,7 +42,7 @@ export function findStalledElections(facts: Facts): Finding[] {
     ({ sid, state }) =>
       state !== "LOOKING" &&
       !isServerGone(sid, facts) &&
-      !isSilentSinceTimeout(sid, facts) &&
+      facts.states.finalState(sid) !== "silent" &&
       !facts.lists.isNonMember(sid),
   );
   const leading = serving.filter(({ state }) => state === "LEADING");
@@ -221,6 +221,21 @@ function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: r
     const { first = Number.POSITIVE_INFINITY, last = 0 } = own?.heard.get(log.sid) ?? {};
     const sinceMs = log.looking?.since.ms ?? first;
     return last >= sinceMs && log.until - Math.max(first, sinceMs) >= graceMs;
+  });
+}
+
+/** A server that waits for its next turn to ask joins within this time. */
+const minPastExclusionMs = 2 * defaultTiming.maxNotificationInterval;
+
+/** Reports servers that kept looking for minutes although their peers named a leader, and then joined. */
+export function findPastExclusions({ logs, states }: Facts): FindingOf<"left-out">[] {
+  return logs.flatMap(({ sid, longestLooking: period }) => {
+    if (!period?.timeouts) return [];
+    const ms = lookingDurationMs(period);
+    if (period.leaderNamedMs === undefined || period.until - period.leaderNamedMs < minPastExclusionMs) return [];
+    if (!states.servedAfter(sid, period.until)) return [];
+    const seen = [singleOccurrence(period.since), singleOccurrence(period.timeouts.last)];
+    return [findingFromLogs("error", [sid], seen, { kind: "left-out", leader: null, ms, why: null })];
   });
 }
 

@@ -1,5 +1,6 @@
 /** The report shows only root causes, because a symptom needs no fix of its own. */
 
+import { graceMs } from "../facts/facts.ts";
 import { type Finding, includesAll, includesAny } from "../model/finding.ts";
 import type { AnyRule, Cause, CauseCondition, CauseContext, RuleSet } from "./rule.ts";
 import { reportOrder } from "./sort-findings.ts";
@@ -16,11 +17,20 @@ export function separateCausesFromEffects(
   rules: RuleSet,
 ): LinkedFindings {
   const followsFrom = (effect: Finding, candidates: readonly Finding[]) => {
-    const others = candidates.filter((other) => other !== effect && other.severity !== "note");
+    const others = candidates.filter(
+      (other) => other !== effect && other.severity !== "note" && mayCause(other, effect),
+    );
     return hasCause(effect, others, leader, rules);
   };
   const roots = findRootCauses(findings, followsFrom, reportOrder(findings, rules));
   return { causes: findings.filter((one) => roots.has(one)), explained: findings.filter((one) => !roots.has(one)) };
+}
+
+/** A problem that is over does not explain one that lasts. It does explain a warning or a loop from its own time. */
+function mayCause(cause: Finding, effect: Finding): boolean {
+  if (!cause.past || effect.past) return true;
+  const mayBeOver = effect.severity !== "error" || effect.kind === "repeated-elections";
+  return mayBeOver && (effect.last?.ms ?? Number.POSITIVE_INFINITY) <= (cause.last?.ms ?? 0) + graceMs;
 }
 
 function hasCause(effect: Finding, candidates: readonly Finding[], leader: number | null, rules: RuleSet): boolean {

@@ -1,4 +1,4 @@
-import { isSilentSinceTimeout } from "../facts/down-servers.ts";
+import { isOutState } from "../../logs/timeline/server-states.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
@@ -15,7 +15,8 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
     return { ...facts.members.standing(without), elsewhere, leader: leaderElsewhere };
   };
   const reported = new Set(findings.flatMap(rules.absent));
-  const absent = participants.filter((sid) => reported.has(sid) || isSilentSinceTimeout(sid, facts));
+  const isOut = (sid: number) => isOutState(facts.states.finalState(sid)) && !serves(sid);
+  const absent = participants.filter((sid) => reported.has(sid) || isOut(sid));
   const withoutAbsent = stateWithout(absent);
   // A server can be reported as unreachable and still lead or follow.
   const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));

@@ -1,21 +1,58 @@
-import { sidsOf } from "../../trace/lists.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
-import { lastLogs } from "../facts/logs.ts";
 import { closingResponses } from "../facts/responses.ts";
-import type { Finding } from "../model/finding.ts";
+import type { Finding, Kind } from "../model/finding.ts";
 import type { RuleSet } from "./rule.ts";
 
-export function markRestarted(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
+/** Errors that are not over just because their servers serve clients. */
+const lastingKinds: ReadonlySet<Kind> = new Set<Kind>([
+  // The data stays lost or wrong.
+  ...(["data-lost", "overwritten", "diverged", "digest", "client-ahead"] as const),
+  // A loop serves clients between its failures.
+  ...(["repeated-elections", "follower-returns", "stopped-outside"] as const),
+  // These break only some requests, or make the ensemble unsafe.
+  ...(["too-long", "open-files", "command-blocked", "cannot-commit", "reconfig-refused", "two-leaders"] as const),
+  // These are wrong settings, which matter again at the next election.
+  ...(["old-list", "observer-counted", "addresses-exchanged", "fips-digest"] as const),
+]);
+
+/**
+ * Marks each error whose servers served clients after its last line. It stays an error until `downgradePast`, so that
+ * it can still explain its own symptoms.
+ */
+export function markOver(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
+  const { states } = facts;
   const { leader, following } = determineLeadership(facts);
-  const serves = (sid: number) => sid === leader || following.includes(sid);
-  const startedAfter = (sid: number, ms: number) =>
-    facts.logs.some((log) => log.sid === sid && (log.start?.ms ?? Number.NEGATIVE_INFINITY) > ms);
+  const servesAtEnd = (sid: number) => sid === leader || following.includes(sid);
+  const servedAfterRestart = (sid: number, ms: number) => {
+    const startMs = states.nextStartMs(sid, ms);
+    return startMs !== undefined && (states.servedAfter(sid, startMs) || servesAtEnd(sid));
+  };
+  const served = (sid: number, ms: number) =>
+    states.sids.includes(sid) ? states.servedAfter(sid, ms) : servesAtEnd(sid);
   return findings.map((finding) => {
     const ms = finding.last?.ms;
-    if (!rules.recoversBy(finding, "restarted") || typeof ms !== "number" || finding.sids.length === 0) return finding;
-    const isOver = finding.sids.every((sid) => serves(sid) && startedAfter(sid, ms));
-    return isOver ? asResolved(finding) : finding;
+    const sids = rules.of(finding).servers?.recovered?.(finding, facts) ?? finding.sids;
+    if (typeof ms !== "number" || sids.length === 0) return finding;
+    if (rules.recoversBy(finding, "restarted"))
+      return sids.every((sid) => servedAfterRestart(sid, ms)) ? asResolved(finding) : finding;
+    const isOver = endsWithService(finding, rules) && sids.every((sid) => served(sid, ms));
+    return isOver ? { ...finding, past: true } : finding;
+  });
+}
+
+function endsWithService(finding: Finding, rules: RuleSet): boolean {
+  if (finding.severity !== "error" || lastingKinds.has(finding.kind)) return false;
+  // A server can serve with a broken link to one peer. `one-way` is found only while a server has no leader.
+  if (rules.hasTag(finding, "link-broken")) return finding.kind === "one-way";
+  // A crash is already a warning if the server ran again, and an error only if it repeats.
+  return !rules.hasTag(finding, "process-down") && !rules.hasTag(finding, "server-trait");
+}
+
+export function downgradePast(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
+  return findings.flatMap((finding) => {
+    if (!finding.past) return finding;
+    return rules.of(finding).isNormalOnceOver?.(finding, facts) ? [] : asResolved(finding);
   });
 }
 
@@ -30,19 +67,6 @@ export function markByLaterStatus(findings: readonly Finding[], { answers }: Fac
       lines.every((line) => line.file === file && line.line >= since && line.line < to),
     );
     return isOver && lines.length > 0 ? asResolved(finding) : finding;
-  });
-}
-
-export function markServingAtEnd(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
-  const { leader, following } = determineLeadership(facts);
-  const synchronized = new Set(sidsOf(lastLogs(facts.logs).filter(({ roles }) => roles.isSynchronised)));
-  const serves = (sid: number) => synchronized.has(sid) && (sid === leader || following.includes(sid));
-  return findings.flatMap((finding) => {
-    if (!rules.recoversBy(finding, "serving-at-end")) return finding;
-    const { servers, isNormalOnceOver } = rules.of(finding);
-    const sids = servers?.recovered?.(finding, facts) ?? finding.sids;
-    if (sids.length === 0 || !sids.every(serves)) return finding;
-    return isNormalOnceOver?.(finding, facts) ? [] : asResolved(finding);
   });
 }
 

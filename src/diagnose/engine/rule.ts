@@ -40,15 +40,14 @@ type Tag =
   /** The heading names only one server. The others are listed below it. */
   | "names-first-server";
 
+/** Further ways in which a problem ends. `resolved-problems.ts` decides the usual one: its servers served again. */
 type Recovery =
-  /** The affected servers were restarted after the fault, and now lead or follow. */
+  /** The fault lasts as long as the process, so the servers must have been restarted before they served again. */
   | "restarted"
   /** A later status command in the same terminal session shows that the server works. */
   | "later-status"
   /** Status output that is pasted below the logs shows healthy servers. */
-  | "closing-status"
-  /** The affected servers lead or follow at the end of the logs. */
-  | "serving-at-end";
+  | "closing-status";
 
 /** "first" and "urgent" put an error at the top, because working on something else first could destroy more data. */
 export type Rank = "first" | "urgent" | "host" | "server" | "link" | "symptom";
@@ -130,7 +129,7 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
     readonly absent?: (finding: F) => readonly number[];
     /** The servers that cannot take part in an election, even if they run. Default: the absent ones. */
     readonly cutOff?: (finding: F) => readonly number[];
-    /** For "serving-at-end": the servers that must lead or follow. Default: `sids`. */
+    /** The servers that must have served again for the problem to be over. Default: `sids`. */
     readonly recovered?: (finding: F, facts: Facts) => readonly number[];
   };
   readonly causedBy?: readonly Cause<F>[];
@@ -147,7 +146,7 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly ignoresAsCause?: (finding: F, other: Finding) => boolean;
   /** Adds details from the findings that are hidden as symptoms. */
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;
-  /** For "serving-at-end": true drops a resolved problem, instead of keeping it as a note. */
+  /** True drops a problem that is over, instead of keeping it as a note. */
   readonly isNormalOnceOver?: (finding: F, facts: Facts) => boolean;
   /** True drops the finding. Called after all rules have run. */
   readonly isRedundant?: (finding: F, facts: Facts, reported: readonly Finding[]) => boolean;
@@ -196,6 +195,7 @@ export class RuleSet {
   }
 
   readonly absent = (finding: Finding): readonly number[] => {
+    if (finding.past) return [];
     // `server-down` is the only note that reports a server as gone.
     if (finding.severity === "note" && finding.kind !== "server-down") return [];
     // A warning can be about a server that runs again.
@@ -204,6 +204,7 @@ export class RuleSet {
   };
 
   cutOff(finding: Finding): readonly number[] {
+    if (finding.past) return [];
     return this.of(finding).servers?.cutOff?.(finding) ?? this.absent(finding);
   }
 }

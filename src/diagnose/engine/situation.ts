@@ -1,9 +1,10 @@
 /** Collects the facts that every fix must agree with. `report/check-fix.ts` applies them. */
 
+import { isOutState } from "../../logs/timeline/server-states.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
-import { isServerGone, isSilentSinceTimeout } from "../facts/down-servers.ts";
+import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, graceMs, loggedReleases } from "../facts/facts.ts";
 import { findUnsettableSettings } from "../facts/image-settings.ts";
 import { determineLeadership } from "../facts/leadership.ts";
@@ -54,7 +55,7 @@ function isIdle(sid: number, facts: Facts): boolean {
   const log = lastLogs(facts.logs).find((one) => one.sid === sid);
   const failsToJoin = log && (log.looking !== undefined || (log.roles.failures > 0 && !log.roles.isSynchronised));
   const mode = facts.answers.findLast((answer) => answer.sid === sid)?.mode;
-  return failsToJoin || mode === "not-serving" || isServerGone(sid, facts) || isSilentSinceTimeout(sid, facts);
+  return failsToJoin || mode === "not-serving" || isServerGone(sid, facts) || isOutState(facts.states.finalState(sid));
 }
 
 /** A server's own log takes precedence, because a status response has no time. */

@@ -7,22 +7,20 @@ import type { Occurrence } from "../model/occurrence.ts";
 import { isIpv4Loopback, resolvedAddress } from "../parse/addresses.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
 import type { Facts } from "./facts.ts";
-import { isSecondProcess } from "./logs.ts";
 
 /** How far the clocks of servers may differ. */
 export const maxClockSkewMs = 60_000;
 
 /** Whether a server is down at the end of the logs, according to its own log or its peers' connections. */
 export function isServerGone(sid: number, facts: Facts): boolean {
-  const { logs } = facts;
-  const gone = logs.some(({ unreachable }) => unreachable.has(sid)) ? undefined : findServerAbsence(sid, facts);
-  if (gone?.since && !gone.until && (isLostByAll(sid, gone.since.ms ?? 0, facts) || hasLeft(sid, facts))) return true;
+  const { logs, states } = facts;
+  if (states.finalState(sid) === "down" || hasLeftLeader(sid, facts)) return true;
   const connectedLeaders = logs.filter(
     ({ state, roles, broken }) =>
       state === "LEADING" && roles.isSynchronised && roles.connectedFollowers.has(sid) && !broken.has(sid),
   );
   return logs.some((log) => {
-    if (log.sid === sid) return log.exit !== undefined && !isSecondProcess(log);
+    if (log.sid === sid) return false;
     const failedConnection = log.unreachable.get(sid);
     // The server runs if the leader was still connected to it after the failure.
     if (connectedLeaders.some(({ until }) => until >= (failedConnection?.seen.last.ms ?? 0))) return false;
@@ -44,25 +42,17 @@ export function isServerGone(sid: number, facts: Facts): boolean {
   });
 }
 
-/** A leader timed out on the server, and no log shows any activity of it since. The process may be frozen. */
-export function isSilentSinceTimeout(sid: number, { logs }: Facts): boolean {
-  const timeoutMs = Math.max(...logs.flatMap(({ roles }) => roles.timedOutMs.get(sid) ?? []));
-  const lastSigns = logs.flatMap((log) => (log.sid === sid ? log.until : (log.heard.get(sid)?.last ?? [])));
-  return logs.some((log) => log.sid === sid) && lastSigns.every((ms) => ms < timeoutMs);
-}
-
 function continuesAfter({ until, last }: ServerLog, { ms, file, line }: Evidence): boolean {
   return until > (ms ?? 0) || (until === ms && last.file === file && last.line > line);
 }
 
-/** Logs that end before `sinceMs` could not have noticed the loss. */
-function isLostByAll(sid: number, sinceMs: number, { logs }: Facts): boolean {
-  return logs.every((log) => log.sid === sid || log.until <= sinceMs || log.broken.has(sid));
-}
-
-function hasLeft(sid: number, { logs }: Facts): boolean {
-  const isLogged = logs.some((log) => log.sid === sid);
-  return isLogged && logs.some(({ state, roles }) => state === "LEADING" && roles.departed.has(sid));
+/** After a reconfiguration, a follower may have no election connections, so only its leader notices that it is gone. */
+function hasLeftLeader(sid: number, facts: Facts): boolean {
+  const { logs, states } = facts;
+  const hasDeparted = logs.some(({ state, roles }) => state === "LEADING" && roles.departed.has(sid));
+  if (!hasDeparted || !states.sids.includes(sid) || logs.some(({ unreachable }) => unreachable.has(sid))) return false;
+  const absence = findServerAbsence(sid, facts);
+  return absence?.since !== undefined && !absence.until;
 }
 
 function isCutOff(log: ServerLog, peer: number, logs: readonly ServerLog[]): boolean {

@@ -1,5 +1,6 @@
 import type { ElectionSummary } from "../../logs/election-summary.ts";
 import type { MemberTracker } from "../../logs/membership/trackers.ts";
+import type { ServerStates } from "../../logs/timeline/server-states.ts";
 import type { ClientLog, ExpiredSession } from "../evidence/client-log.ts";
 import type { Container } from "../evidence/containers.ts";
 import type { DataFile, EpochFile, MyidFile } from "../evidence/data-dir.ts";
@@ -39,6 +40,8 @@ export interface Facts extends Observations {
   readonly logs: readonly ServerLog[];
   /** The starts and exits in each log, even if its server id is unknown. */
   readonly lives: readonly ProcessTracker[];
+  /** What each server did at any time. Ask this, and not a log's final state, whether a server ran or served. */
+  readonly states: ServerStates;
   readonly tallies: FailureCounts;
   /** By server id. */
   readonly data: ReadonlyMap<number, ZxidTracker>;

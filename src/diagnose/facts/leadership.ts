@@ -1,8 +1,9 @@
+import { isServingState } from "../../logs/timeline/server-states.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { Leadership } from "../model/diagnosis.ts";
 import { isKnownSid } from "../model/member.ts";
-import { findServerAbsence, isServerGone, isSilentSinceTimeout, maxClockSkewMs } from "./down-servers.ts";
+import { findServerAbsence, isServerGone, maxClockSkewMs } from "./down-servers.ts";
 import { type Facts, graceMs } from "./facts.ts";
 import { lastLogs } from "./logs.ts";
 import { currentResponses } from "./responses.ts";
@@ -52,7 +53,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
       (roles.isSynchronised || (leading !== undefined && roles.failures < minRepeatedFailures)) &&
       until >= sinceMs &&
       !isServerGone(sid, facts) &&
-      !isSilentSinceTimeout(sid, facts) &&
+      isServingState(facts.states.finalState(sid)) !== false &&
       (leading !== undefined || wouldExitBeNoticed(sid, current)),
   );
   const byLeader = groupBy(
@@ -195,11 +196,13 @@ function hasUnknownState(
   return isUnknown && !start && !isStarting && !longestLooking && !hasFailed;
 }
 
-/** Whether a server chose its leader just before the logs end. */
+/** Whether a server is still in its first attempt to follow the leader when the logs end. */
 function isJoining({ sid, state, roles, leaderFoundMs }: ServerLog, facts: Facts): boolean {
-  const isFirstAttempt =
-    !roles.isSynchronised && roles.failures < minRepeatedFailures && facts.endMs - leaderFoundMs < graceMs;
-  return (state === "FOLLOWING" || state === "OBSERVING") && isFirstAttempt && !isServerGone(sid, facts);
+  const { states, endMs } = facts;
+  const wasDropped = states.timeouts.some((one) => one.follower === sid && !states.servedAfter(sid, one.evidence.ms));
+  const isUnderWay = states.finalState(sid) === "synchronizing" || endMs - leaderFoundMs < graceMs;
+  const isFirstAttempt = !roles.isSynchronised && roles.failures < minRepeatedFailures && !wasDropped;
+  return (state === "FOLLOWING" || state === "OBSERVING") && isUnderWay && isFirstAttempt && !isServerGone(sid, facts);
 }
 
 /** Whether a follower's log is too old to prove that it follows the current leader. */

@@ -3,8 +3,10 @@ import type { ElectionSummary } from "../../logs/election-summary.ts";
 import { MemberTracker } from "../../logs/membership/trackers.ts";
 import type { LogRecord } from "../../logs/records.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
+import { StateRecorder } from "../../logs/timeline/state-recorder.ts";
 import { MonotonicClock } from "../../logs/timeline/timed-record.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
+import { findIncidents } from "../analysis/incidents.ts";
 import { findCheckableManifests } from "../analysis/pod-names.ts";
 import { describeSituation } from "../engine/situation.ts";
 import { type ClientLog, type ExpiredSession, readExpiredSessions } from "../evidence/client-log.ts";
@@ -35,6 +37,7 @@ import {
 import { determineMembers, findLatestMemberList, type Members } from "../facts/membership.ts";
 import { identifyNonServingLeader, mergeHostAliases } from "../facts/responses.ts";
 import { collectServerNames } from "../facts/server-names.ts";
+import { interpretStates } from "../facts/states.ts";
 import { type Assumed, countParts, type Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
 import { isKnownSid, type Member, placeholderSid } from "../model/member.ts";
@@ -49,8 +52,8 @@ function sidsInLinePrefixes({ text }: TailBuffer): Set<number> {
 }
 
 /**
- * Collects the input, and then runs the diagnosis. Logs may have any length, because they are only summarized. Add each
- * server's records in order; different servers may be interleaved.
+ * Collects the input, and then runs the diagnosis. Logs may have any length, because they are only summarized. Add the
+ * records of all servers in time order.
  */
 export class Collector {
   /** All files of a rotated log share the id of the first file. */
@@ -63,6 +66,7 @@ export class Collector {
   readonly #processTrackers = new Map<number, ProcessTracker>();
   readonly #clocks = new Map<number, MonotonicClock>();
   readonly #files = new Set<string>();
+  readonly #states = new StateRecorder();
   readonly #tallies = new FailureCounts();
   readonly #zxidTrackers = new Map<number, ZxidTracker>();
   readonly #loggedMembers = new Map<number, Member>();
@@ -82,13 +86,16 @@ export class Collector {
   #endMs = Number.NEGATIVE_INFINITY;
   #isExcerpt = false;
 
-  /** @param overlapsOtherLog whether another log of the same server covers the same time */
-  add(read: LogRecord, overlapsOtherLog = false): void {
+  /**
+   * @param overlapsOtherLog whether another log of the same server covers the same time
+   * @param died the servers that the record shows to have stopped
+   */
+  add(read: LogRecord, overlapsOtherLog = false, died?: readonly number[]): void {
     this.#byLastFile = undefined;
     const stream = this.#logIdByFileId.get(read.stream) ?? this.#assignLogId(read, overlapsOtherLog);
     // A restart that was deduced from votes has no line to quote. It only shows when the server was running.
     if (read.entry.kind === "start" && read.entry.isInferred) {
-      this.#logs.get(stream)?.uptime.add(read);
+      if (!overlapsOtherLog) this.#states.add(read, died);
       return;
     }
     this.#files.add(read.file);
@@ -101,6 +108,8 @@ export class Collector {
     if (repeatsPreviousFile(read, log)) return;
     this.#processTrackers.get(stream)?.add(record);
     log.add(record);
+    if (!overlapsOtherLog) this.#states.add(record, died);
+    if (log.roles.timedOutFollower !== undefined) this.#states.addFollowerTimeout(log.roles.timedOutFollower, record);
     this.#tallies.add(record, log.last);
     this.#zxidTrackers.get(sid)?.add(record, log.last);
     this.#endMs = Math.max(this.#endMs, record.ms);
@@ -203,7 +212,7 @@ export class Collector {
     const observations = mergeObservations(this.#observations);
     const { machines } = observations;
     const answers = assignResponsesToServers([...this.#answers, ...observations.processes], this.given.configs, logs);
-    const facts: Facts = {
+    const known: Omit<Facts, "states"> = {
       logs,
       lives: [...this.#processTrackers.values()].filter(({ stream }) => !duplicateStreams.has(stream)),
       tallies: this.#tallies.without(duplicateStreams),
@@ -235,6 +244,7 @@ export class Collector {
       isExcerpt: this.#isExcerpt || logs.some(({ hasGaps, lacksCause }) => hasGaps || lacksCause),
       endMs: this.#endMs,
     };
+    const facts: Facts = { ...known, states: interpretStates(this.#states, known) };
     const servers = sidsOf(logs).filter((sid) => isKnownSid(sid) && !misnamed.has(sid));
     const linked = ensembles ? runRulesOnMixedLogs(facts) : runRules(facts);
     const select = (sorted: Finding[]) =>
@@ -244,6 +254,7 @@ export class Collector {
         .map((one) => ({ ...one, sids: one.sids.filter((sid) => !misnamed.has(sid)) }));
     const service = determineLeadership(facts);
     const { findings, explained } = arrangeForReport(linked, select);
+    const incidents = ensembles ? [] : findIncidents(facts, [...linked.causes, ...linked.explained]);
     const quiet = this.#logsWithoutElections.map(({ tail }) => tail);
     const fileOf = ({ evidence }: { readonly evidence: Evidence }) => evidence.file;
     const filesWithEvidence = new Set([
@@ -295,7 +306,9 @@ export class Collector {
       ...(given && { given }),
       findings,
       explained,
-      changes: ensembles ? [] : findLeaderChanges(elections, new Set(servers)),
+      changes: ensembles ? [] : findLeaderChanges(elections, new Set(servers), incidents),
+      incidents,
+      ...(Number.isFinite(facts.states.completeSinceMs) && { hasEarlierIncidents: true }),
     };
   }
 

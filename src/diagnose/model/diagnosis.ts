@@ -1,6 +1,7 @@
 import type { Unevaluated } from "../../formats/containers/entrypoint.ts";
 import type { Finding } from "./finding.ts";
 import type { Supervisor } from "./finding-types/process-problems.ts";
+import type { Incident } from "./incident.ts";
 
 /** The findings, and a summary of the input that was checked. */
 export interface Diagnosis {
@@ -51,6 +52,10 @@ export interface Diagnosis {
    */
   readonly explained: readonly Finding[];
   readonly changes: readonly LeaderChange[];
+  /** The outages of the ensemble, and the long absences of its servers, in time order. */
+  readonly incidents: readonly Incident[];
+  /** Present if the logs have so many elections that `incidents` covers only the latest thousand or so. */
+  readonly hasEarlierIncidents?: true;
   /**
    * One diagnosis per ensemble, if the logs are from several ensembles. The other fields then combine these diagnoses.
    */
@@ -182,6 +187,8 @@ export interface LeaderChange {
   readonly before: number | null;
   /** The length of the outage in ms, or null if the logs do not show when service resumed. */
   readonly recoveryMs: number | null;
+  /** Present if the outage began at an unknown earlier time, such as before a timeout whose length is unknown. */
+  readonly isLowerBound?: true;
 }
 
 /** A server whose id was taken from the name of its pod, container, host or log. */

@@ -63,7 +63,7 @@ export interface Common {
   readonly last: Evidence | null;
   /** The number of input lines that show the problem. */
   readonly count: number;
-  /** Present if the problem is over: the servers work again at the end of the input. The severity is then "note". */
+  /** Present if the problem is over: the servers served clients again after it. The severity is then "note". */
   readonly past?: true;
 }
 

@@ -41,6 +41,7 @@ export function combineEnsembles(
     findings: diagnoses.flatMap(({ findings }) => findings),
     explained: diagnoses.flatMap(({ explained }) => explained),
     changes: diagnoses.flatMap(({ changes }) => changes),
+    incidents: diagnoses.flatMap(({ incidents }) => incidents),
     ensembles: diagnoses.map((one, at) => ({ name: (names[at] ?? []).join(" "), files: files[at] ?? [], ...one })),
   };
 }

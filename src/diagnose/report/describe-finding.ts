@@ -53,6 +53,8 @@ function writeFix(finding: Finding, messages: DiagnoseMessages, names: Names, co
 
   // The English fix is the reference, so that all languages get the same warnings.
   const steps = stepsOf(messagesFor(finding, diagnoseMessagesOf("en")).fix(finding, names, known));
+  // Every procedure that touches data first stops a server.
+  if (finding.past && steps.some(({ action }) => action === "stop")) return [{ text: messages.over.noFix }];
   const warnings = findWarnings(steps, situation, messages, names);
   const lacking = now.unsettable.filter((key) => settingsOf(fix).includes(key)).map(messages.checks.unsettable);
   if (warnings.length > 0 && lines[0]?.text === "") lines.shift();

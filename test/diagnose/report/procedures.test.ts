@@ -103,10 +103,12 @@ describe.each(["en", "zh-CN"] as const)("fix procedures in %s", (language) => {
   });
 });
 
-test("a fix for a past fault of an unidentified server shows no placeholder id", () => {
+test("a fault that is over gets no steps that touch data", () => {
   const seen = { file: "a.log", line: 1, at: null, ms: null, text: "" };
   const finding = { ...missedProposal, sids: [], first: seen, last: seen, past: true } as const;
-  expect(describeFinding(finding, en).fix).toContain("Stop the server.");
+  const { past: _, ...current } = finding;
+  expect(describeFinding(current, en).fix).toContain("Stop the server.");
+  expect(describeFinding(finding, en).fix).toMatch(/^No action is needed now\./);
 });
 
 describe("numbered steps", () => {

@@ -11,6 +11,7 @@ import { withThreadDetails } from "../../../src/logs/patterns/define.ts";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../src/logs/patterns/failures.ts";
 import { readLog } from "../../../src/logs/read/read-log.ts";
+import { type RecordBatches, Timeline } from "../../../src/logs/timeline/merge-logs.ts";
 
 const patterns = [...electionPatterns, ...failurePatterns].map(withThreadDetails);
 
@@ -20,6 +21,7 @@ const patterns = [...electionPatterns, ...failurePatterns].map(withThreadDetails
  */
 export async function diagnoseTexts(files: Readonly<Record<string, string>>): Promise<Diagnosis> {
   const diagnoser = new Collector();
+  const logs: RecordBatches[] = [];
   let stream = 0;
   for (const [file, text] of Object.entries(files)) {
     if (isMyidFile(file)) diagnoser.given.addMyid(file, text);
@@ -31,9 +33,13 @@ export async function diagnoseTexts(files: Readonly<Record<string, string>>): Pr
         yield Buffer.from(text);
       })();
       const options = { patterns, unnamed: unknownSid, nextStream: () => stream++, warn: () => {} };
-      for await (const batch of readLog({ file, chunks }, options)) for (const record of batch) diagnoser.add(record);
+      logs.push(readLog({ file, chunks }, options));
     }
   }
+  const timeline = new Timeline(logs, () => {});
+  await timeline.open();
+  for await (const batch of timeline.read())
+    for (const { record, processNumber, died } of batch) diagnoser.add(record, processNumber > 0, died);
   return diagnoser.diagnose([]);
 }
 

@@ -1,4 +1,5 @@
 import type { LogRecord } from "../../../logs/records.ts";
+import type { TimeSpan } from "../../../logs/timeline/server-states.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceOf, type Occurrence } from "../../model/occurrence.ts";
 
@@ -23,6 +24,8 @@ export interface LookingPeriod {
   readonly peersWithLeader: Map<number, { readonly leader: number | null; readonly round: number }>;
   /** At any time during this period. */
   readonly peersThatHadLeader: Set<number>;
+  /** When a peer first reported a leader. */
+  leaderNamedMs?: number;
   sentMs: number | undefined;
   longestGapMs: number;
 }
@@ -58,46 +61,25 @@ export function recordVoteReceived(looking: LookingPeriod, peer: number, ms: num
   looking.lastContactMs.set(peer, ms);
 }
 
-/** A downtime lasts from the last log line of one process to the start of the next. */
+/** Per sender. Votes within a second of each other count as one. */
+const maxVoteTimes = 200;
 
-/** In ms since 1970. */
-export interface TimeSpan {
-  readonly from: number;
-  readonly to: number;
-}
+/** When a server received the latest votes of each sender, including its own. */
+export class VoteTimes {
+  readonly #bySender = new Map<number, number[]>();
 
-/** Limits the memory used for a damaged log. */
-const maxDowntimes = 1000;
-
-export class UptimeTracker {
-  readonly #downtimes: TimeSpan[] = [];
-  #lastMs = Number.POSITIVE_INFINITY;
-  #pauseBeforeLooking: TimeSpan | undefined;
-
-  add({ entry, ms }: LogRecord): void {
-    const pause = { from: this.#lastMs, to: ms };
-    if (entry.kind === "start") {
-      // An inferred restart has no startup line, but a server logs "LOOKING" soon after it starts.
-      const downtime = entry.isInferred ? (this.#pauseBeforeLooking ?? pause) : pause;
-      if (downtime.to > downtime.from && this.#downtimes.length < maxDowntimes) this.#downtimes.push(downtime);
-    }
-    if (entry.kind === "state" || entry.kind === "start") {
-      this.#pauseBeforeLooking = entry.kind === "state" && entry.state === "LOOKING" ? pause : undefined;
-    }
-    this.#lastMs = ms;
+  add(from: number, ms: number): void {
+    const times = this.#bySender.get(from);
+    if (!times) this.#bySender.set(from, [ms]);
+    else if (ms - (times.at(-1) ?? 0) >= 1000) times.push(ms);
+    if (times && times.length > 2 * maxVoteTimes) times.splice(0, maxVoteTimes);
   }
 
-  uptimeWithin({ from, to }: TimeSpan): TimeSpan[] {
-    let uptimes = to > from ? [{ from, to }] : [];
-    for (const downtime of this.#downtimes) {
-      uptimes = uptimes
-        .flatMap((one) => [
-          { from: one.from, to: Math.min(one.to, downtime.from) },
-          { from: Math.max(one.from, downtime.to), to: one.to },
-        ])
-        .filter((one) => one.to > one.from);
-    }
-    return uptimes;
+  /** Undefined if the span begins before the first vote that is kept. */
+  hasVoteWithin(from: number, span: TimeSpan): boolean | undefined {
+    const times = this.#bySender.get(from) ?? [];
+    if (times.some((ms) => ms > span.from && ms < span.to)) return true;
+    return (times[0] ?? span.to) <= span.from ? false : undefined;
   }
 }
 

@@ -128,8 +128,8 @@ export class RoleTracker {
   readonly connectedFollowers = new Set<number>();
   /** The followers that disconnected while this server still leads. */
   readonly departed = new Map<number, Occurrence>();
-  /** When each follower last timed out. It is kept after this server steps down. */
-  readonly timedOutMs = new Map<number, number>();
+  /** Set if the latest record names a follower that has timed out. */
+  timedOutFollower: number | undefined;
   readonly synchronised = new Set<number>();
   readonly #recentConnections = new Map<number, Evidence[]>();
   #broken: { readonly to: number; readonly ms: number } | undefined;
@@ -178,6 +178,7 @@ export class RoleTracker {
 
   add(record: LogRecord, evidence: Evidence): void {
     const { entry, cause = "", ms } = record;
+    this.timedOutFollower = undefined;
     this.#learners.note(record);
     this.droppedFollowers.note(record);
     if (endsLeadership.has(entry.kind) && !(entry.kind === "state" && entry.state === "LEADING")) this.endTerm(ms);
@@ -454,7 +455,7 @@ export class RoleTracker {
     const silent = this.followerTimeouts;
     if (!this.#hasUnassignedTimeout || !silent || follower === undefined) return;
     this.#hasUnassignedTimeout = false;
-    if (this.timedOutMs.size < maxFollowers) this.timedOutMs.set(follower, silent.last.ms ?? 0);
+    this.timedOutFollower = follower;
     const followers = new Set([...silent.followers, follower]);
     const loading = this.#isLoading(follower, silent.last) ? new Set([...silent.loading, follower]) : silent.loading;
     this.followerTimeouts = { ...silent, followers, loading };

@@ -1,5 +1,6 @@
 import { ContactedPeerTracker } from "../../../logs/membership/trackers.ts";
 import type { ThreadAwareEntry } from "../../../logs/patterns/define.ts";
+import { isBeforeStart } from "../../../logs/patterns/startup-errors.ts";
 import type { Entry, LogRecord } from "../../../logs/records.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { PeerState } from "../../../trace/format/events.ts";
@@ -18,7 +19,7 @@ import {
   recordVoteReceived,
   recordVoteSent,
   StallTracker,
-  UptimeTracker,
+  VoteTimes,
 } from "./periods.ts";
 import { RoleTracker } from "./role-tracker.ts";
 import { TlsTracker } from "./tls-tracker.ts";
@@ -30,7 +31,7 @@ export interface FailedConnections {
   address: string;
 }
 
-/** In ms since 1970. `first` is reset when the peer restarts. */
+/** In ms since 1970. `first` is reset when the peer restarts, or its connection breaks. */
 interface PeerContact {
   readonly first: number;
   readonly last: number;
@@ -121,7 +122,7 @@ export class ServerLog {
   readonly loops = new LoopTracker();
   readonly stalls = new StallTracker();
   readonly tls = new TlsTracker();
-  readonly uptime = new UptimeTracker();
+  readonly votes = new VoteTimes();
   recordCount = 0;
   readonly lines = new Set<string>();
   readonly #peers = new Set<number>();
@@ -190,7 +191,6 @@ export class ServerLog {
   add(record: LogRecord): void {
     const { entry } = record;
     const evidence = evidenceOf(record);
-    this.uptime.add(record);
     this.last = evidence;
     this.until = Math.max(this.until, record.ms);
     if ((entry as ThreadAwareEntry).isClosed) this.noClientPortLine ??= evidence;
@@ -203,7 +203,7 @@ export class ServerLog {
     this.#trackState(entry, evidence);
     this.#trackConnections(record, evidence);
     this.#contactedPeers.add(entry);
-    if (this.looking && !this.#inferredState) this.looking.until = record.ms;
+    if (this.looking && !this.#inferredState && !isBeforeStart(entry)) this.looking.until = record.ms;
     this.roles.add(record, evidence);
     this.loops.add(record, evidence);
     this.stalls.add(record);
@@ -349,16 +349,19 @@ export class ServerLog {
         this.isAtLeast36 ||= entry.release === "3.6.0";
         if (this.state === undefined && entry.myState === "LOOKING") this.#startLooking(evidence);
         if (entry.from === this.sid) {
+          this.votes.add(entry.from, ms);
           this.round = entry.vote.electionEpoch;
           this.votedEpoch = entry.vote.peerEpoch;
           if (this.looking) recordVoteSent(this.looking, ms);
         }
         if (!this.#registerPeer(entry.from)) break;
+        this.votes.add(entry.from, ms);
         this.#recordMessage(entry.from, ms, entry);
         if (this.looking && entry.state !== "LOOKING") {
           this.reportedLeader = entry.vote.leader ?? undefined;
           this.looking.peersWithLeader.set(entry.from, { leader: entry.vote.leader, round: entry.vote.electionEpoch });
           this.looking.peersThatHadLeader.add(entry.from);
+          this.looking.leaderNamedMs ??= ms;
         } else this.looking?.peersWithLeader.delete(entry.from);
         break;
       case "learner":
@@ -473,7 +476,8 @@ export class ServerLog {
     // A running peer raises its round for each election, but a restart resets it.
     const hasRestarted =
       before !== undefined && isLooking && (round < before.round || (round === before.round && !before.isLooking));
-    this.heard.set(peer, { first: before && !hasRestarted ? before.first : ms, last: ms, round, isLooking });
+    const wasConnected = before && !this.broken.has(peer) && before.last >= (this.start?.ms ?? before.last);
+    this.heard.set(peer, { first: wasConnected && !hasRestarted ? before.first : ms, last: ms, round, isLooking });
     if (this.looking) recordVoteReceived(this.looking, peer, ms);
     this.unreachable.delete(peer);
     this.broken.delete(peer);

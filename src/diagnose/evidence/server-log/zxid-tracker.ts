@@ -30,8 +30,39 @@ export interface OverwrittenData {
   readonly wasTruncated: boolean;
 }
 
+/** A server was elected, and got a quorum. */
+export interface WonElection {
+  /** The leader's last zxid when it was elected. */
+  readonly zxid: bigint;
+  /** The epoch that the leader began. */
+  readonly epoch: number;
+  readonly voters: readonly number[];
+  /** The lines that show a voter without any data, as far as the leader's own log has them. */
+  readonly emptyVoters: ReadonlyMap<number, Evidence>;
+  readonly ms: number;
+}
+
+/** A server dropped its own data for the leader's. That is normal if the dropped writes were never committed. */
+export interface Replacement {
+  readonly ownZxid: LoggedZxid;
+  readonly evidence: Evidence;
+  readonly wasTruncated: boolean;
+}
+
+/** An election that the server began without any data. It lasts until the next one. */
+export interface EmptyElection {
+  readonly evidence: Evidence;
+  untilMs: number;
+}
+
 /** Limits the memory used for a damaged log. */
 const maxCandidates = 1000;
+/** How many of the latest elections and replacements are kept. */
+const maxHistory = 1000;
+
+function addLatest<T>(list: T[], item: T): void {
+  if (list.push(item) > 2 * maxHistory) list.splice(0, maxHistory);
+}
 
 export class ZxidTracker {
   loss: DataLoss | undefined;
@@ -41,6 +72,12 @@ export class ZxidTracker {
   lastZxid: LoggedZxid | undefined;
   /** The zxid in the latest vote for each candidate. */
   readonly candidateZxids = new Map<number, bigint>();
+  readonly wonElections: WonElection[] = [];
+  readonly emptyElections: EmptyElection[] = [];
+  readonly replacements: Replacement[] = [];
+  /** In the current election. */
+  #voters = new Set<number>();
+  #emptyVoters = new Map<number, Evidence>();
   /** The leader's vote that arrived while this server was LOOKING. */
   #leaderVote: LoggedVote | undefined;
   #zxidBeforeRestart: LoggedZxid | undefined;
@@ -49,7 +86,7 @@ export class ZxidTracker {
   #truncatedTo: LoggedZxid | undefined;
   #latestMs = Number.NEGATIVE_INFINITY;
 
-  add({ entry, ms }: LogRecord, evidence: Evidence): void {
+  add({ entry, ms, sid }: LogRecord, evidence: Evidence): void {
     // Time goes back if an old log file is read after a newer one.
     if (ms < this.#latestMs) return;
     this.#latestMs = ms;
@@ -66,24 +103,55 @@ export class ZxidTracker {
         break;
       case "look":
         this.#leaderVote = undefined;
-        if (entry.zxid !== null) this.#recordZxid({ zxid: entry.zxid, evidence });
+        if (entry.zxid !== null) this.#beginElection({ zxid: entry.zxid, evidence }, ms);
         break;
       case "failure":
         if (entry.signature === "snapshot") this.#snapshot = { zxid: BigInt(entry.args["zxid"] ?? 0), evidence };
         break;
       case "sync":
         if (entry.mode === "TRUNC" && entry.zxid !== null) this.#recordTruncation({ zxid: entry.zxid, evidence });
+        if (entry.mode !== "DIFF" && this.lastZxid)
+          addLatest(this.replacements, { ownZxid: this.lastZxid, evidence, wasTruncated: entry.mode === "TRUNC" });
         this.#detectOverwrite(entry, evidence);
         this.#recordSync(entry);
         break;
       case "quorum":
         // No other server will send the lost transactions to a leader.
         if (this.loss) this.loss.isPermanent = true;
+        this.#recordWin([sid, ...entry.sids], epochOf(entry.zxid), ms);
         break;
       case "notification":
         this.#recordVote(entry);
+        this.#recordVoter(entry, sid, evidence);
         break;
     }
+  }
+
+  #beginElection(own: LoggedZxid, ms: number): void {
+    if (this.#voters.size > 0) this.#voters = new Set();
+    if (this.#emptyVoters.size > 0) this.#emptyVoters = new Map();
+    const previous = this.emptyElections.at(-1);
+    if (previous) previous.untilMs = Math.min(previous.untilMs, ms);
+    if (own.zxid === 0n) addLatest(this.emptyElections, { evidence: own.evidence, untilMs: Number.POSITIVE_INFINITY });
+    this.#recordZxid(own);
+  }
+
+  #recordVoter({ from, vote, state }: Extract<Entry, { kind: "notification" }>, sid: number, evidence: Evidence): void {
+    if (state !== "LOOKING" || this.#voters.size + this.#emptyVoters.size >= maxCandidates) return;
+    if (vote.leader === sid) this.#voters.add(from);
+    else if (vote.leader === from && vote.zxid === 0n) this.#emptyVoters.set(from, evidence);
+  }
+
+  #recordWin(synchronized: readonly number[], epoch: number, ms: number): void {
+    if (!this.lastZxid) return;
+    const voters = [...new Set([...this.#voters, ...synchronized])];
+    addLatest(this.wonElections, {
+      zxid: this.lastZxid.zxid,
+      epoch,
+      voters,
+      emptyVoters: new Map(this.#emptyVoters),
+      ms,
+    });
   }
 
   #detectOverwrite({ mode, zxid }: Extract<Entry, { kind: "sync" }>, evidence: Evidence): void {

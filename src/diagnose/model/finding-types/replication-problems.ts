@@ -377,6 +377,8 @@ export type DataFinding =
       readonly taken: string;
       /** Whether the server's transaction log was truncated. */
       readonly isCut: boolean;
+      /** Present if the leader needed the votes of these servers, which had no data at all. */
+      readonly emptyVoters?: readonly number[];
     }
   /** The servers' logs do not overlap in time. `spans` has the start and end time of each server's last log. */
   | {

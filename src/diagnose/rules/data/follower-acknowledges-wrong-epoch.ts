@@ -12,4 +12,5 @@ export const otherEpochRule: Rule<"other-epoch"> = {
     groupBy(tallies.of("other-epoch"), ({ args }) => String(args["from"])).map((group) =>
       findingFromLogs("error", sidsOf(group), group, { kind: "other-epoch", from: Number(group[0].args["from"]) }),
     ),
+  servers: { recovered: ({ sids, from }) => [...sids, from] },
 };

@@ -10,7 +10,6 @@ export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",
-  recovery: ["serving-at-end"],
   check({ tallies }) {
     const ahead = tallies
       .of("learner-broken", "peer-exception")

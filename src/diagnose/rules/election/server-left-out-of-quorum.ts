@@ -1,5 +1,5 @@
 import { isLeftOut } from "../../analysis/causes.ts";
-import { findStalledElections } from "../../analysis/stalled-election.ts";
+import { findPastExclusions, findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
 
@@ -16,7 +16,7 @@ export const leftOutRule: Rule<"left-out"> = {
   rank: "symptom",
   tags: ["symptom-only"],
   recovery: ["closing-status"],
-  check: (facts) => findingsOf("left-out", findStalledElections, facts),
+  check: (facts) => [...findingsOf("left-out", findStalledElections, facts), ...findPastExclusions(facts)],
   causedBy: [
     {
       kind: "disk-failed",

@@ -22,7 +22,7 @@ export const oneWayRule: Rule<"one-way"> = {
   needsWholeLog: true,
   rank: "link",
   tags: ["link-broken"],
-  recovery: ["serving-at-end", "closing-status"],
+  recovery: ["closing-status"],
   check: (facts) => findingsOf("one-way", findSilentPeers, facts),
   servers: { involved: sidsAndPeers, cutOff: peersOf, recovered: sidsAndPeers },
   isNormalOnceOver: isSlowFirstElection,

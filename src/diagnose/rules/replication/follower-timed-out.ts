@@ -2,7 +2,7 @@ import { sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { isFragment } from "../../evidence/server-log/summary.ts";
-import { findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
+import { type Facts, findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
 import { type FindingOf, includesAny } from "../../model/finding.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
 
@@ -13,7 +13,8 @@ export const followerSilentRule: Rule<"follower-silent"> = {
   needs: ["server logs"],
   basis: "observed",
   rank: "symptom",
-  check: ({ logs }) => logs.flatMap((log) => findSilentFollowers(log, logs)),
+  check: (facts) => facts.logs.flatMap((log) => findSilentFollowers(log, facts)),
+  servers: { recovered: ({ followers }) => followers },
   causedBy: [
     {
       anyOf: ["paused", "slow-disk"],
@@ -23,7 +24,7 @@ export const followerSilentRule: Rule<"follower-silent"> = {
   ],
 };
 
-function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): FindingOf<"follower-silent">[] {
+function findSilentFollowers(log: ServerLog, { logs, states }: Facts): FindingOf<"follower-silent">[] {
   const { sid, roles } = log;
   const { followerTimeouts, quorumLost, neverSynchronised, droppedFollowers } = roles;
   // An excerpt may not show why connections closed. Assume that followers that left together have timed out.
@@ -40,11 +41,13 @@ function findSilentFollowers(log: ServerLog, logs: readonly ServerLog[]): Findin
       const isSame = other === follower && leaderTimeouts?.leader === sid;
       return isSame && Math.abs((leaderTimeouts.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
     });
-  const isSynchronised = (follower: number) =>
-    logs.some(({ sid: other, roles: own }) => other === follower && own.isSynchronised);
+  const wasLoading = (follower: number) => {
+    const timeout = states.timeouts.findLast((one) => one.by === sid && one.follower === follower);
+    // Without the follower's log, the time since it connected has to decide.
+    return (timeout && states.wasSynchronizingAt(follower, timeout.evidence.ms)) ?? silent.loading.has(follower);
+  };
   const unidentifiedHosts = hosts.filter((host) => roles.learnerAt(host) === undefined);
-  const isLoading =
-    unidentifiedHosts.length === 0 && followers.every((one) => silent.loading.has(one) && !isSynchronised(one));
+  const isLoading = unidentifiedHosts.length === 0 && followers.every(wasLoading);
   const others = [...ended.values()].filter(({ first }) => first.line !== silent.first.line);
   const stillFails = isLoading && logs.some((other) => followers.includes(other.sid) && other.roles.failures > 0);
   return [

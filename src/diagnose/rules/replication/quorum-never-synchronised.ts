@@ -16,7 +16,7 @@ export const neverSynchronisedRule: Rule<"never-synchronised"> = {
   basis: "observed",
   rank: "symptom",
   tags: ["blocks-leading"],
-  recovery: ["serving-at-end", "closing-status"],
+  recovery: ["closing-status"],
   check: (facts) => facts.logs.flatMap((log) => checkLeader(log, quorumSize(facts), cached(findSilentPeers, facts))),
   causedBy: [
     {

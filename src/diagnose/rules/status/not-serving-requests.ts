@@ -42,6 +42,13 @@ export const notServingRule: Rule<"not-serving"> = {
       forAll: (effect) => effect.sids,
     },
     {
+      kind: "follower-silent",
+      because: "The server never finishes synchronizing.",
+      errorsOnly: true,
+      forAll: (effect) => effect.sids,
+      covers: (_effect, cause) => cause.followers,
+    },
+    {
       kind: "line-ends",
       because: "`zkServer.sh` asked at a port that ends with a carriage return.",
       when: (effect) => effect.evidence.some(({ text }) => /Error contacting service/.test(text)),

@@ -1,0 +1,32 @@
+import { ServerStates } from "../../logs/timeline/server-states.ts";
+import type { StateRecorder } from "../../logs/timeline/state-recorder.ts";
+import { isQuorum } from "../../trace/cluster/quorum.ts";
+import { sidsOf } from "../../trace/lists.ts";
+import type { Facts } from "./facts.ts";
+
+type Known = Omit<Facts, "states">;
+
+export function interpretStates(recorder: StateRecorder, facts: Known): ServerStates {
+  const { logs, members, lists, endMs } = facts;
+  const lastLineMs = new Map<number, number>();
+  for (const { sid, until } of logs) lastLineMs.set(sid, Math.max(until, lastLineMs.get(sid) ?? until));
+  const tickTime = findSetting("tickTime", facts);
+  const syncLimit = findSetting("syncLimit", facts);
+  return new ServerStates(recorder, {
+    voters: members.participants,
+    isQuorum: members.supportOf([]).guessed ? undefined : (sids) => isQuorum(members.supportOf(sids)),
+    membersSinceMs: lists.changedMs,
+    syncLimitMs: tickTime === undefined || syncLimit === undefined ? undefined : tickTime * syncLimit,
+    lastLineMs,
+    endMs,
+    excerpts: new Set(sidsOf(logs.filter(({ hasGaps }) => hasGaps))),
+  });
+}
+
+/** Undefined unless the input has exactly one value. The logs come first, because zoo.cfg may have changed since. */
+function findSetting(key: "tickTime" | "syncLimit", { tallies, configs }: Known): number | undefined {
+  const logged = tallies.of("timing").flatMap(({ args }) => (args["key"] === key ? [args["value"]] : []));
+  const configured = configs.flatMap(({ settings }) => settings.get(key)?.value ?? []);
+  const [value, ...others] = new Set((logged.length > 0 ? logged : configured).map(Number));
+  return value !== undefined && value > 0 && others.length === 0 ? value : undefined;
+}

@@ -1,0 +1,87 @@
+import { list, padBeforeChinese } from "../../messages/grammar.zh-CN.ts";
+import type { Names } from "../messages/names.ts";
+import { duration } from "../messages/phrases.zh-CN.ts";
+import type { Incident, IncidentEvent } from "../model/incident.ts";
+import type { incidentMessages as english } from "./incidents.en.ts";
+
+function countIncidents(outages: number, absences: number): string {
+  const parts: string[] = [];
+  if (outages > 0) parts.push(`${outages} 次服务中断`);
+  if (absences > 0) parts.push(`${absences} 次服务器长时间缺席`);
+  return list(parts);
+}
+
+function describeEvent({ kind, sids, isLeader }: IncidentEvent, names: Names): string {
+  const who = isLeader ? padBeforeChinese(names.leader(sids[0])) : names.subject(sids);
+  switch (kind) {
+    case "stopped":
+      return `${who}停止运行。`;
+    case "last-line":
+      return `${who}写下最后一行日志，随后停止运行，具体时间不明。`;
+    case "found-down":
+      return `${names.subject(sids)}此时已经停止运行，日志中看不出是何时停止的。`;
+    case "silent":
+      return `${who}不再响应。${isLeader ? "跟随者" : "Leader "}一直等到 syncLimit 超时。`;
+    case "cut-off":
+      return `${who}收不到 Leader 的消息，一直等到 syncLimit 超时。`;
+    case "left":
+      return isLeader ? `${who}退位。` : `${who}与 Leader 断开。`;
+    case "started":
+      return `${names.subject(sids)}启动。`;
+    case "resumed":
+      return `${names.subject(sids)}开始寻找 Leader。`;
+    case "stalled":
+      return `${who}已经过半，却选不出 Leader。`;
+    case "sync-timeout":
+      return `${names.subject(sids)}还没有同步完，就被 Leader 断开。`;
+    case "serving":
+      return `${names.subject(sids)}${isLeader ? "当选 Leader" : "跟随 Leader"}，开始提供服务。`;
+  }
+}
+
+function describeCause({ kind, cause, sids, events }: Incident, names: Names): string {
+  const who = names.subject(sids);
+  const stalled = events.find((event) => event.kind === "stalled");
+  switch (cause) {
+    case "stopped":
+      return `${who}停止了运行。`;
+    case "silent":
+      if (events.some((event) => event.kind === "silent"))
+        return `${who}不再响应。长时间停顿、主机宕机和网络故障都是这种表现。`;
+      return `${who}收不到 Leader 的消息。`;
+    case "network":
+      if (stalled) return `${names.subject(stalled.sids)}很可能收不到彼此的选票，所以选不出 Leader。`;
+      return `${who}的网络很可能断了：双方都在运行，却都因为等不到对方而超时。`;
+    case "slow-sync":
+      return `${kind === "absence" ? who : "跟随者"}没能在 initLimit 之内同步完 Leader 的数据。`;
+    case null:
+      return "从日志中看不出。";
+  }
+}
+
+export const incidentMessages: typeof english = {
+  works: ({ leader, following, observing = [] }, names) => {
+    const followers = following.filter((sid) => !observing.includes(sid));
+    const follow = followers.length === 0 ? "" : `，${names.subject(followers)}跟随它`;
+    return `日志结束时集群可以正常工作：${names.subject(leader)}是 Leader${follow}。`;
+  },
+  missing: (sids, names) => `${names.subject(sids)}缺席。`,
+  count: (outages, absences) => `此前发生过 ${countIncidents(outages, absences)}。`,
+  finished: ({ kind, sids, ms, isLowerBound }, from, to, names) => {
+    const what = kind === "outage" ? "所有客户端都无法写入" : `${names.subject(sids)}没有提供服务`;
+    return `${from} 至 ${to}：${what}，${isLowerBound ? "至少" : ""}持续 ${duration(ms)}。`;
+  },
+  lasting: ({ kind, sids }, from, names) => {
+    const what = kind === "outage" ? "所有客户端都无法写入" : `${names.subject(sids)}没有提供服务`;
+    return `自 ${from} 起：${what}，直到日志结束仍未恢复。`;
+  },
+  cause: (incident, names) => `原因：${describeCause(incident, names)}`,
+  hadTooFew: "剩下的服务器不足以过半。",
+  event: (event, names) => `${describeEvent(event, names)}${event.count > 1 ? `共发生 ${event.count} 次。` : ""}`,
+  unexplainedStop: (at) =>
+    `停止之前没有已知的错误，所以很可能是从外部停止的。请查看 ${at} 前后 systemd、Kubernetes 或内核的日志。`,
+  finding: "发现",
+  omitted: (outages, absences, longestMs) =>
+    `另有 ${countIncidents(outages, absences)}没有列出，最长 ${duration(longestMs)}。用 --json 可以列出全部。`,
+  earlier: "日志中的选举太多，无法全部保留，所以没有统计最早的服务中断。",
+};

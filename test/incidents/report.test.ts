@@ -1,0 +1,156 @@
+/** The story that `diagnose` tells. `runs.test.ts` checks its facts. */
+
+import { expect, test } from "vitest";
+import type { Diagnosis } from "../../src/diagnose/model/diagnosis.ts";
+import { run, runIn } from "../cli/fake-io.ts";
+import { broken, follows, leads, looks, losesLeader, starts } from "../diagnose/support/ensemble-logs.ts";
+import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../diagnose/support/log-builder.ts";
+
+const squeeze = (text: string) => text.replace(/\s+/g, " ");
+
+async function runOn(name: string, command: string, ...options: string[]) {
+  const { code, out } = await runIn(`fixtures/incidents/${name}`, [command, "zk1", "zk2", "zk3", ...options]);
+  return { code, text: squeeze(out) };
+}
+
+async function diagnoseLogs(logs: Readonly<Record<number, readonly LogEntry[]>>, ...options: string[]) {
+  const texts = Object.entries(logs).map(([sid, entries]) => [`zk${sid}.log`, logOf(Number(sid), ...entries)]);
+  const files = { ...Object.fromEntries(texts), "zoo.cfg": cfg([1, 2, 3]) };
+  const argv = ["diagnose", ...Object.keys(files), ...options];
+  const { code, out } = await run(argv, { files });
+  const diagnosis: Diagnosis = JSON.parse((await run([...argv, "--json"], { files })).out);
+  return { ...diagnosis, code, text: squeeze(out) };
+}
+
+test("a report without lasting problems begins with the present, and puts findings under their outage", async () => {
+  const { code, text } = await runOn("01-majority-down", "diagnose");
+  expect(text).toMatch(
+    /^The ensemble works at the end of the logs: S3 leads, and S1 and S2 follow\. Before that, it had 1 outage\. 19:03:03 to 19:03:43: No client could write for 40 s\. Cause: S1 and S2 stopped\..* Finding Leader S3 lost its quorum.* Finding Resolved: S1 sends leader S3 an acknowledgement/,
+  );
+  expect(text).not.toMatch(/version-2|running/);
+  expect(code).toBe(1);
+});
+
+test("the story is also told in Chinese", async () => {
+  const { text } = await runOn("01-majority-down", "diagnose", "--lang", "zh-CN");
+  expect(text).toContain("19:03:03 至 19:03:43：所有客户端都无法写入，持续 40 秒。");
+});
+
+test("lost writes come first, and name the empty voter", async () => {
+  const { text } = await runOn("13-wipe-with-loss", "diagnose");
+  expect(text).toMatch(/^S2 replaced its data \(zxid 0x1000000fb\)/);
+  expect(text).toContain("S1 won only with the vote of S3, which had no data at all.");
+});
+
+test("an absence alone does not change the exit code", async () => {
+  const { code, text } = await runOn("21-kill-follower", "diagnose");
+  expect(text).toContain("19:08:33 to 19:09:42: S3 served no clients for 1 min 9 s. Cause: S3 stopped.");
+  expect(code).toBe(0);
+});
+
+test("a server that is gone is reported at once, although the logs end there", async () => {
+  const { text } = await runOn("2016-kill-follower", "diagnose");
+  expect(text).toContain("Since 20:03:45: S1 serves no clients.");
+});
+
+test("--since leaves out the incidents that ended earlier", async () => {
+  const { text } = await runOn("77-blocked-election-port", "diagnose", "--since", "2026-12-26 19:21:40");
+  expect(text).toContain("it had 1 outage. 19:21:42 to 19:22:25");
+});
+
+test("explain gives the length of an outage in which no quorum ran", async () => {
+  expect((await runOn("01-majority-down", "explain")).text).toContain("Clients could not write for 39,528 ms");
+});
+
+test("of many outages, the five longest are shown in time order, and the others are counted", async () => {
+  const lengths = [3, 1, 8, 4, 2, 7, 6];
+  const log = (sid: number) => {
+    const joins = (seconds: number) => (sid === 3 ? leads(seconds, 3) : follows(seconds, sid, 3));
+    const outages = lengths.flatMap((length, at) => [...looks((at + 1) * 900, sid), ...joins((at + 1) * 900 + length)]);
+    return [starts(0, sid), ...joins(0), ...outages];
+  };
+  const { text, incidents } = await diagnoseLogs({ 1: log(1), 2: log(2), 3: log(3) });
+  expect(incidents).toHaveLength(7);
+  expect(text.match(/(?<=could write for )[\d.]+/g)).toEqual(["3.5", "8.5", "4.5", "7.5", "6.5"]);
+  expect(text).toContain("Not shown: 2 outages, of up to 2.5 s.");
+});
+
+test("a restart of the whole ensemble is an outage of unknown start, but its first start is none", async () => {
+  const log = (sid: number) =>
+    [0, 600].flatMap((at) => [starts(at, sid), ...(sid === 3 ? leads(at + 20, 3) : follows(at + 20, sid, 3))]);
+  const { incidents } = await diagnoseLogs({ 1: log(1), 2: log(2), 3: log(3) });
+  expect(incidents).toMatchObject([{ kind: "outage", ms: 20_500, isLowerBound: true, cause: "stopped" }]);
+});
+
+test("a long exclusion that has ended is a note", async () => {
+  const waits = [60, 120, 180, 240].flatMap((at): LogEntry[] => [
+    [at, "Notification time out: 60000 ms"],
+    notificationEntry(at, 3, "LEADING"),
+  ]);
+  const joins: LogEntry[] = [
+    [241, "FOLLOWING"],
+    [241, "Peer state changed: following - broadcast"],
+  ];
+  const { findings } = await diagnoseLogs({ 1: [starts(0, 1), ...looks(0, 1), ...waits, ...joins] });
+  expect(findings).toMatchObject([{ kind: "left-out", severity: "note", past: true }]);
+});
+
+test("failures to follow that are over do not come before a present lack of quorum", async () => {
+  const refused = "java.net.ConnectException: Connection refused";
+  const fails = (at: number): LogEntry[] => [...follows(at, 1, 3).slice(0, -1), losesLeader(at + 4, refused)];
+  const alone = [1, 5, 13].flatMap((after): LogEntry[] => [
+    refusedEntry(900 + after, 2),
+    refusedEntry(900 + after, 3),
+    [900 + after, "Notification time out: 12800 ms"],
+  ]);
+  const entries = [...fails(0), ...fails(4), ...follows(8, 1, 3), losesLeader(900), ...looks(900, 1), ...alone];
+  const { findings } = await diagnoseLogs({ 1: [starts(0, 1), ...entries] });
+  expect(findings.map(({ kind, past }) => [kind, past])).toEqual([
+    ["no-quorum", undefined],
+    ["cannot-follow", true],
+  ]);
+});
+
+test("a server that keeps running after a fatal error has not exited", async () => {
+  const fatal: LogEntry = [
+    30,
+    "Severe unrecoverable error, from thread : LearnerCnxAcceptor-1",
+    "java.io.IOException: accept failed",
+  ];
+  const { findings } = await diagnoseLogs({ 3: [starts(0, 3), ...leads(0, 3), fatal, broken(90, 1, 3)] });
+  expect(findings[0]).toMatchObject({ kind: "ended", severity: "error", thread: true });
+});
+
+test("votes that a peer never sent are not called lost", async () => {
+  const resends = (sid: number) =>
+    [5, 15, 35].flatMap((at): LogEntry[] => [[at, "Notification time out: 25600 ms"], notificationEntry(at, sid)]);
+  const first = [starts(0, 1), ...looks(1, 1), ...resends(1)];
+  const hears = [5, 15, 35].map((at) => notificationEntry(at, 1));
+  const third = (later: LogEntry[]) => [starts(0, 3), ...looks(0, 3), notificationEntry(0, 3), ...later];
+  const isLost = async (later: LogEntry[]) => {
+    const { findings } = await diagnoseLogs({ 1: first, 3: third(later) });
+    return findings.some(({ kind }) => kind === "one-way");
+  };
+  expect(await isLost([...hears, ...resends(3)].sort(([a], [b]) => a - b))).toBe(true);
+  expect(await isLost(hears)).toBe(false);
+});
+
+/** S1 wins with zxid 5 and the vote of S2. Later S3 returns with zxid 9, and drops the difference. */
+async function findingsAfterTruncation(zxidOfVoter: string): Promise<string[]> {
+  const quorum = "Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x200000000";
+  const { findings } = await diagnoseLogs({
+    1: [...looks(0, 1, "0x100000005"), [1, "LEADING"], [1, quorum]],
+    2: [...looks(0, 2, zxidOfVoter), [1, "FOLLOWING"], [1, "Getting a snapshot from leader 0x100000005"]],
+    3: [
+      ...looks(60, 3, "0x100000009"),
+      [61, "FOLLOWING"],
+      [61, "Truncating log to get in sync with the leader 0x100000005"],
+    ],
+  });
+  return findings.map(({ kind }) => kind);
+}
+
+test("a truncation loses writes only if the leader needed the vote of an empty server", async () => {
+  expect(await findingsAfterTruncation("0x0")).toContain("overwritten");
+  expect(await findingsAfterTruncation("0x100000004")).not.toContain("overwritten");
+});
