@@ -1,0 +1,472 @@
+// Compares what zk-elect says about a recorded incident with what really happened. README.md explains the checks.
+// This file must not import anything from src/.
+import fs from "node:fs";
+import path from "node:path";
+import { gunzipSync } from "node:zlib";
+
+const minOutageMs = 2000;
+const minAbsenceMs = 30_000;
+/** The probes pause, poll and open a session. In this corpus, that makes a gap up to this much longer than in the logs. */
+const probeDelayMs = 800;
+/** Over twice that delay, plus one tick, because servers check their timeouts and their quorum once a tick. */
+const toleranceOf = ({ plan }) => 2000 + plan.tickTime;
+
+// ---- The kinds of findings. A kind that is not listed here is never false, and may report anything.
+
+const stoppedKinds = ["server-down", "unreachable", "no-quorum", "stopped-outside", "killed", "not-running"];
+const silentKinds = ["leader-silent", "follower-silent"];
+const networkKinds = [
+  "one-way",
+  "partition",
+  "firewalled",
+  "ends-at-once",
+  "loopback",
+  "wildcard-address",
+  "unresolved",
+];
+const pauseKinds = ["paused", "standstill", "slow-disk"];
+const lossKinds = ["data-lost", "overwritten", "diverged"];
+const symptomKinds = [
+  "quorum-lost",
+  "left-out",
+  "not-serving",
+  "repeated-elections",
+  "follower-returns",
+  "leader-lost",
+];
+const unplannedKinds = [
+  "cannot-follow",
+  "never-synchronised",
+  "voter-left",
+  "ended",
+  "mishap",
+  "unknown-error",
+  "harmless",
+];
+const impossibleKinds = [
+  "two-leaders",
+  "duplicate-sid",
+  "members-differ",
+  "members-disagree",
+  "old-list",
+  "digest",
+  "out-of-memory",
+];
+const knownKinds = [
+  stoppedKinds,
+  silentKinds,
+  networkKinds,
+  pauseKinds,
+  lossKinds,
+  symptomKinds,
+  unplannedKinds,
+  impossibleKinds,
+].flat();
+
+/** What counts as naming a fault: the kind of a finding, or the `cause` of an incident. */
+function familyOf({ kind, to }) {
+  if (kind === "wipe-with-loss") return { kinds: lossKinds, causes: ["stopped"] };
+  if (kind === "slow-snapshot")
+    return { kinds: ["follower-silent", "cannot-follow", "never-synchronised"], causes: ["slow-sync"] };
+  if (kind === "blocked-election-port") return { kinds: [...networkKinds, "unreachable"], causes: ["network"] };
+  if (kind.startsWith("partition"))
+    return { kinds: [...networkKinds, ...silentKinds, "unreachable"], causes: ["network", "silent"] };
+  // Until a paused server resumes, it looks like a dead host.
+  if (kind.startsWith("pause"))
+    return { kinds: [...pauseKinds, ...silentKinds, ...(to ? [] : stoppedKinds)], causes: ["silent"] };
+  return { kinds: [...stoppedKinds, ...(kind === "wipe-harmless" ? lossKinds : [])], causes: ["stopped"] };
+}
+
+// ---- Reading a run.
+
+const parseTime = (at) => Date.parse(`${at.replace(" ", "T").replace(",", ".")}Z`);
+const clock = (ms) => new Date(ms).toISOString().slice(11, 21);
+const duration = (ms) => `${(ms / 1000).toFixed(1)} s`;
+const name = (sids) =>
+  [sids]
+    .flat()
+    .map((sid) => (sid === null ? "nobody" : `S${sid}`))
+    .join(", ");
+const overlaps = (a, b, slack = 0) => a.from - slack <= b.to && b.from - slack <= a.to;
+const instant = (ms) => ({ from: ms, to: ms });
+
+function readLog(folder) {
+  const entries = gunzipSync(fs.readFileSync(`${folder}/zookeeper.log.gz`))
+    .toString()
+    .split(/\n(?=\d{4}-)/);
+  return entries.map((text) => ({ ms: parseTime(text.slice(0, 23)), text }));
+}
+
+async function loadRun(folder, runProgram, withoutLogOf) {
+  const callProgram = async (args, input = "") => {
+    const { code, out, err } = await runProgram([...args, "--lang", "en", "--quiet"], input);
+    if ([0, 1, 4].includes(code) && out) return { code, text: out };
+    throw new Error(`${args[0]} exits with ${code}: ${err.trim().split("\n")[0]}`);
+  };
+  const truth = JSON.parse(fs.readFileSync(`${folder}/truth.json`, "utf8"));
+  const sids = truth.final.servers.map(({ sid }) => sid);
+  const folderOf = (sid) => path.join(folder, `zk${sid}`);
+  const inputs = sids.filter((sid) => sid !== withoutLogOf).map(folderOf); // The program never sees truth.json.
+  const logs = new Map(sids.map((sid) => [sid, readLog(folderOf(sid))]));
+  for (const list of ["down", "paused", "cut", "slow", "noWrites", "notServing", "leaders"]) {
+    truth[list] = truth[list].map((one) => ({ ...one, isOpen: one.to === null, to: one.to ?? truth.end }));
+  }
+  const trace = await callProgram(["trace", ...inputs, "--all", "--json"]);
+  const explanation = JSON.parse((await callProgram(["explain", "-", "--json"], trace.text)).text);
+  const diagnosed = await callProgram(["diagnose", ...inputs, "--json"]);
+  const diagnosis = JSON.parse(diagnosed.text);
+  const modeOf = (sid) => truth.final.servers.find((one) => one.sid === sid)?.mode;
+  const logEnd = Math.max(...[...logs.values()].map((log) => log.at(-1).ms));
+  return {
+    truth,
+    sids,
+    logs,
+    logEnd,
+    explanation,
+    diagnosis,
+    modeOf,
+    exitCode: diagnosed.code,
+    tolerance: toleranceOf(truth),
+    events: trace.text
+      .trim()
+      .split("\n")
+      .map((line) => JSON.parse(line)),
+    serving: sids.filter((sid) => ["leader", "follower"].includes(modeOf(sid))),
+    // The text hides explained findings, so they neither mislead nor report anything.
+    findings: diagnosis.findings
+      .filter((one) => !one.explained)
+      .map((one) => ({
+        ...one,
+        from: one.first?.ms ?? truth.ready,
+        to: one.last?.ms ?? truth.end,
+      })),
+    incidents: (diagnosis.incidents ?? []).map((one) => ({
+      ...one,
+      from: parseTime(one.from),
+      to: one.to ? parseTime(one.to) : truth.end,
+    })),
+  };
+}
+
+// ---- FALSE. Each check yields [name, message].
+
+/** The logs place a stop between the last line of one process and the first election of the next, or exactly if a peer saw it. */
+function describeStop({ logs, truth }, stop) {
+  const own = logs.get(stop.sid);
+  const loss = new RegExp(
+    `Connection broken for id ${stop.sid}\\b|GOODBYE /10.0.0.${10 + stop.sid}:|Exception when following`,
+  );
+  const sawIt = ({ ms, text }) => Math.abs(ms - stop.from) < 1000 && loss.test(text);
+  return {
+    from: own.findLast(({ ms }) => ms <= stop.from).ms,
+    to: own.find(({ ms, text }) => ms > stop.to && text.includes("New election"))?.ms ?? truth.end,
+    seenAt: [...logs].some(([sid, log]) => sid !== stop.sid && log.some(sawIt)) ? stop.from : undefined,
+  };
+}
+
+/** Whether the logs allow the claim that a server was down at some time in `span`. */
+function mayBeDown(run, sid, span) {
+  const { down, paused, ready } = run.truth;
+  const stops = down.filter((one) => one.sid === sid).map((one) => describeStop(run, one));
+  const gone = [
+    ...stops.map((one) => ({ ...one, from: one.seenAt ?? one.from })),
+    ...paused.filter((one) => one.sid === sid && one.isOpen),
+  ];
+  return span.from < ready || gone.some((one) => overlaps(one, span, run.tolerance));
+}
+
+function* checkStops(run) {
+  const { truth, events, tolerance } = run;
+  for (const { sid, at, inferred } of events.filter((one) => one.type === "state" && one.to === "DOWN")) {
+    const ms = parseTime(at);
+    const stops = truth.down.filter((one) => one.sid === sid).map((one) => describeStop(run, one));
+    const stop =
+      stops.findLast((one) => overlaps(one, instant(ms))) ?? stops.find((one) => overlaps(one, instant(ms), tolerance));
+    if (!stop && !mayBeDown(run, sid, instant(ms)))
+      yield ["down-while-running", `trace: S${sid} goes down at ${clock(ms)}, but its process ran`];
+    if (stop?.seenAt && !inferred && Math.abs(ms - stop.seenAt) > tolerance) {
+      yield [
+        "down-at-wrong-time",
+        `trace: S${sid} goes down at ${clock(ms)}, but a peer logged it at ${clock(stop.seenAt)}`,
+      ];
+    }
+  }
+  for (const finding of run.findings.filter((one) => one.kind === "server-down")) {
+    const running = finding.sids.filter((sid) => !mayBeDown(run, sid, finding));
+    if (running.length > 0) yield ["down-while-running", `diagnose: server-down names ${name(running)}, which ran`];
+  }
+  const { missing = [], missingSince } = run.diagnosis.service;
+  const since = Math.min(
+    ...truth.notServing.filter((one) => one.isOpen && missing.includes(one.sid)).map(({ from }) => from),
+  );
+  if (
+    missingSince &&
+    Number.isFinite(since) &&
+    Math.abs(parseTime(missingSince) - since) > tolerance + timeoutOf(run, since)
+  ) {
+    yield [
+      "down-at-wrong-time",
+      `diagnose: ${name(missing)} missing since ${clock(parseTime(missingSince))}, but since ${clock(since)}`,
+    ];
+  }
+}
+
+/** If a pause or a partition began at `ms`, no log shows anything until this timeout is over. */
+function timeoutOf({ truth, tolerance }, ms) {
+  const silences = [...truth.paused, ...truth.cut.filter(({ port }) => port === "all")];
+  return silences.some(({ from }) => Math.abs(from - ms) < tolerance) ? truth.plan.syncLimit * truth.plan.tickTime : 0;
+}
+
+function* checkLeaders({ truth, events, explanation: { answer }, diagnosis, findings, exitCode, tolerance }) {
+  const { leader } = truth.final;
+  const claims = {
+    trace: events.at(-1).leader,
+    explain: answer.inOffice === false ? null : answer.leader,
+    diagnose: diagnosis.service.isSeen ? diagnosis.service.leader : null,
+  };
+  for (const [command, claim] of Object.entries(claims)) {
+    if (claim != null && claim !== leader)
+      yield ["wrong-leader", `${command}: S${claim} leads at the end, but ${name(leader)} does`];
+  }
+  if (leader !== null && answer.kind === "none")
+    yield ["wrong-leader", `explain: there is no leader, but S${leader} leads`];
+  if (leader !== null && findings.some((one) => one.kind === "no-quorum" && !one.past)) {
+    yield ["wrong-leader", `diagnose: no-quorum, but S${leader} leads`];
+  }
+  if (leader === null && (exitCode === 0 || diagnosis.healthy))
+    yield ["healthy-without-quorum", "diagnose: healthy, but nobody serves"];
+  for (const change of diagnosis.changes.filter(({ at }) => parseTime(at) > truth.ready)) {
+    const next = truth.leaders.findIndex(({ from }) => from > parseTime(change.at) - tolerance / 2);
+    const [before, after] = [truth.leaders[next - 1]?.sid ?? null, truth.leaders[next]?.sid ?? null];
+    if (change.leader !== after || (change.before !== null && change.before !== before)) {
+      yield [
+        "wrong-leader",
+        `diagnose: a change from ${name(change.before)} to ${name(change.leader)}, but it was from ${name(before)} to ${name(after)}`,
+      ];
+    }
+  }
+}
+
+function* checkFinalStates({ truth, events, explanation: { answer }, diagnosis, findings, modeOf, serving, sids }) {
+  // A paused server keeps its state, and FOLLOWING begins before a server serves.
+  const allowed = {
+    leader: ["LEADING"],
+    follower: ["FOLLOWING"],
+    down: ["DOWN"],
+    "not-serving": ["LOOKING", "FOLLOWING", "LEADING"],
+  };
+  const states = ["LOOKING", "FOLLOWING", "LEADING", "DOWN"];
+  for (const { sid, state, inferred } of events.at(-1).servers) {
+    const isWrong = states.includes(state) && allowed[modeOf(sid)]?.includes(state) === false && !inferred;
+    // A false stop is counted by `checkStops`.
+    const isCounted =
+      state === "DOWN" && events.findLast((one) => one.type === "state" && one.sid === sid)?.to === "DOWN";
+    if (isWrong && !isCounted) yield ["wrong-final-state", `trace: S${sid} ends ${state}, but it is ${modeOf(sid)}`];
+    // An explanation is made from the trace, so it counts only where it departs from it.
+    const isUp = answer.up?.includes(sid);
+    if (isUp === (state === "DOWN") && isUp === (modeOf(sid) === "down") && modeOf(sid) !== "paused") {
+      yield ["wrong-final-state", `explain: S${sid} is ${isUp ? "up" : "not up"}, but it is ${modeOf(sid)}`];
+    }
+  }
+  const { service, situation = {} } = diagnosis;
+  const isDead = (sid) => modeOf(sid) === "down";
+  const isNeeded = (sid) => serving.includes(sid) && serving.length === (sids.length + 1) / 2;
+  const lists = [
+    ["following", service.isSeen ? service.following : [], (sid) => modeOf(sid) !== "follower"],
+    ["missing", service.missing, (sid) => serving.includes(sid)],
+    ["running", situation.running, isDead],
+    ["safe to stop", situation.spare, isNeeded],
+    ["left for a quorum", findings.flatMap((one) => (one.past ? [] : (one.standing?.left ?? []))), isDead],
+  ];
+  for (const [claim, listed = [], isWrong] of lists) {
+    const wrong = [...new Set(listed.filter(isWrong))];
+    if (wrong.length > 0)
+      yield ["wrong-final-state", `diagnose: ${name(wrong)} ${claim}, but really ${wrong.map(modeOf).join(", ")}`];
+  }
+  for (const finding of findings.filter((one) => one.sids.length > 0 && !lossKinds.includes(one.kind))) {
+    const { kind, past, severity } = finding;
+    const neverServed = (sid) =>
+      truth.notServing.some((one) => one.sid === sid && one.isOpen && one.from <= finding.to + 1000);
+    if (past && finding.sids.every(neverServed)) {
+      yield ["wrong-final-state", `diagnose: ${kind} is over, but ${name(finding.sids)} did not serve again`];
+    }
+    // Errors are for faults that last. This one's servers wrote again after its last line, and any later gap has another cause.
+    const named = namedBy(finding);
+    const lasts = truth.notServing.some(
+      (one) => named.includes(one.sid) && one.isOpen && one.from <= finding.to + 1000,
+    );
+    if (
+      severity === "error" &&
+      !past &&
+      !lasts &&
+      !truth.cut.some(({ isOpen }) => isOpen && networkKinds.includes(kind))
+    ) {
+      yield [
+        "over-but-current",
+        `diagnose: ${kind} is a current error, but ${name(named)} served again after ${clock(finding.to)}`,
+      ];
+    }
+  }
+}
+
+function namedBy(finding) {
+  const fields = ["sids", "peer", "peers", "leader", "follower", "followers", "looking", "missing", "groups"];
+  return [...new Set(fields.flatMap((field) => finding[field] ?? []).flat())];
+}
+
+function* checkLengths(run) {
+  const { truth, diagnosis, incidents, tolerance } = run;
+  const claims = [
+    ...diagnosis.changes.map((one) => ({
+      ...one,
+      ...instant(parseTime(one.at)),
+      ms: one.recoveryMs,
+      gaps: truth.noWrites,
+    })),
+    ...incidents.map((one) => ({
+      ...one,
+      gaps: one.kind === "outage" ? truth.noWrites : truth.notServing.filter(({ sid }) => one.sids.includes(sid)),
+    })),
+  ];
+  for (const claim of claims.filter(({ ms, from }) => ms != null && from > truth.ready)) {
+    const [gap] = claim.gaps
+      .filter((one) => overlaps(one, claim, tolerance / 2))
+      .sort((a, b) => b.to - b.from - (a.to - a.from));
+    const real = gap ? gap.to - gap.from : 0;
+    // The logs end before an open gap does, and a lower bound may leave out a timeout.
+    const least = gap?.isOpen || claim.isLowerBound ? 0 : real - tolerance;
+    if (claim.ms >= least && claim.ms <= real + tolerance) continue;
+    const omitsTimeout = gap && Math.abs(claim.ms + timeoutOf(run, gap.from) - real) <= tolerance;
+    yield [
+      omitsTimeout ? "length-omits-timeout" : "wrong-length",
+      `diagnose: ${duration(claim.ms)} at ${clock(claim.from)}, but it lasted ${duration(real)}`,
+    ];
+  }
+}
+
+/** Returns why a finding contradicts the plan, if it does. */
+function contradictionOf({ truth, logs, tolerance }, finding) {
+  const { kind, severity, peerRuns, peers } = finding;
+  // A broken connection is noticed, and a healed one is used again, up to a minute later.
+  const during = (list) => list.some(({ from, to }) => overlaps({ from, to: to + 60_000 }, finding, tolerance));
+  if (impossibleKinds.includes(kind)) return "nothing like it happened";
+  if ((networkKinds.includes(kind) || peerRuns) && !during([...truth.cut, ...truth.slow]))
+    return "the network was fine";
+  if (pauseKinds.includes(kind) && !during([...truth.paused, ...truth.slow])) return "nothing was paused";
+  const isSlow = truth.slow.some((one) => one.from < finding.from && overlaps(one, finding));
+  if (kind === "follower-silent" && isSlow && !finding.loading) return "the timeout was initLimit, not syncLimit";
+  if (kind === "follower-silent" && finding.loading && truth.slow.length === 0)
+    return "the timeout was syncLimit, not initLimit";
+  const wasCutOff = ({ port, from, to }) => port === "all" && from < finding.from && overlaps({ from, to }, finding);
+  const hears = (peer) =>
+    logs.get(peer).some(({ ms, text }) => overlaps(finding, instant(ms)) && text.includes(`n.sid:${finding.sids[0]},`));
+  if (kind === "one-way" && finding.isHeard && truth.cut.some(wasCutOff) && !peers.some(hears))
+    return "no vote arrived in either direction";
+  if (lossKinds.includes(kind) && !truth.writes.missing && (truth.wiped.length === 0 || severity === "error"))
+    return "no write was lost";
+}
+
+const causesAt = ({ truth, tolerance }, span) =>
+  truth.faults.filter(({ from, to }) => overlaps({ from, to: to ?? truth.end }, span, tolerance));
+
+function* checkKinds(run) {
+  for (const finding of run.findings) {
+    const why = contradictionOf(run, finding);
+    if (why) yield ["wrong-kind", `diagnose: ${finding.kind} at ${clock(finding.from)}, but ${why}`];
+    // These findings say that their peers run. The network fault is real, but not for a peer that was mostly down.
+    const peers = !why && (finding.kind === "one-way" || finding.peerRuns) ? finding.peers : [];
+    const covers = ({ from, to }) =>
+      Math.min(to, finding.to) - Math.max(from, finding.from) > (finding.to - finding.from) / 2;
+    const down = peers.filter((sid) => run.truth.down.some((one) => one.sid === sid && covers(one)));
+    if (down.length > 0)
+      yield ["running-while-down", `diagnose: ${finding.kind} at ${clock(finding.from)} says that ${name(down)} ran`];
+  }
+  for (const incident of run.incidents.filter(({ cause }) => cause)) {
+    const hadStop = run.truth.down.some((one) => overlaps(one, incident));
+    const causes = [
+      ...causesAt(run, incident).flatMap((fault) => familyOf(fault).causes),
+      ...(hadStop ? ["stopped"] : []),
+    ];
+    if (!causes.includes(incident.cause))
+      yield ["wrong-kind", `diagnose: the cause at ${clock(incident.from)} is not "${incident.cause}"`];
+  }
+}
+
+// ---- MISSED.
+
+function* checkOmissions(run) {
+  const { truth, diagnosis, incidents, logEnd, tolerance } = run;
+  const findings = run.findings.filter((one) => !contradictionOf(run, one));
+  // Only what a planned fault caused, and only as long as the logs go on.
+  const longerThan = (ms) => (gap) =>
+    Math.min(gap.to, logEnd) - gap.from > ms + probeDelayMs && causesAt(run, gap).length > 0;
+  const outages = truth.noWrites.filter(longerThan(minOutageMs));
+  const isOwn = (gap) =>
+    !outages.some((one) => gap.to - gap.from - (one.to - one.from) < minAbsenceMs && overlaps(one, gap));
+  const absences = truth.notServing.filter(longerThan(minAbsenceMs)).filter(isOwn);
+  const describe = (gap) => `for ${duration(gap.to - gap.from)} from ${clock(gap.from)}`;
+
+  const reported = [];
+  for (const gap of outages) {
+    const reports = [
+      ...findings,
+      ...incidents.filter(({ kind }) => kind === "outage"),
+      ...diagnosis.changes.map(({ at }) => instant(parseTime(at))),
+    ];
+    if (reports.some((one) => overlaps(one, gap, tolerance))) reported.push(gap);
+    else yield ["outage", `no write succeeded ${describe(gap)}`];
+  }
+  for (const gap of absences) {
+    if ([...findings, ...incidents].some((one) => namedBy(one).includes(gap.sid) && overlaps(one, gap, tolerance)))
+      reported.push(gap);
+    else if (!(gap.isOpen && diagnosis.service.missing.includes(gap.sid)))
+      yield ["absence", `S${gap.sid} did not serve ${describe(gap)}`];
+  }
+  const isLoss = ({ kind, severity }) =>
+    severity !== "note" && (lossKinds.includes(kind) || !knownKinds.includes(kind));
+  if (truth.writes.missing && !findings.some(isLoss))
+    return yield ["lost-writes", `${truth.writes.missing} acknowledged writes were lost`];
+  if (truth.final.leader !== null && !diagnosis.service.isSeen)
+    yield ["final-leader", `S${truth.final.leader} leads at the end`];
+
+  // What is not reported at all was counted above.
+  const faults = [...new Set(reported.flatMap((gap) => causesAt(run, gap)))];
+  const first = run.findings.find(({ severity }) => severity !== "note") ?? run.findings[0];
+  if (faults.length === 0) return;
+  const families = faults.map(familyOf);
+  const isRight =
+    first &&
+    !contradictionOf(run, first) &&
+    (!knownKinds.includes(first.kind) || families.some(({ kinds }) => kinds.includes(first.kind)));
+  const isTold = incidents.some(({ cause }) => families.some(({ causes }) => causes.includes(cause)));
+  const misleads = first?.severity === "error" && !symptomKinds.includes(first.kind);
+  if (!isRight && (!isTold || misleads)) {
+    yield [
+      "cause",
+      `the first finding is ${first?.kind ?? "absent"}, but the fault was ${faults.map(({ kind }) => kind).join(" and ")}`,
+    ];
+  }
+}
+
+// ---- The result.
+
+const checks = {
+  FALSE: [checkStops, checkLeaders, checkFinalStates, checkLengths, checkKinds],
+  MISSED: [checkOmissions],
+};
+
+/**
+ * Returns each fault as [group, check, message].
+ * @param runProgram takes the arguments and the standard input, and returns { code, out, err }
+ * @param withoutLogOf a server whose files the program does not get
+ */
+export async function grade(folder, runProgram, withoutLogOf) {
+  try {
+    const run = await loadRun(folder, runProgram, withoutLogOf);
+    return Object.entries(checks).flatMap(([group, list]) =>
+      list.flatMap((check) => [...check(run)].map((fault) => [group, ...fault])),
+    );
+  } catch (error) {
+    return [["FALSE", "no-answer", error.message]];
+  }
+}
