@@ -115,12 +115,11 @@ async function diagnoseFiles(
     else if (warning.kind !== "same-server") notes.warn(warning);
   };
   const opened = (file: string) => open(file, warn);
-  // A directory that lacks a file could look damaged, or behind.
-  const directories = disks && !mayLackFiles ? findGivenDirectories(files) : [];
+  const directories = disks ? findGivenDirectories(files) : [];
   const inDirectories = new Set(directories.flatMap((directory) => directory.files));
   const others = files.filter((file) => !inDirectories.has(file));
   const classified = await classifyFiles(others, opened, possiblyUnrelatedFiles, warn);
-  if (disks) await addDirectories(classified, directories, disks);
+  if (disks) await addDirectories(classified, directories, disks, mayLackFiles);
   const { sources, inputFiles, pods, logsWithEmbeddedInputs, faults, dataFileErrors, unusable } = classified;
   const unusableFileErrors: LocatedError[] = [...unusable];
   const diagnosers: Collector[] = [];

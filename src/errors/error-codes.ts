@@ -72,6 +72,7 @@ export type ErrorCode = Readonly<
 
   // Data directories
   | ["noDataDirectory"]
+  | ["mayLackFiles"]
   | ["noMyid"]
   | ["sameMyid", sid: number, other: string]
   /** The configurations next to the data directories list different members. */

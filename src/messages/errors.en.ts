@@ -143,6 +143,8 @@ export const texts: ErrorMessages = {
     `this input configures ClickHouse Keeper, which supports ZooKeeper clients but elects its leader with Raft; to see a Raft election, run: ${command}`,
   isDescription: "this input is a scenario, not a log; use zk-elect explain to see which server it elects",
   noDataDirectory: "this path has no ZooKeeper data; expected a folder with a myid file or a version-2 folder",
+  mayLackFiles:
+    "this data directory was not checked, because an archive is damaged or truncated; copy the archive again",
   noMyid: "this data directory has no server id; expected a myid file with a number, next to version-2",
   sameMyid: (sid, other) => `this is the data of S${sid}, and so is ${other}; expected one directory per server`,
   configsDiffer: "another configuration lists other members than this one; name the members with --servers",

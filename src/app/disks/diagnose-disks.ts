@@ -42,7 +42,13 @@ export async function addDirectories(
   classified: ClassifiedFiles,
   directories: readonly GivenDirectory[],
   access: DiskAccess,
+  mayLackFiles: boolean,
 ): Promise<void> {
+  // A directory that lacks a file could look damaged, or behind.
+  if (mayLackFiles) {
+    classified.faults.push(...directories.map(({ path }) => ({ file: path, fault: ["mayLackFiles"] }) as const));
+    return;
+  }
   const configs = classified.inputFiles.flatMap(({ file, inputs }) =>
     inputs.flatMap((input) => (input.kind === "config" ? [readConfigFile(file, input.text)] : [])),
   );

@@ -207,11 +207,13 @@ describe("layouts", () => {
   test("reads an archive, and refuses one that is cut off", async () => {
     const folder = folderWith({ a: "a", gz: "one/kill9-gz" });
     execFileSync("tar", ["czf", "all.tgz", "a", "gz"], { cwd: folder });
-    execFileSync("tar", ["cf", "a.tar", "a"], { cwd: folder });
+    execFileSync("tar", ["cf", "a.tar", "a/zk1", "a/zk2", "a/zk3"], { cwd: folder });
     expect(await votesOf(folder, "a.tar")).toBe(votesOfA);
     expect(await votesOf(folder, "all.tgz/gz")).toContain("0x10000019e");
     writeFileSync(join(folder, "cut.tar"), readFileSync(join(folder, "a.tar")).subarray(0, 20_000));
     expect(await runAt(folder, "explain cut.tar")).toMatchObject({ code: 2, out: "" });
+    const { code, err } = await runAt(folder, "diagnose cut.tar");
+    expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining("this data directory was not checked") });
   });
 
   test("refuses a file whose zeros an archive leaves out, because its checksums would seem wrong", async () => {
