@@ -30,27 +30,33 @@ export async function mountArchives(paths: readonly string[], baseIo: Io, warn: 
   let io = baseIo;
   let duplicates: ArchiveDuplicateFinder | undefined;
   const { named, found } = findArchiveCandidates(names, baseIo);
+  const removeDuplicates = (file: string, contents: Archive) => {
+    duplicates ??= new ArchiveDuplicateFinder(names, baseIo);
+    const { copies, older } = duplicates.findDuplicates(file, contents);
+    if (older.length > 0) warn({ file, kind: "older-config", args: [older.length] });
+    contents.remove([...copies, ...older]);
+  };
+  const mount = async (file: string) => {
+    const split = findSplitArchive(file, baseIo);
+    if (split && !named.has(file) && existsAs("file", split.whole, baseIo)) return;
+    if (split) throw new InputError([{ file, fault: ["archivePart", split.command] }]);
+    const sniffed = await sniffArchive(file, io);
+    io = sniffed.io;
+    if (!sniffed.kind) {
+      if (isArchiveName(file)) archives.set(file, "file");
+      return;
+    }
+    const { openArchive } = await import("../../formats/archives/open-archive.ts");
+    const { contents, isBroken } = await openArchive(file, sniffed.raw, sniffed.kind, budget);
+    if (!names.includes(file) && isDistribution(contents)) return;
+    if (isBroken) handleBrokenArchive(file, contents, warn);
+    if (!named.has(file)) removeDuplicates(file, contents);
+    archives.set(file, contents);
+    await mountNestedArchives(file, contents, archives, budget, warn);
+  };
   for (const file of new Set([...named, ...found])) {
     try {
-      const split = findSplitArchive(file, baseIo);
-      if (split && !named.has(file) && existsAs("file", split.whole, baseIo)) continue;
-      if (split) throw new InputError([{ file, fault: ["archivePart", split.command] }]);
-      const sniffed = await sniffArchive(file, io);
-      io = sniffed.io;
-      if (sniffed.kind) {
-        const { openArchive } = await import("../../formats/archives/open-archive.ts");
-        const { contents, isBroken } = await openArchive(file, sniffed.raw, sniffed.kind, budget);
-        if (!names.includes(file) && isDistribution(contents)) continue;
-        if (isBroken) handleBrokenArchive(file, contents, warn);
-        if (!named.has(file)) {
-          duplicates ??= new ArchiveDuplicateFinder(names, baseIo);
-          const { copies, older } = duplicates.findDuplicates(file, contents);
-          if (older.length > 0) warn({ file, kind: "older-config", args: [older.length] });
-          contents.remove([...copies, ...older]);
-        }
-        archives.set(file, contents);
-        await mountNestedArchives(file, contents, archives, budget, warn);
-      } else if (isArchiveName(file)) archives.set(file, "file");
+      await mount(file);
     } catch (error) {
       archives.set(file, error instanceof InputError ? error : fileError(file, error));
     }
