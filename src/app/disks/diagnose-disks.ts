@@ -46,7 +46,7 @@ export async function addDirectories(
 ): Promise<void> {
   // A directory that lacks a file could look damaged, or behind.
   if (mayLackFiles) {
-    classified.faults.push(...directories.map(({ path }) => ({ file: path, fault: ["mayLackFiles"] }) as const));
+    classified.unusable.push(...directories.map(({ path }) => ({ file: path, fault: ["mayLackFiles"] }) as const));
     return;
   }
   const configs = classified.inputFiles.flatMap(({ file, inputs }) =>

@@ -79,8 +79,8 @@ async function listFiles(path: string, io: Io, faults: LocatedError[]): Promise<
     const kind = io.find(path);
     if (kind === "file" && isDataFile(path)) throw new InputError([{ file: path, fault: ["noDataDirectory"] }]);
     const files = kind === "directory" ? findFilesRecursively(path, io, () => true) : [path];
-    // Reading reports why a file is missing, or why an archive could not be opened.
-    const isUnreadable = kind === undefined || io.archive?.(path) === "closed";
+    // Reading reports why a file is missing, or why an archive could not be opened. A pattern stands for logs.
+    const isUnreadable = (kind === undefined && !/[*?]/.test(path)) || io.archive?.(path) === "closed";
     if (isUnreadable && !isPipe(path)) for await (const _ of io.readBytes(path)) break;
     const myid = `${parentOf(path)}/myid`;
     if (nameOf(path) === "version-2" && io.find(myid) === "file") files.push(myid);

@@ -82,7 +82,7 @@ const actions: Record<string, Action> = {
 
   // Checking
   "Choose the server whose data you want to keep. This is the source server.": () => {},
-  "Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup. To find the newest data, copy each server's dataDir and dataLogDir to one machine, and run zk-elect diagnose DIR1 DIR2 on the copies.":
+  "Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup. To find the newest data, run zk-elect diagnose DIR1 DIR2, where each DIR has one server's dataDir and dataLogDir.":
     ({ deployment }) => expect(deployment.backup).toBeDefined(),
   [`Check that the other servers have a leader, and are a quorum without {S} ${askMode}. If not, do not continue: {S} may hold the only copy of some writes.`]:
     async ({ deployment, sid }) => {
