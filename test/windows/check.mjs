@@ -110,7 +110,7 @@ describe("on Windows", () => {
 
   for (const [line, read = parseJson] of [
     ["simulate --json"],
-    ["explain --json"],
+    ["explain five-server-restart --json"],
     ["table run.ndjson --json"],
     ["trace logs/crash"],
     ["trace logs/crash --list --json"],
