@@ -10,10 +10,11 @@ import { type CheckResult, type CheckSettings, checkElection } from "../../zooke
 import { checkMessagesOf, describeCoverage } from "../../zookeeper/check/report.ts";
 import { propertyNames, waitRules } from "../../zookeeper/check/result-types.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
-import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import { addTextOptions, optionValueError, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, setOption, toScenarioFlags } from "../options/scenario-options.ts";
 import { ProgressLine } from "../terminal/progress-indicator.ts";
 import { exitCode } from "../terminal/report-error.ts";
+import { resolveStyle } from "../terminal/resolve-style.ts";
 import { createTracePrinter } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 

@@ -35,10 +35,11 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { findScenarioNotices } from "../../scenario/warnings.ts";
 import { splitList } from "../../text/split-list.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
-import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import { addTextOptions, optionValueError, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, setOption, toScenarioFlags } from "../options/scenario-options.ts";
 import { ProgressLine } from "../terminal/progress-indicator.ts";
 import { exitCode } from "../terminal/report-error.ts";
+import { resolveStyle } from "../terminal/resolve-style.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
 const formats = ["table", "markdown", "csv", "json"] as const;

@@ -8,10 +8,11 @@ import type { LogWarning } from "../../logs/records.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { splitList } from "../../text/split-list.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
-import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import { addTextOptions, type TextOptions } from "../options/output-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
 import { LogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode, verdictCode } from "../terminal/report-error.ts";
+import { resolveStyle } from "../terminal/resolve-style.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
 const formats = ["text", "markdown", "json", "github"] as const;

@@ -14,7 +14,6 @@ import {
   optionValueError,
   parseSids,
   parseStep,
-  resolveStyle,
   roundsParser,
   type TextOptions,
 } from "../options/output-options.ts";
@@ -27,6 +26,7 @@ import {
 import { printExplainHints, summarizeEnding } from "../terminal/hints.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
+import { resolveStyle } from "../terminal/resolve-style.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
 const explainFormats = ["text", "markdown", "json", "document", "html"] as const;

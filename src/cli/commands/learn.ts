@@ -10,10 +10,11 @@ import { buildLesson, buildLessonBlocks, type Lesson, loadLessonMessages } from 
 import { lessonIds } from "../../teaching/learn/lessons.ts";
 import { QuizFormatter, toQuestionDocuments } from "../../teaching/quiz/format.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
-import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import { addTextOptions, type TextOptions } from "../options/output-options.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
 import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
 import { exitCode } from "../terminal/report-error.ts";
+import { resolveStyle } from "../terminal/resolve-style.ts";
 import { Screen } from "../terminal/screen.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 

@@ -15,11 +15,12 @@ import { QuizFormatter, type WhatIfQuestion } from "../../teaching/quiz/format.t
 import { createQuiz, generateRandomQuiz, type QuizQuestion } from "../../teaching/quiz/generate.ts";
 import { splitList } from "../../text/split-list.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
-import { addTextOptions, optionValueError, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import { addTextOptions, optionValueError, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
 import { exitCode, reportError } from "../terminal/report-error.ts";
+import { resolveStyle } from "../terminal/resolve-style.ts";
 import { Screen } from "../terminal/screen.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 

@@ -2,8 +2,9 @@ import { Command } from "commander";
 import { InputError } from "../../errors/input-error.ts";
 import { formatRules, type RulesSubject } from "../../teaching/rules/format.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
-import { addTextOptions, resolveStyle, type TextOptions } from "../options/output-options.ts";
+import { addTextOptions, type TextOptions } from "../options/output-options.ts";
 import { exitCode } from "../terminal/report-error.ts";
+import { resolveStyle } from "../terminal/resolve-style.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
 const formats = ["text", "markdown", "json", "document"] as const;

@@ -15,14 +15,9 @@ import { statusMessagesOf } from "../../status/translations.ts";
 import { canWaitingHelp } from "../../status/waiting.ts";
 import { parseServerNames, type ServerName } from "../../status/without.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
-import {
-  addTextOptions,
-  isStdout,
-  optionValueError,
-  resolveStyle,
-  type TextOptions,
-} from "../options/output-options.ts";
+import { addTextOptions, isStdout, optionValueError, type TextOptions } from "../options/output-options.ts";
 import { exitCode, verdictCode } from "../terminal/report-error.ts";
+import { resolveStyle } from "../terminal/resolve-style.ts";
 import { mayBeRecoded, writeOutput } from "../terminal/write-output.ts";
 
 const formats = ["text", "json", "yaml"] as const;

@@ -1,14 +1,10 @@
-import { Chalk } from "chalk";
 import { type Command, Option } from "commander";
-import type { Io } from "../../app/files/io.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { MessagePart } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
-import { tableMessagesOf } from "../../messages/translations.ts";
 import { pictureFormats } from "../../render/print.ts";
-import type { Style } from "../../render/style.ts";
 import { normalizeSidList, toAsciiPunctuation } from "../../scenario/flags/parse-flags.ts";
 import { splitList } from "../../text/split-list.ts";
 import { langOption } from "./language-option.ts";
@@ -133,36 +129,6 @@ export function parseSids(text: string): number[] {
   const items = splitList(normalizeSidList(text));
   if (items.every((item) => /^\d{1,16}$/.test(item) && Number.isSafeInteger(Number(item)))) return items.map(Number);
   throw optionValueError("server", ["sids", "1,4"], text);
-}
-
-const pipeWidth = 80;
-
-export function resolveStyle(
-  options: Pick<TraceOutputOptions, "ascii" | "color" | "output">,
-  { io, language }: { readonly io: Io; readonly language: Language },
-): Style {
-  const stdout = isStdout(options.output);
-  const terminal = io.stdout.isTTY && stdout;
-  return {
-    messages: tableMessagesOf(language),
-    width: terminal ? Math.max(io.stdout.columns ?? pipeWidth, 40) : pipeWidth,
-    ascii: options.ascii === true || (terminal && !supportsUnicode(io.env)),
-    chalk: new Chalk({ level: colorLevel(options.color && stdout, terminal, io.env) }),
-  };
-}
-
-/** Returns false for a dumb terminal, or if the locale is set and does not use UTF-8. */
-function supportsUnicode(env: Io["env"]): boolean {
-  const locale = env["LC_ALL"] || env["LC_CTYPE"] || env["LANG"];
-  return env["TERM"] !== "dumb" && (!locale || /utf-?8/i.test(locale));
-}
-
-function colorLevel(wanted: boolean, terminal: boolean, env: Io["env"]): 0 | 1 {
-  if (!wanted) return 0;
-  const forced = env["FORCE_COLOR"];
-  if (forced !== undefined) return forced === "0" || forced === "false" ? 0 : 1;
-  if (env["NO_COLOR"]) return 0;
-  return terminal && env["TERM"] !== "dumb" ? 1 : 0;
 }
 
 export function isStdout(file: string | undefined): file is undefined | "-" {

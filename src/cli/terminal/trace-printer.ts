@@ -7,8 +7,9 @@ import { encodeLine, toJson } from "../../trace/format/encode-as-ndjson.ts";
 import type { Header } from "../../trace/format/events.ts";
 import { type AnyLine, type AnyResult, isHeader } from "../../trace/format/protocol-events.ts";
 import type { CommandContext } from "../context.ts";
-import { resolveStyle, type TraceOutputOptions } from "../options/output-options.ts";
+import type { TraceOutputOptions } from "../options/output-options.ts";
 import { exitCode } from "./report-error.ts";
+import { resolveStyle } from "./resolve-style.ts";
 
 interface Target {
   write(text: string): unknown;

@@ -34,6 +34,17 @@ function globalOptionLength(word: string): number {
   return word.startsWith("--lang=") || word === "--no-color" || word === "--ascii" ? 1 : 0;
 }
 
+/** Counts the arguments that the global options at the start take up. */
+function countGlobalArguments(argv: readonly string[]): number {
+  let count = 0;
+  while (count < argv.length) {
+    const length = globalOptionLength(argv[count] ?? "");
+    if (length === 0) break;
+    count += length;
+  }
+  return count;
+}
+
 /**
  * Moves the command before the global options: `--lang en simulate` becomes `simulate --lang en`. If there are only
  * global options, the command is `help`.
@@ -58,8 +69,7 @@ export function moveCommandFirst(typed: readonly string[]): {
   const isQuiet = withoutQuiet.length < words.length;
   const [help = "", asked = "-", ...others] = argv;
   if (helpWords.includes(help) && !asked.startsWith("-")) return { argv: [asked, help, ...others], isQuiet, env };
-  let length = 0;
-  for (let next = -1; next !== 0 && length < argv.length; length += next) next = globalOptionLength(argv[length] ?? "");
+  const length = countGlobalArguments(argv);
   if (length === 0 || length > argv.length) return { argv, isQuiet, env };
   const [command = "help", ...rest] = argv.slice(length);
   return { argv: [command, ...argv.slice(0, length), ...rest], isQuiet, env };

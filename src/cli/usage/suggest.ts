@@ -8,7 +8,7 @@ import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
-import { resolveStyle } from "../options/output-options.ts";
+import { resolveStyle } from "../terminal/resolve-style.ts";
 
 /** Returns the original error if the command's arguments are not the input of another command. */
 export async function addInputSuggestion(error: unknown, command: Command | undefined, io: Io): Promise<unknown> {

@@ -1,0 +1,36 @@
+import { Chalk } from "chalk";
+import type { Io } from "../../app/files/io.ts";
+import type { Language } from "../../messages/languages.ts";
+import { tableMessagesOf } from "../../messages/translations.ts";
+import type { Style } from "../../render/style.ts";
+import { isStdout, type TraceOutputOptions } from "../options/output-options.ts";
+
+const pipeWidth = 80;
+
+export function resolveStyle(
+  options: Pick<TraceOutputOptions, "ascii" | "color" | "output">,
+  { io, language }: { readonly io: Io; readonly language: Language },
+): Style {
+  const stdout = isStdout(options.output);
+  const terminal = io.stdout.isTTY && stdout;
+  return {
+    messages: tableMessagesOf(language),
+    width: terminal ? Math.max(io.stdout.columns ?? pipeWidth, 40) : pipeWidth,
+    ascii: options.ascii === true || (terminal && !supportsUnicode(io.env)),
+    chalk: new Chalk({ level: colorLevel(options.color && stdout, terminal, io.env) }),
+  };
+}
+
+/** Returns false for a dumb terminal, or if the locale is set and does not use UTF-8. */
+function supportsUnicode(env: Io["env"]): boolean {
+  const locale = env["LC_ALL"] || env["LC_CTYPE"] || env["LANG"];
+  return env["TERM"] !== "dumb" && (!locale || /utf-?8/i.test(locale));
+}
+
+function colorLevel(wanted: boolean, terminal: boolean, env: Io["env"]): 0 | 1 {
+  if (!wanted) return 0;
+  const forced = env["FORCE_COLOR"];
+  if (forced !== undefined) return forced === "0" || forced === "false" ? 0 : 1;
+  if (env["NO_COLOR"]) return 0;
+  return terminal && env["TERM"] !== "dumb" ? 1 : 0;
+}
