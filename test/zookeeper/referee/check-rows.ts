@@ -1,6 +1,6 @@
 /** Checks the labels and the votes column of an election table against the raw events. */
 import type { ElectionTableRow } from "../../../src/render/election-table/table.ts";
-import type { RawTrace } from "./raw-trace.ts";
+import { isSameVote, type RawTrace } from "./raw-trace.ts";
 
 const lineOf = (row: ElectionTableRow | undefined) => row?.cells[0]?.line ?? 1;
 
@@ -12,7 +12,10 @@ export function checkLabel(raw: RawTrace, row: ElectionTableRow, above: Election
   const expected = isStep && raw.all("step").length > 1 ? String(raw.stepAt(line)) : undefined;
   const [, round] = /^round (\d+)/.exec(row.label) ?? [];
   const changed = raw.sids.filter((_, column) => row.cells[column]?.changed);
-  const isRound = changed.every((sid) => raw.last("vote", sid, line)?.round === Number(round));
+  // A server that moves to a newer election may cast the same vote again.
+  const lastChange = (sid: number) =>
+    raw.all("vote", sid).findLast((one, at, all) => one.line <= line && !isSameVote(one.vote, all[at - 1]?.vote));
+  const isRound = changed.every((sid) => lastChange(sid)?.round === Number(round));
   return [
     ...(number === expected ? [] : [`the step's number is ${expected}`]),
     ...(round === undefined || isRound ? [] : ["the trace has these votes in another round"]),
