@@ -403,6 +403,8 @@ export const texts = {
     if (keptBy.length === 0) return deletes;
     return `${deletes} In the end, ${shortServers(keptBy)} ${pluralForm(keptBy, "has", "have")} ${them(written.count)}.`;
   },
+  diverged: (written: WriteList, sids: readonly number[]) =>
+    `The data of ${shortServers(sids)} differs from the leader's. ${shortServers(sids)} ${pluralForm(sids, "keeps", "keep")} the lost ${write(written)}, and the leader has ${pluralForm(written.count, "another write with the same zxid", "other writes with the same zxids")}. Synchronization compares only zxids.`,
   staysInTree: (written: WriteList, sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "removes", "remove")} ${write(written)} from ${pluralForm(sids, "its log", "their logs")}. But the last snapshot still contains ${write(written)}, so clients that read from ${shortServers(sids)} keep seeing ${them(written.count)} (ZOOKEEPER-1549).`,
   /** The server fails the epoch check in QuorumPeer.loadDataBase. */

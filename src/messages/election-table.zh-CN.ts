@@ -283,6 +283,8 @@ export const texts: ElectionTableMessages = {
       : `${servers(sids)} 删除 zxid 为 ${text} 的事务：其他服务器都没有这${count > 1 ? "些" : "个"}事务，也从未向客户端确认过。`,
   copyDeleted: ({ text }, sids, keptBy) =>
     `${servers(sids)} 删除 zxid 为 ${text} 的事务。${keptBy.length === 0 ? "" : `最终 ${servers(keptBy)} 有这些数据。`}`,
+  diverged: ({ text }, sids) =>
+    `${servers(sids)} 的数据与 Leader 不一致：zxid 为 ${text} 的仍是已丢失的事务，而 Leader 上相同的 zxid 对应别的事务。同步时只比较 zxid。`,
   staysInTree: ({ text }, sids) =>
     `${servers(sids)} 把 zxid 为 ${text} 的事务从日志中截掉，但最近的快照里仍有这些数据，所以从 ${servers(sids)} 读取的客户端会一直看到（ZOOKEEPER-1549）。`,
   cannotStart: (sid, zxid) =>

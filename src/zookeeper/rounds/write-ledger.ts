@@ -95,6 +95,11 @@ export class WriteLedger {
     return this.#term?.serving.event.sid ?? this.cluster.leader ?? undefined;
   }
 
+  /** Returns the zxids of these writes that the newest leader has, whether for them or for other writes. */
+  findCurrentZxids(ids: ZxidRange): ZxidRange[] {
+    return this.current.within(this.#idsOf([toZxidRange(ids)])).ranges.map(toZxidRange);
+  }
+
   /** Whether the leader that has just begun to serve, in `event`, lacks committed writes. */
   omitsCommitted(event: PhaseEvent): boolean {
     const last = this.omissions.at(-1);

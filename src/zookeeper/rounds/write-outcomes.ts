@@ -4,7 +4,7 @@ import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import { compareZxids } from "../../zxid.ts";
 import { findPossibleConfirmation, findServersWithRange, type PossibleConfirmation } from "./initial-zxids.ts";
 import { type Deletion, type Omission, toZxidRange, type WriteLedger } from "./write-ledger.ts";
-import { ZxidSet } from "./zxid-set.ts";
+import { mergeRanges, ZxidSet } from "./zxid-set.ts";
 
 /** Consecutive writes with the same history. Lines are those that were passed to the ledger. */
 export interface WriteOutcome {
@@ -26,6 +26,8 @@ export interface WriteOutcome {
   readonly had: readonly number[];
   /** The servers that have them at the end. */
   readonly left: readonly number[];
+  /** Those of their zxids under which the newest leader has other writes. */
+  readonly reused: readonly ZxidRange[];
   readonly deletions: readonly Deletion[];
   /** Only the wipes that came before the loss, of servers that did not get the writes again. */
   readonly wipes: WriteLedger["wipes"];
@@ -41,7 +43,7 @@ export function findWriteOutcomes(ledger: WriteLedger): WriteOutcome[] {
     if (!outcome.isLost && !isOpen && outcome.deletions.length === 0) continue;
     const before = outcomes.at(-1);
     if (before && before.range[1] + 1n === outcome.range[0] && historyKey(before) === historyKey(outcome))
-      outcomes[outcomes.length - 1] = { ...before, range: [before.range[0], outcome.range[1]] };
+      outcomes[outcomes.length - 1] = joinOutcomes(before, outcome);
     else outcomes.push(outcome);
   }
   return outcomes;
@@ -87,6 +89,7 @@ function findOutcome(ids: ZxidRange, ledger: WriteLedger): WriteOutcome | undefi
     holders,
     had: sortUnique(findServersWithRange(ledger.everHad, ids)),
     left,
+    reused: isCurrent ? [] : ledger.findCurrentZxids(ids),
     deletions,
     wipes: ledger.wipes.filter((one) => one.line < lostLine && one.ids.has(ids) && !holders.includes(one.sid)),
   };
@@ -98,7 +101,11 @@ function findHolders(ids: ZxidRange, { copies, decide, serving }: Omission, dele
   return sortUnique([...findServersWithRange(copies, ids), ...sidsOf(during)]);
 }
 
-function historyKey({ range: _, proposal, omission, deletions, wipes, ...plain }: WriteOutcome): string {
+function joinOutcomes(first: WriteOutcome, next: WriteOutcome): WriteOutcome {
+  return { ...first, range: [first.range[0], next.range[1]], reused: mergeRanges([...first.reused, ...next.reused]) };
+}
+
+function historyKey({ range: _, reused: __, proposal, omission, deletions, wipes, ...plain }: WriteOutcome): string {
   const removals = [...deletions, ...wipes].map(({ sid, line }) => [sid, line]);
   const origin = plain.isCommitted ? undefined : proposal?.line;
   return JSON.stringify([plain, origin, omission?.serving.line, removals]);

@@ -108,6 +108,12 @@ function fits(statement: StepStatement, write: Write, raw: RawTrace): boolean {
       return (
         isLeft(statement.keptBy) && statement.sids.every((sid) => deleters.includes(sid) || hasInTree(sid, write, raw))
       );
+    case "diverged":
+      return (
+        isLost(write, raw) &&
+        statement.sids.every((sid) => write.holders.has(sid) && raw.leaderOf(sid, raw.lastLine) !== undefined) &&
+        followWrites(raw).some((other) => other.zxid === write.zxid && !isLost(other, raw))
+      );
     case "undone":
       return isLost(write, raw) && wasCommitted && isLeft(statement.left);
     case "committed-lost":

@@ -84,6 +84,7 @@ const pairs = [1, 3, 5, 7, 9, 11].map((sid) => [sid, sid + 1]);
 
 const scenarios = [
   { servers: 3, leader: 3 },
+  { servers: { 1: "1:2", 2: 0, 3: 0 }, steps: [{ start: [2, 3] }, { write: 5 }, { start: [1] }] },
   { servers: { 1: { zxid: "2:1", epoch: 1 }, 2: 0, 3: 0 } },
   { servers: { 1: 5, 2: 6, 3: 7, 4: 8, 5: 9 } },
   { servers: 3, leader: 3, steps: [{ write: { n: 1, reach: [] } }, { partition: [[1], [2], [3]], for: 100 }] },

@@ -92,3 +92,9 @@ test("old writes are lost even if new writes get the same zxids", async () => {
   const json = await runExplain("--zxid 1:2,0,0 --start 2+3 --write 5 --start 1 --json");
   expect(JSON.parse(json).transactions).toMatchObject([{ kind: "lost", range: ["0x100000001", "0x100000002"] }]);
 });
+
+test("a follower that keeps lost writes under the zxids of new ones is said to differ from its leader", async () => {
+  const text = await runSimulate("--zxid 1:15,0,0 --start 2+3 --write 3 --start 1");
+  expect(text).toContain("S1 deletes writes 4 to 15.");
+  expect(text).toContain("The data of S1 differs from the leader's. S1 keeps the lost writes 1 to 3");
+});

@@ -121,6 +121,8 @@ export type WriteClaim =
   | FateClaim
   /** Servers delete their copy. `keptBy` are the servers that have the writes at the end, if they are not lost. */
   | ({ readonly kind: "copy-deleted"; readonly keptBy: readonly number[] } & WritesOn)
+  /** At the end, these learners have lost writes where their leader has other writes with the same zxids. */
+  | ({ readonly kind: "diverged" } & WritesOn)
   /** The server's currentEpoch is lower than the epoch of its last zxid. */
   | { readonly kind: "cannot-start"; readonly sid: number; readonly zxid: bigint }
   /** No write has a zxid such as 2:0. The servers got it with a snapshot from `leader`. */

@@ -42,6 +42,7 @@ export function findWriteStatements(timeline: Timeline): WriteStatement[] {
     ...findSnapshotZxids(report, view),
     ...findFates(report, view),
     ...findDeletions(report.outcomes, view),
+    ...findDivergedLearners(report.outcomes, timeline),
     ...findWinnerAfterWrite(timeline),
     ...findWritesLeftInTree(syncs, view),
     ...findCatchUps(syncs, view),
@@ -116,6 +117,15 @@ function findDeletions(outcomes: readonly WriteOutcome[], view: ZooKeeperView): 
     const [{ sids, keptBy, at }] = same;
     const ranges = mergeRanges(same.map(({ range }) => range));
     return { kind: "copy-deleted", sids, ranges, keptBy, ...place(view, at) };
+  });
+}
+
+function findDivergedLearners(outcomes: readonly WriteOutcome[], timeline: Timeline): WriteStatement[] {
+  const { view, end } = timeline;
+  const isLearner = (sid: number) => ["follows", "observes"].includes(timeline.serverAt(sid, end).kind);
+  return outcomes.flatMap(({ reused, left }): WriteStatement[] => {
+    const sids = reused.length > 0 ? left.filter(isLearner) : [];
+    return sids.length === 0 ? [] : [{ kind: "diverged", sids, ranges: reused, ...place(view, [end - 1]) }];
   });
 }
 

@@ -40,6 +40,8 @@ export function describeRanges(
   switch (claim.kind) {
     case "lost":
       return words.lost(writes, claim.sids, claim.doubt, claim.left);
+    case "diverged":
+      return words.diverged(writes, claim.sids);
     case "copy-deleted":
       return words.copyDeleted(writes, claim.sids, claim.keptBy);
     case "deleted":

@@ -52,7 +52,16 @@ const maxRelativeMs = 5000;
 /** A shortened list keeps these. */
 const majorKinds: ReadonlySet<StepStatement["kind"]> = new Set([
   ...(["elected", "two-leaders", "takes-over", "serves"] as const),
-  ...(["lost", "deleted", "copy-deleted", "undone", "committed-lost", "stays-in-tree", "comes-back"] as const),
+  ...([
+    "lost",
+    "deleted",
+    "copy-deleted",
+    "diverged",
+    "undone",
+    "committed-lost",
+    "stays-in-tree",
+    "comes-back",
+  ] as const),
 ]);
 
 export function renderStepItems(statements: readonly StepStatement[], context: SentenceContext): StepItem[] {
