@@ -119,8 +119,11 @@ async function* noteUnsearchedRest(file: string, { head, coveredBytes, allBytes 
 function addUnreadableFile(result: ClassifiedFiles, file: string, errors: readonly LocatedError[]): void {
   const isData = errors.some(({ fault: [kind] }) => kind === "isData");
   const dataFile = isData ? parseDataFileName(file, false) : undefined;
-  if (dataFile) result.inputFiles.push({ file, inputs: [{ kind: "data-file", dataFile }] });
-  (dataFile ? result.dataFileErrors : isData ? result.unusable : result.faults).push(...errors);
+  if (dataFile) {
+    result.inputFiles.push({ file, inputs: [{ kind: "data-file", dataFile }] });
+    result.dataFileErrors.push(...errors);
+  } else if (isData) result.unusable.push(...errors);
+  else result.faults.push(...errors);
 }
 
 function siblingReader(file: string, open: (file: string) => LogSource, warn: Warn): SiblingFileReader {

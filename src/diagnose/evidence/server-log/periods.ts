@@ -47,7 +47,8 @@ export function lookingDurationMs({ since, until }: LookingPeriod): number {
 }
 
 export function longerPeriod(a: LookingPeriod | undefined, b: LookingPeriod | undefined): LookingPeriod | undefined {
-  return a && b ? (lookingDurationMs(b) > lookingDurationMs(a) ? b : a) : (a ?? b);
+  if (!a || !b) return a ?? b;
+  return lookingDurationMs(b) > lookingDurationMs(a) ? b : a;
 }
 
 export function recordVoteSent(looking: LookingPeriod, ms: number): void {
@@ -112,7 +113,8 @@ export class StallTracker {
   add(record: LogRecord): void {
     const { entry, ms } = record;
     const isSlow = entry.kind === "failure" && entry.signature === "slow-data";
-    const tookMs = entry.kind === "loaded" ? entry.tookMs : isSlow ? Number(entry.args["ms"]) : undefined;
+    const slowMs = isSlow ? Number(entry.args["ms"]) : undefined;
+    const tookMs = entry.kind === "loaded" ? entry.tookMs : slowMs;
     if (tookMs !== undefined) {
       const to = evidenceOf(record);
       this.slowestDataAccess = longer(this.slowestDataAccess, { from: to, to, ms: tookMs });

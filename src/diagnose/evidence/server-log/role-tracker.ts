@@ -190,31 +190,14 @@ export class RoleTracker {
         this.#broken = { to: entry.to, ms };
         break;
       case "notification":
-        if (this.failedLeaderConnections && entry.from === this.leader) this.#hasVotesFromLeader = true;
-        if (entry.from === this.#sid) this.#vote = entry.vote.leader;
-        else if (entry.state !== "LOOKING") this.#reportedLeader = entry.vote.leader;
-        if (entry.state === "LEADING" && entry.myState === "LOOKING") {
-          this.#selfDeclaredLeader = entry.from;
-          this.#selfDeclaredLeaderRound = entry.vote.electionEpoch;
-        }
-        if (entry.state === "LOOKING") this.#recordVote(entry);
+        this.#recordNotification(entry);
         break;
       case "look":
         this.#reportedLeader = null;
         this.#selfDeclaredLeader = null;
         break;
       case "state":
-        this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
-        this.#period = newRolePeriod(entry.state, ms);
-        if (entry.state === "LEADING") {
-          this.#connectedSinceElection.clear();
-          this.#deserters = new Map();
-          // The server now leads, so its trouble as a follower is over.
-          this.briefFollows = undefined;
-        }
-        // Clearing an empty Set or Map costs as much as creating one.
-        for (const all of [this.#recentConnections, this.connectedFollowers, this.departed, this.synchronised])
-          if (all.size > 0) all.clear();
+        this.#recordState(entry, ms);
         break;
       case "learner":
         if (this.#connectedSinceElection.size < maxFollowers) this.#connectedSinceElection.add(entry.sid);
@@ -223,18 +206,10 @@ export class RoleTracker {
         this.#recordConnect(entry.sid, evidence);
         break;
       case "phase":
-        this.#hasPhases = true;
-        if (!this.#hasStates && (!this.#period || entry.state === "LOOKING"))
-          this.#period = newRolePeriod(entry.state, ms);
-        // The follower has reached its leader.
-        if (entry.phase === "synchronization") this.failedLeaderConnections = undefined;
-        if (entry.phase === "broadcast") this.#markSynchronised();
+        this.#recordPhase(entry, ms);
         break;
       case "sync":
-        // Since 3.6, "Peer state changed" shows when the follower is in sync.
-        if (this.#hasPhases) break;
-        if (entry.mode === "SNAP" && this.#period) this.#period.isSynchronised = this.#period.isLoadingSnapshot = true;
-        else this.#markSynchronised();
+        this.#recordSync(entry);
         break;
       case "quorum":
         this.#startTerm(entry.sids, evidence, epochOf(entry.zxid));
@@ -255,6 +230,46 @@ export class RoleTracker {
           );
         break;
     }
+  }
+
+  #recordNotification(entry: Extract<Entry, { kind: "notification" }>): void {
+    if (this.failedLeaderConnections && entry.from === this.leader) this.#hasVotesFromLeader = true;
+    if (entry.from === this.#sid) this.#vote = entry.vote.leader;
+    else if (entry.state !== "LOOKING") this.#reportedLeader = entry.vote.leader;
+    if (entry.state === "LEADING" && entry.myState === "LOOKING") {
+      this.#selfDeclaredLeader = entry.from;
+      this.#selfDeclaredLeaderRound = entry.vote.electionEpoch;
+    }
+    if (entry.state === "LOOKING") this.#recordVote(entry);
+  }
+
+  #recordState(entry: Extract<Entry, { kind: "state" }>, ms: number): void {
+    this.#hasStates ||= !entry.isInferred || entry.state === "LOOKING" || this.#vote !== null;
+    this.#period = newRolePeriod(entry.state, ms);
+    if (entry.state === "LEADING") {
+      this.#connectedSinceElection.clear();
+      this.#deserters = new Map();
+      // The server now leads, so its trouble as a follower is over.
+      this.briefFollows = undefined;
+    }
+    // Clearing an empty Set or Map costs as much as creating one.
+    for (const all of [this.#recentConnections, this.connectedFollowers, this.departed, this.synchronised])
+      if (all.size > 0) all.clear();
+  }
+
+  #recordPhase(entry: Extract<Entry, { kind: "phase" }>, ms: number): void {
+    this.#hasPhases = true;
+    if (!this.#hasStates && (!this.#period || entry.state === "LOOKING")) this.#period = newRolePeriod(entry.state, ms);
+    // The follower has reached its leader.
+    if (entry.phase === "synchronization") this.failedLeaderConnections = undefined;
+    if (entry.phase === "broadcast") this.#markSynchronised();
+  }
+
+  #recordSync(entry: Extract<Entry, { kind: "sync" }>): void {
+    // Since 3.6, "Peer state changed" shows when the follower is in sync.
+    if (this.#hasPhases) return;
+    if (entry.mode === "SNAP" && this.#period) this.#period.isSynchronised = this.#period.isLoadingSnapshot = true;
+    else this.#markSynchronised();
   }
 
   #recordVote({ from, vote, myState }: Extract<Entry, { kind: "notification" }>): void {
@@ -363,24 +378,21 @@ export class RoleTracker {
       cause === "gap" ||
       (period.isLoadingSnapshot && (cause === "read-timeout" || isBrief(period, evidence)))
     ) {
-      const before = this.failedFollows.get(cause);
-      const shown = gap ?? evidence;
-      const seen = countOccurrence(before?.seen, shown);
-      // After several leaders in turn, quote an error about the latest.
-      const hasLeaderChanged = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
-      const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
-      this.failedFollows.set(cause, {
-        seen: hasLeaderChanged ? { ...seen, first: shown } : seen,
-        reason,
-        leader,
-        leaders,
-        isBlocked,
-        address,
-      });
-      this.failures++;
+      this.#recordFailedFollow(cause, gap ?? evidence, { reason, leader, isBlocked, address });
     } else if (cause === "read-timeout") {
       this.leaderTimeouts = { ...countOccurrence(this.leaderTimeouts, evidence), leader };
     } else this.#recordBriefFollow(period, reason, evidence);
+  }
+
+  #recordFailedFollow(cause: FollowCause, shown: Evidence, attempt: Omit<FailedFollow, "seen" | "leaders">): void {
+    const { reason, leader } = attempt;
+    const before = this.failedFollows.get(cause);
+    const seen = countOccurrence(before?.seen, shown);
+    // After several leaders in turn, quote an error about the latest.
+    const hasLeaderChanged = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
+    const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
+    this.failedFollows.set(cause, { ...attempt, seen: hasLeaderChanged ? { ...seen, first: shown } : seen, leaders });
+    this.failures++;
   }
 
   #recordBriefFollow(period: RolePeriod, reason: string, evidence: Evidence): void {
@@ -397,18 +409,7 @@ export class RoleTracker {
   }
 
   #recordFailure(signature: string, args: Readonly<Record<string, string>>, cause: string, evidence: Evidence): void {
-    // A follower is also in sync once it saves the leader's snapshot.
-    if (signature === "up-to-date" || (signature === "snapshot" && this.#period?.isLoadingSnapshot)) {
-      if (this.#period) this.#period.isLoadingSnapshot = false;
-      this.#markSynchronised();
-    }
-    // Without state lines, the role starts at "LEADER ELECTION TOOK".
-    if (signature === "in-office" && !this.#hasStates) this.#period = newRolePeriod(undefined, evidence.ms ?? 0);
-    // A reconfiguration chose another leader, so losing the followers is expected and not reported.
-    if (signature === "handed-over" && this.#period) this.#period.isFailureRecorded = true;
-    if (signature === "suggested-leader") this.#selfDeclaredLeader = Number(args["leader"]);
-    if (signature === "synchronised" && this.synchronised.size < maxFollowers)
-      this.synchronised.add(Number(args["id"]));
+    this.#recordProgress(signature, args, evidence);
     if (signature === "learner-broken" || signature === "peer-exception") this.#recordDiskError(cause, evidence);
     if (signature === "sync-gap") this.#missingTransactionsLine = evidence;
     else if (signature === "half-quorum") {
@@ -444,6 +445,22 @@ export class RoleTracker {
     } else if (signature === "peer-exception" || signature === "epoch-timeout") {
       this.#recordLeaderShutdown(`${args["text"]} ${cause}`, evidence);
     }
+  }
+
+  /** For the messages that show how far a role has come, and are no failure themselves. */
+  #recordProgress(signature: string, args: Readonly<Record<string, string>>, evidence: Evidence): void {
+    // A follower is also in sync once it saves the leader's snapshot.
+    if (signature === "up-to-date" || (signature === "snapshot" && this.#period?.isLoadingSnapshot)) {
+      if (this.#period) this.#period.isLoadingSnapshot = false;
+      this.#markSynchronised();
+    }
+    // Without state lines, the role starts at "LEADER ELECTION TOOK".
+    if (signature === "in-office" && !this.#hasStates) this.#period = newRolePeriod(undefined, evidence.ms ?? 0);
+    // A reconfiguration chose another leader, so losing the followers is expected and not reported.
+    if (signature === "handed-over" && this.#period) this.#period.isFailureRecorded = true;
+    if (signature === "suggested-leader") this.#selfDeclaredLeader = Number(args["leader"]);
+    if (signature === "synchronised" && this.synchronised.size < maxFollowers)
+      this.synchronised.add(Number(args["id"]));
   }
 
   #recordDeparture(follower: number, evidence: Evidence): void {

@@ -346,23 +346,7 @@ export class ServerLog {
   #trackConnections({ entry, ms, cause = "" }: LogRecord, evidence: Evidence): void {
     switch (entry.kind) {
       case "notification":
-        this.isAtLeast36 ||= entry.release === "3.6.0";
-        if (this.state === undefined && entry.myState === "LOOKING") this.#startLooking(evidence);
-        if (entry.from === this.sid) {
-          this.votes.add(entry.from, ms);
-          this.round = entry.vote.electionEpoch;
-          this.votedEpoch = entry.vote.peerEpoch;
-          if (this.looking) recordVoteSent(this.looking, ms);
-        }
-        if (!this.#registerPeer(entry.from)) break;
-        this.votes.add(entry.from, ms);
-        this.#recordMessage(entry.from, ms, entry);
-        if (this.looking && entry.state !== "LOOKING") {
-          this.reportedLeader = entry.vote.leader ?? undefined;
-          this.looking.peersWithLeader.set(entry.from, { leader: entry.vote.leader, round: entry.vote.electionEpoch });
-          this.looking.peersThatHadLeader.add(entry.from);
-          this.looking.leaderNamedMs ??= ms;
-        } else this.looking?.peersWithLeader.delete(entry.from);
+        this.#trackNotification(entry, ms, evidence);
         break;
       case "learner":
         this.#inferLeading(ms, true);
@@ -387,36 +371,60 @@ export class ServerLog {
         this.looking.timeouts = countOccurrence(this.looking.timeouts, evidence);
         break;
       case "failure":
-        if (entry.signature === "begins") {
-          this.hasElectionStart = true;
-          this.unreachable.clear();
-          this.broken.clear();
-        }
-        if (entry.signature === "in-office" && entry.args["state"] !== this.state) {
-          // "LEADER ELECTION TOOK" should follow a line such as "FOLLOWING".
-          this.hasGaps = true;
-          this.#stopLooking(entry.args["state"] as PeerState);
-        }
-        if (entry.signature === "half-notification")
-          this.#recordTruncatedVote(entry.args["named"] ?? entry.args["listed"], ms);
-        if (entry.signature === "no-secure-channel" && this.#registerPeer(Number(entry.args["to"]))) {
-          this.#recordFailedConnection(
-            Number(entry.args["to"]),
-            entry.args["address"] ?? "",
-            cause || "SSLException",
-            evidence,
-          );
-        }
-        if (entry.signature === "smaller-id")
-          this.#recordDroppedConnection(Number(entry.args["sid"] ?? entry.args["to"]), evidence);
-        if (entry.signature === "learner-broken" || entry.signature === "learner-closed")
-          this.#inferLeading(ms, /Read timed out/.test(cause));
-        if (entry.signature === "synchronised" && this.#registerPeer(Number(entry.args["id"]))) {
-          this.#recordMessage(Number(entry.args["id"]), ms);
-        }
-        if (entry.signature === "listens") this.#recordAddress(this.sid, entry.args["address"] ?? "");
+        this.#trackFailure(entry, ms, cause, evidence);
         break;
     }
+  }
+
+  #trackNotification(entry: Extract<Entry, { kind: "notification" }>, ms: number, evidence: Evidence): void {
+    this.isAtLeast36 ||= entry.release === "3.6.0";
+    if (this.state === undefined && entry.myState === "LOOKING") this.#startLooking(evidence);
+    if (entry.from === this.sid) {
+      this.votes.add(entry.from, ms);
+      this.round = entry.vote.electionEpoch;
+      this.votedEpoch = entry.vote.peerEpoch;
+      if (this.looking) recordVoteSent(this.looking, ms);
+    }
+    if (!this.#registerPeer(entry.from)) return;
+    this.votes.add(entry.from, ms);
+    this.#recordMessage(entry.from, ms, entry);
+    if (this.looking && entry.state !== "LOOKING") {
+      this.reportedLeader = entry.vote.leader ?? undefined;
+      this.looking.peersWithLeader.set(entry.from, { leader: entry.vote.leader, round: entry.vote.electionEpoch });
+      this.looking.peersThatHadLeader.add(entry.from);
+      this.looking.leaderNamedMs ??= ms;
+    } else this.looking?.peersWithLeader.delete(entry.from);
+  }
+
+  #trackFailure(entry: Extract<Entry, { kind: "failure" }>, ms: number, cause: string, evidence: Evidence): void {
+    if (entry.signature === "begins") {
+      this.hasElectionStart = true;
+      this.unreachable.clear();
+      this.broken.clear();
+    }
+    if (entry.signature === "in-office" && entry.args["state"] !== this.state) {
+      // "LEADER ELECTION TOOK" should follow a line such as "FOLLOWING".
+      this.hasGaps = true;
+      this.#stopLooking(entry.args["state"] as PeerState);
+    }
+    if (entry.signature === "half-notification")
+      this.#recordTruncatedVote(entry.args["named"] ?? entry.args["listed"], ms);
+    if (entry.signature === "no-secure-channel" && this.#registerPeer(Number(entry.args["to"]))) {
+      this.#recordFailedConnection(
+        Number(entry.args["to"]),
+        entry.args["address"] ?? "",
+        cause || "SSLException",
+        evidence,
+      );
+    }
+    if (entry.signature === "smaller-id")
+      this.#recordDroppedConnection(Number(entry.args["sid"] ?? entry.args["to"]), evidence);
+    if (entry.signature === "learner-broken" || entry.signature === "learner-closed")
+      this.#inferLeading(ms, /Read timed out/.test(cause));
+    if (entry.signature === "synchronised" && this.#registerPeer(Number(entry.args["id"]))) {
+      this.#recordMessage(Number(entry.args["id"]), ms);
+    }
+    if (entry.signature === "listens") this.#recordAddress(this.sid, entry.args["address"] ?? "");
   }
 
   /** `from` is undefined if the sender's id was cut off too. */
