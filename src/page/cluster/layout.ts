@@ -61,7 +61,7 @@ export function layOutCluster(
 /** Between neighbours, as a multiple of the radius. */
 function spacingOf(count: number, radius: number): number {
   if (count > maxLinkedServers) return 2.3;
-  return radius > 36 ? 3.4 : 2.8;
+  return radius > 40 ? 3.4 : 2.8;
 }
 
 function hasRoom(points: readonly Point[], minDistance: number): boolean {

@@ -27,7 +27,7 @@ const rowHeight = 23;
 const cellHeight = 19;
 const fontSize = 13;
 const gap = 3;
-const signWidth = 11;
+const signWidth = 14;
 
 interface Props {
   readonly animation: Animation;
@@ -43,7 +43,7 @@ export function StripsView({ animation, strips, messages }: Props) {
   const boxes = strips.slots.map((slot, at) => {
     const text = labelOf(slot, messages);
     const hasTwoSigns = strips.rows.some(({ cells }) => cells.some((cell) => cell.slot === at && cell.isOmitted));
-    const box = { slot, text, x: right + gap, width: widthOf([text]) + signWidth * (hasTwoSigns ? 1.6 : 1) + 2 * gap };
+    const box = { slot, text, x: right + gap, width: widthOf([text]) + signWidth * (hasTwoSigns ? 1.4 : 1) + 2 * gap };
     right = box.x + box.width;
     return box;
   });

@@ -34,7 +34,7 @@ export const texts: PageMessages = {
     synchronizes: "Leader 同步 Follower 的数据",
   },
   logs: "事务日志",
-  writeCount: "{count} 个",
+  writeCount: "{count} 个事务",
   earlierWrites: "更早 {count} 个",
   noWrites: "空",
   epochMeaning: "{epoch}:{counter} 即 epoch {epoch} 第 {counter} 个",

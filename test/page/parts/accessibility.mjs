@@ -8,7 +8,7 @@ export async function run(session) {
     [`${playground}#scene=7&server=4`],
     [`${playground}#show=partition&scene=9&lang=zh-CN`, "split"],
     [`${playground}#changes=fail-1@0,nonsense`, "share"],
-    [`${playground}#show=deposed-leader&scene=13`],
+    [`${playground}#show=deposed-leader&scene=14`],
     [`${playground}#show=3`],
     [`${playground}#show=3&part=questions`],
     [session.pageOf("explain", "raft-stale-leader")],

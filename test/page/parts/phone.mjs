@@ -24,6 +24,12 @@ export async function run(session) {
         }
       }
     }
+    await load(page, `${session.playground}#scene=7&server=4`);
+    session.checkEqual(
+      await page.evaluate(findHiddenParts, "cluster"),
+      [],
+      `a selected server at ${viewport.width} px`,
+    );
   }
   return `nothing is hidden in ${count} views, in portrait and landscape`;
 }
