@@ -37,5 +37,6 @@ test.each(protocols)("a %s slide names the steps that it leaves out, and no opti
 test("the slide of the articles' cold start gives the reason for each changed vote", async () => {
   const { out } = await run(["simulate", "five-server-cold-start", "--format", "svg"]);
   expect(out.match(/sid \d &#62; \d/g)).toEqual(["sid 2 &#62; 1", "sid 3 &#62; 2", "sid 3 &#62; 2"]);
+  expect(out).toContain("The votes of S4 and S5 change nothing");
   expect(out).toContain('width="1280" height="720"');
 });

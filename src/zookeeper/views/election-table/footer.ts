@@ -1,6 +1,7 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Block } from "../../../render/document.ts";
 import type { Vote } from "../../../trace/format/events.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { WriteStatement } from "../../explain/short/statements.ts";
 import { findWriteStatements } from "../../explain/short/writes.ts";
@@ -124,10 +125,15 @@ export function describeSlideResult(
   chapters: readonly Chapter[],
   words: ElectionTableMessages,
 ): string[] {
-  const exceptions = findElectionStatements(view, chapters)
-    .filter((one) => one.kind === "passed-over" || (one.kind === "late-votes" && !one.isPast))
-    .map((statement) => describeStatement(statement, words));
-  return [exceptions.at(-1) ?? words.rule, ...describeOverlaps(view, chapters, words)];
+  const exceptions = findElectionStatements(view, chapters).filter(
+    (one) => one.kind === "passed-over" || (one.kind === "late-votes" && !one.isPast),
+  );
+  let last = exceptions.at(-1);
+  // The table has one note for each step, but the slide has room for only one.
+  if (last?.kind === "late-votes") {
+    last = { ...last, sids: sortUnique(exceptions.flatMap((one) => (one.kind === "late-votes" ? one.sids : []))) };
+  }
+  return [last ? describeStatement(last, words) : words.rule, ...describeOverlaps(view, chapters, words)];
 }
 
 function describeOverlaps(view: ZooKeeperView, chapters: readonly Chapter[], words: ElectionTableMessages): string[] {
