@@ -4,8 +4,9 @@ import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "./elect
 
 export function blocksToMarkdown(blocks: readonly Block[]): string {
   const parts = blocks.map((block, at) => {
-    const sameList = block.kind === "entry" && blocks[at - 1]?.kind === "entry";
-    return `${at === 0 ? "" : sameList ? "\n" : "\n\n"}${blockMarkdown(block)}`;
+    if (at === 0) return blockMarkdown(block);
+    const isSameList = block.kind === "entry" && blocks[at - 1]?.kind === "entry";
+    return `${isSameList ? "\n" : "\n\n"}${blockMarkdown(block)}`;
   });
   return `${parts.join("")}\n`;
 }

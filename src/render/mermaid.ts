@@ -176,13 +176,15 @@ function packItems(items: readonly string[], width: number): string[] {
 }
 
 function renderArrow({ from, to, text, kind }: Arrow): string {
-  const arrow = kind === "lost" ? "-x" : kind === "reply" ? "-->>" : "->>";
+  const intact = kind === "reply" ? "-->>" : "->>";
+  const arrow = kind === "lost" ? "-x" : intact;
   return `s${from}${arrow}s${to}: ${escapeMermaid(text)}`;
 }
 
 /** In characters. Mermaid does not wrap notes by itself. */
 function noteWidth({ columns }: ElectionTable): number {
-  return columns.length < 3 ? 30 : columns.length === 3 ? 52 : 64;
+  if (columns.length < 3) return 30;
+  return columns.length === 3 ? 52 : 64;
 }
 
 function noteOverAll(paragraphs: readonly string[], electionTable: ElectionTable): string[] {

@@ -43,12 +43,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   if (base && !isMapping(base.data)) return base;
 
   const written: Data = isMapping(base?.data) ? base.data : {};
-  const data: Data = { ...written };
-  // `--zxid` replaces the transaction history, so the file's `committed` value no longer applies.
-  if (values.zxid) delete data.committed;
-  if (values.down) data.down = values.down;
-  if (changesOutcome(values)) for (const field of ["expect", "title", "source"]) delete data[field];
-  if (values.steps?.[0]?.flag === "members") data.members = values.steps[0].stepArguments[0];
+  const data = setTopLevelFields(written, values);
   const entries = chooseServers(written.servers, values.servers);
   const faults: LocatedError[] = [...(base?.faults ?? []), ...findUnusedLists(values.steps ?? [])];
   if (entries) data.servers = setFields(entries, values, written.epoch, faults);
@@ -73,6 +68,16 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
     ...(keepsContainers && base?.off && { off: base.off }),
     place: (path, key) => locateInFlags(values, steps, path, entries) ?? locateInFile(base, path, key, entries),
   };
+}
+
+function setTopLevelFields(written: Data, values: FlagValues): Data {
+  const data = { ...written };
+  // `--zxid` replaces the transaction history, so the file's `committed` value no longer applies.
+  if (values.zxid) delete data.committed;
+  if (values.down) data.down = values.down;
+  if (changesOutcome(values)) for (const field of ["expect", "title", "source"]) delete data[field];
+  if (values.steps?.[0]?.flag === "members") data.members = values.steps[0].stepArguments[0];
+  return data;
 }
 
 function findStepNotices(base: Description | undefined, { steps = [] }: FlagValues): ImportNotice[] {
@@ -241,7 +246,8 @@ function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLead
   // The file's steps already assume a leader, so only take the new one out of the `start` step.
   if (hadLeader) {
     const others = start.filter((sid) => sid !== leader);
-    return steps.flatMap((step) => (step.start !== start ? [step] : others.length > 0 ? [{ start: others }] : []));
+    const replacement = others.length > 0 ? [{ start: others }] : [];
+    return steps.flatMap((step) => (step.start === start ? replacement : [step]));
   }
   return [{ fail: sidsIn(servers).filter((sid) => !start.includes(sid)) }];
 }
