@@ -10,6 +10,7 @@ import { bindImportsPlugin } from "./test/bind-imports.ts";
 import { hangLimitMs } from "./test/property-runs.ts";
 import { tableAsBuiltPlugin } from "./test/table-as-built.ts";
 
+// These flags and test/bind-imports.ts together save more than a tenth of the CPU time of `npm test`.
 // The workers inherit these V8 flags. They keep all modules loaded, so each garbage collection is expensive: start with
 // a large heap, and keep compiled code.
 setFlagsFromString("--min-semi-space-size=32 --max-semi-space-size=32 --initial-old-space-size=512");
