@@ -137,7 +137,7 @@ describe("on Windows", () => {
       const line = `status 127.0.0.1:${server.port} --json --timeout 30000 --lang zh-CN`;
       const { out } = runRedirected(`zk-elect ${line}`);
       assert.match(out, /^\p{ASCII}+$/u);
-      assert.match(out, /standalone/);
+      assert.match(out, /"STANDALONE"/);
       assert.deepEqual(parseJson(out), parseJson(runOnLinux(line).out));
     } finally {
       await server.stop();
