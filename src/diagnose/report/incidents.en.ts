@@ -58,7 +58,7 @@ function describeCause({ kind, cause, sids, events }: Incident, names: Names): s
     case "network":
       if (stalled)
         return `the votes of ${names.of(stalled.sids)} probably did not reach each other, so they could not elect a leader.`;
-      return `the network probably cut ${who} off. Both sides kept running, and timed out on each other.`;
+      return `the network between ${who} and other servers probably failed. Both sides kept running, and timed out on each other.`;
     case "slow-sync":
       return `${kind === "absence" ? who : "a follower"} could not copy the leader's data within initLimit.`;
     case null:

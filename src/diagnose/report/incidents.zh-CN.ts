@@ -51,7 +51,7 @@ function describeCause({ kind, cause, sids, events }: Incident, names: Names): s
       return `${who}收不到 Leader 的消息。`;
     case "network":
       if (stalled) return `${names.subject(stalled.sids)}很可能收不到彼此的选票，所以选不出 Leader。`;
-      return `${who}的网络很可能断了：双方都在运行，却都因为等不到对方而超时。`;
+      return `${who}与其他服务器之间的网络很可能断了：双方都在运行，却都因为等不到对方而超时。`;
     case "slow-sync":
       return `${kind === "absence" ? who : "跟随者"}没能在 initLimit 之内同步完 Leader 的数据。`;
     case null:
