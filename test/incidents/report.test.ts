@@ -62,6 +62,16 @@ test("explain gives the length of an outage in which no quorum ran", async () =>
   expect((await runOn("01-majority-down", "explain")).text).toContain("Clients could not write for 39,528 ms");
 });
 
+test("after a handover, an outage does not begin at the stop of the removed leader", async () => {
+  const diagnosis = JSON.parse((await runIn("fixtures/handover", ["diagnose", ".", "--json"])).out);
+  const elections = JSON.parse((await runIn("fixtures/handover", ["trace", ".", "--list", "--json"])).out);
+  // The removed S3 stops at 18:38:53. Its successor S2 stops at 18:39:01.4, and S4 serves at 18:39:02.0.
+  for (const ms of [diagnosis.changes[0].recoveryMs, elections[3].withoutServiceMs]) {
+    expect(ms).toBeGreaterThan(500);
+    expect(ms).toBeLessThan(700);
+  }
+});
+
 test("of many outages, the five longest are shown in time order, and the others are counted", async () => {
   const lengths = [3, 1, 8, 4, 2, 7, 6];
   const log = (sid: number) => {

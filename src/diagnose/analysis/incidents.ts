@@ -4,7 +4,7 @@ import { isOutState, isServingState, type ServerStates, type TimeSpan } from "..
 import type { StateChange } from "../../logs/timeline/state-recorder.ts";
 import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
-import { type Facts, graceMs } from "../facts/facts.ts";
+import { cached, type Facts, graceMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
 import type { Incident } from "../model/incident.ts";
@@ -87,7 +87,8 @@ function isOutage(gap: Gap, sids: readonly number[], facts: Facts): boolean {
 function isAbsence(gap: Gap, withoutQuorum: readonly Gap[], facts: Facts): boolean {
   const { states } = facts;
   const { sid } = gap.start;
-  const { leader, following, isSeen } = determineLeadership(facts);
+  const { leader, following, isSeen } = cached(determineLeadership, facts);
+  if (gap.end && gap.to - gap.from < graceMs) return false;
   if (!gap.end && isSeen && (sid === leader || following.includes(sid))) return false;
   // A server that has never served may be waiting for the others to start.
   if (!gap.followsService && states.quorumAt(gap.to - graceMs) !== true) return false;

@@ -150,26 +150,28 @@ export class ServerStates {
   /** Whether a quorum served clients. Undefined if the logs do not show it. */
   quorumAt(ms: number): boolean | undefined {
     const { isQuorum, membersSinceMs } = this.#context;
-    const isAnyServing = this.sids.some((sid) => this.stateAt(sid, ms) === "serving");
+    const current = this.#changesAt(ms);
+    const isAnyServing = current.some(({ state }) => state === "serving");
     if (isAnyServing && ms < membersSinceMs) return true;
-    if (isQuorum && !isQuorum(this.#mayServeAt(ms))) return false;
+    if (isQuorum && !isQuorum(this.#findPossiblyServing(current))) return false;
     return isAnyServing || undefined;
   }
 
-  #mayServeAt(ms: number): number[] {
-    const termMs = this.#leaderAt(ms)?.ms ?? Number.NEGATIVE_INFINITY;
-    return this.#context.voters.filter((sid) => {
-      const change = this.changeAt(sid, ms);
-      // A leader serves as soon as a quorum has its data. Those followers log it a moment later.
-      const isAboutToServe = change?.state === "synchronizing" && change.ms <= termMs;
-      return !change || isAboutToServe || isServingState(change.state) !== false;
-    });
+  #changesAt(ms: number): StateChange[] {
+    const current: StateChange[] = [];
+    for (const changes of this.#changes.values()) {
+      const change = changes[countUpTo(changes, ms) - 1];
+      if (change) current.push(change);
+    }
+    return current;
   }
 
-  /** The latest of the leaders that serve. */
-  #leaderAt(ms: number): StateChange | undefined {
-    const leaders = this.sids.flatMap((sid) => this.changeAt(sid, ms) ?? []).filter(isServingLeader);
-    return leaders.sort((a, b) => b.ms - a.ms)[0];
+  #findPossiblyServing(current: readonly StateChange[]): number[] {
+    const termMs = findLatestLeader(current)?.ms ?? Number.NEGATIVE_INFINITY;
+    // A leader serves as soon as a quorum has its data. Those followers log it a moment later.
+    const isAboutToServe = ({ state, ms }: StateChange) => state === "synchronizing" && ms <= termMs;
+    const idle = current.filter((change) => isServingState(change.state) === false && !isAboutToServe(change));
+    return this.#context.voters.filter((voter) => !idle.some(({ sid }) => sid === voter));
   }
 
   #markCutOff({ by, evidence }: Timeout): void {
@@ -178,11 +180,13 @@ export class ServerStates {
 
   /** A leader is the silent one if the timeouts leave it without a quorum, or if it never noticed its successor. */
   #markSilentLeader({ evidence }: Timeout): void {
-    const beforeMs = evidence.ms - sameTimeoutMs;
-    const leader = this.#leaderAt(beforeMs);
+    const before = this.#changesAt(evidence.ms - sameTimeoutMs);
+    const leader = findLatestLeader(before);
     if (!leader) return;
     const near = this.timeouts.filter((one) => Math.abs(one.evidence.ms - evidence.ms) <= sameTimeoutMs);
-    const kept = this.#mayServeAt(beforeMs).filter((sid) => !near.some((one) => (one.follower ?? one.by) === sid));
+    const kept = this.#findPossiblyServing(before).filter(
+      (sid) => !near.some((one) => (one.follower ?? one.by) === sid),
+    );
     const isReplaced = this.sids.some((sid) => {
       const term = this.changesWithin(sid, { from: evidence.ms, to: evidence.ms + maxQuietMs }).find(isServingLeader);
       return term !== undefined && this.changeAt(leader.sid, term.ms) === leader;
@@ -234,7 +238,7 @@ export class ServerStates {
       }
       if (next.state === "starting")
         this.#insertAfter(current, { sid, state: "down", ms: next.ms, evidence: next.evidence, bound: "latest" });
-      this.#insertAfter(current, { sid, state: "unknown", ms: last.ms + 1, evidence: last });
+      this.#insertAfter(current, { sid, state: "unknown", ms: last.ms + outOfOrderMs, evidence: last });
     }
   }
 
@@ -270,6 +274,10 @@ export class ServerStates {
 
 function isServingLeader({ state, isLeader }: StateChange): boolean {
   return state === "serving" && isLeader === true;
+}
+
+function findLatestLeader(changes: readonly StateChange[]): StateChange | undefined {
+  return changes.filter(isServingLeader).sort((a, b) => b.ms - a.ms)[0];
 }
 
 /** In an excerpt, the line that ends a state may be missing. */
