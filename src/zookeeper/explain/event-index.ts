@@ -125,18 +125,9 @@ export class EventIndex {
       case "timeout":
         this.waits.push({ sid, ms: event.wait, line });
         break;
-      case "decide": {
-        const since = this.#lastNews.get(sid);
-        if (since !== undefined) this.#quietBefore.set(event, event.t - since);
-        this.#leaders.set(sid, event.leader);
-        this.#leaderStates.set(event, this.#states.get(event.leader) ?? "DOWN");
-        const elected = this.#elected.get(event.leader);
-        if (elected) this.#electedAt.set(event, elected);
-        if (event.via === "quorum") this.#elected.set(event.leader, event.vote);
-        const initial = this.#initial.get(sid);
-        if (initial) this.#ownAt.set(event, initial);
+      case "decide":
+        this.#noteDecision(event);
         break;
-      }
       case "state": {
         this.#states.set(sid, event.to);
         const leader = this.#leaders.get(sid);
@@ -146,6 +137,19 @@ export class EventIndex {
         break;
       }
     }
+  }
+
+  #noteDecision(event: Extract<TraceEvent, { type: "decide" }>): void {
+    const { sid, leader } = event;
+    const since = this.#lastNews.get(sid);
+    if (since !== undefined) this.#quietBefore.set(event, event.t - since);
+    this.#leaders.set(sid, leader);
+    this.#leaderStates.set(event, this.#states.get(leader) ?? "DOWN");
+    const elected = this.#elected.get(leader);
+    if (elected) this.#electedAt.set(event, elected);
+    if (event.via === "quorum") this.#elected.set(leader, event.vote);
+    const initial = this.#initial.get(sid);
+    if (initial) this.#ownAt.set(event, initial);
   }
 
   #noteVote(event: VoteEvent, line: number): void {

@@ -133,20 +133,25 @@ function findDetail(
       return presence === "off" && timeline.view.trace.header.source !== "log" ? "unstarted" : undefined;
     case "cut-off":
       if (then === "down") return isBack ? "back" : "down";
-      if (how !== "away") return undefined;
-      if (then === "silent") return then;
-      return then === "leads" || then === "elected" ? "led" : undefined;
+      return how === "away" ? findAwayDetail(then) : undefined;
     case "short":
       if (then === "paused") return "pause";
       return answer.kind === "none" && answer.best && isQuorum(answer.best.support) ? "looking" : undefined;
-    case "unknown": {
-      const last = timeline.stateAt(sid, timeline.end);
-      if (last === "FOLLOWING") return "follower";
-      return last === "LOOKING" && own ? "looking" : undefined;
-    }
+    case "unknown":
+      return findUnknownDetail(timeline.stateAt(sid, timeline.end), own);
     default:
       return undefined;
   }
+}
+
+function findUnknownDetail(lastState: ReturnType<Timeline["stateAt"]>, own: Loss["own"]): LossDetail | undefined {
+  if (lastState === "FOLLOWING") return "follower";
+  return lastState === "LOOKING" && own ? "looking" : undefined;
+}
+
+function findAwayDetail(situation: ReturnType<Timeline["serverAt"]>["kind"]): LossDetail | undefined {
+  if (situation === "silent") return situation;
+  return situation === "leads" || situation === "elected" ? "led" : undefined;
 }
 
 function isLookingAtEnd({ sid }: TraceServer, { header, standings }: ElectionTracker): boolean {
@@ -168,14 +173,10 @@ function findDisqualification(
   return weight === 0 ? ({ ...partialLoss, criterion: "weight", events: [] } as const) : undefined;
 }
 
-function explainLossToLeader(
-  server: TraceServer,
-  { decide, standings, later, reach }: WonElection,
-  isLookingAtLogEnd: boolean,
-  { source, cluster }: Header,
-): Loss {
+function explainLossToLeader(server: TraceServer, won: WonElection, isLookingAtLogEnd: boolean, header: Header): Loss {
+  const { decide, standings, later, reach } = won;
   const { sid } = server;
-  const { vote: winner, leader, supporters, t } = decide.event;
+  const { vote: winner, leader, supporters } = decide.event;
   const standing = standings.get(sid);
   const { decision, state } = standing ?? {};
   // A DOWN server has either crashed or never started.
@@ -199,6 +200,18 @@ function explainLossToLeader(
     return { ...partialLoss, criterion: "unknown" };
   if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };
   if (!initial || !own) return { ...partialLoss, criterion: "unknown" };
+  return explainLateVote(partialLoss, initial, won, header);
+}
+
+/** The server's vote for itself, `initial`, was better than the winner's, and nothing cut the server off. */
+function explainLateVote(
+  partialLoss: LossWithoutReason,
+  initial: NonNullable<VoteTracker["initial"]>,
+  { decide, standings }: WonElection,
+  { source, cluster }: Header,
+): Loss {
+  const { sid } = partialLoss;
+  const { leader, t } = decide.event;
   const latency = linkLatency(cluster, sid, leader);
   const began = initial.event.t;
   const late = { ...partialLoss, criterion: "late", began, decided: t, ...(latency && { latency }) } as const;
@@ -301,10 +314,15 @@ function lossWithoutWinner(server: TraceServer, elections: ElectionTracker, answ
   if (answer.kind !== "none") return { ...partialLoss, criterion: "unknown" };
   if (!winner || own?.leader === winner.leader) return { ...partialLoss, criterion: "short" };
   const cut = standing && findCut(standing, winner.leader ?? sid, best?.supporters ?? [], elections.reach);
+  return explainLossToBestVote(partialLoss, winner, cut);
+}
+
+function explainLossToBestVote(partialLoss: LossWithoutReason, winner: Vote, cut: Cut | undefined): Loss {
+  const { own, events } = partialLoss;
   // A partition or a cut link is reported in preference to a worse vote.
   if (own && !isBetterVote(own, winner) && cut?.how !== "partition" && cut?.how !== "link")
     return { ...partialLoss, criterion: lostBy(own, winner) };
-  if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...lines, cut.line) };
+  if (cut) return { ...partialLoss, criterion: "cut-off", how: cut.how, events: sortLines(...events, cut.line) };
   return { ...partialLoss, criterion: own ? "short" : "unknown" };
 }
 

@@ -18,7 +18,8 @@ export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number):
   const frames = chapters.flatMap((chapter) => chapter.frames);
   const firstRounds = frames.filter(({ isFirstRound }) => isFirstRound);
   const spare = maxRows - rowsIn(chapters);
-  const split = new Set(firstRounds.length <= spare ? firstRounds : spare > 0 ? firstRounds.slice(-1) : []);
+  if (spare <= 0) return frames;
+  const split = new Set(firstRounds.length <= spare ? firstRounds : firstRounds.slice(-1));
   return frames.flatMap((frame) => (split.has(frame) ? splitFirstRound(frame) : frame));
 }
 

@@ -53,15 +53,14 @@ export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): E
     const index = segment.from + at;
     if (event.type === "state" && event.to === "LOOKING") {
       const { sid } = event;
-      if (!current || isOver(current) || current.looking.has(sid) || current.stillLooking.has(sid)) {
+      if (!current || !canEnter(current, sid)) {
         still = current ? undecided(current) : still;
         still.delete(sid);
         begin(index, event.t);
       }
       current?.looking.set(sid, { event, index, line: view.lineOf(index) });
     } else if (event.type === "state") {
-      if (event.from === "LOOKING") current?.leftLooking.add(event.sid);
-      if (event.inferred && event.to === "LEADING") current?.inferredLeaders.add(event.sid);
+      if (current) noteState(current, event);
     } else if (event.type === "vote") {
       (current ?? begin(index, event.t)).votes.push({ event, index, line: view.lineOf(index) });
     } else if (event.type === "tally" && event.quorum) current?.quorumAt.set(event.sid, event.t);
@@ -72,6 +71,15 @@ export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): E
     }
   });
   return elections;
+}
+
+function canEnter(election: Election, sid: number): boolean {
+  return !isOver(election) && !election.looking.has(sid) && !election.stillLooking.has(sid);
+}
+
+function noteState({ leftLooking, inferredLeaders }: Election, { sid, from, to, inferred }: StateEvent): void {
+  if (from === "LOOKING") leftLooking.add(sid);
+  if (inferred && to === "LEADING") inferredLeaders.add(sid);
 }
 
 function undecided({ looking, stillLooking, decisions, leftLooking }: Election): Set<number> {

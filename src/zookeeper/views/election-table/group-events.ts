@@ -30,6 +30,8 @@ export interface EventGroup {
 /** A longer gap between two events starts a new row. */
 export const maxGapMs = 1000;
 
+const groupKinds: Partial<Record<StateEvent["to"], EventGroup["kind"]>> = { LOOKING: "begin", DOWN: "down" };
+
 export function groupEvents(
   segment: ZooKeeperSegment,
   elections: readonly Election[],
@@ -110,7 +112,7 @@ class EventGrouper {
     const last = this.groups.at(-1);
     this.#votes.delete(sid);
     if (to === "LOOKING") this.#newEpoch = undefined;
-    const kind = to === "LOOKING" ? "begin" : to === "DOWN" ? "down" : "decide";
+    const kind = groupKinds[to] ?? "decide";
     // A reconfiguration's state changes get no row. Nor does DOWN to FOLLOWING: the server just first appears in the
     // logs.
     const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");

@@ -41,7 +41,8 @@ export function describeSubject(
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
   const { outcome } = timelineOf(view);
   const hasLeader = outcome.kind === "leader" && outcome.quorum !== "missing";
-  const headlineElection = !hasLeader ? elections.at(-1) : others.length === 0 ? won : undefined;
+  const onlyWon = others.length === 0 ? won : undefined;
+  const headlineElection = hasLeader ? onlyWon : elections.at(-1);
   const trigger = headlineElection && findTrigger(headlineElection, view);
   if (trigger) return describeTrigger(trigger, words);
   const steps = chapters.filter(({ segment }) => segment.step);

@@ -24,6 +24,7 @@ function toDiagramMessage(
   const hasDecided = state !== "LOOKING";
   const shown = vote.leader === null ? [] : [formatElectionTableVote(vote, notation)];
   const text = [...shown, ...(hasDecided || shown.length === 0 ? [state] : [])].join(" ");
-  const kind = event.type === "send" && event.lost ? "lost" : hasDecided ? "reply" : undefined;
-  return { line, from, to, text, ...(kind && { kind }) };
+  const message = { line, from, to, text };
+  if (event.type === "send" && event.lost) return { ...message, kind: "lost" };
+  return hasDecided ? { ...message, kind: "reply" } : message;
 }

@@ -122,8 +122,11 @@ const lookingBecause: Partial<
     `${servers(sids)} ${pluralForm(sids, "has", "have")} a newer epoch or newer data than ${lost === null ? "the leader" : `leader S${lost}`}. So ${servers(sids)} cannot follow ${lost === null ? "the leader" : `S${lost}`},`,
   "zxid-rollover": (sids) =>
     `${servers(sids)} ${pluralForm(sids, "is the leader, runs", "are leaders, run")} out of zxids for this epoch,`,
-  left: (sids, _, from) =>
-    `${servers(sids)} ${pluralForm(sids, "stops", "stop")} ${from === "LEADING" ? "leading" : from === "FOLLOWING" || from === "OBSERVING" ? "following the leader" : "following or leading"}`,
+  left: (sids, _, from) => {
+    const stops = `${servers(sids)} ${pluralForm(sids, "stops", "stop")}`;
+    if (from === "LEADING") return `${stops} leading`;
+    return `${stops} ${from === "FOLLOWING" || from === "OBSERVING" ? "following the leader" : "following or leading"}`;
+  },
   heard: (sids) =>
     `The ${pluralForm(sids, "log", "logs")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} missing. According to another server's log, ${servers(sids)} ${pluralForm(sids, "is", "are")} up`,
 };
@@ -248,7 +251,9 @@ export const texts = {
     if (guessed) return explainUnknownQuorum(total, guessed);
     if (unit === "groups")
       return `A quorum needs a majority in ${formatNeededGroups(support)}. Within a group, each vote counts with its server's configured weight (1 by default).`;
-    const there = up < need ? `only ${up}` : up === need ? `exactly ${up}` : String(up);
+    let there = String(up);
+    if (up < need) there = `only ${up}`;
+    if (up === need) there = `exactly ${up}`;
     return `There ${pluralForm(total, "is", "are")} ${plural(total, "voting server")}: ${there} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum (more than half) is ${need}.`;
   },
   up: ({ need, of: total, unit, guessed }: Support, up: number, paused: number) =>

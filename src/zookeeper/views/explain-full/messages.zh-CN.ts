@@ -82,12 +82,10 @@ const lookingBecause: Partial<Record<StateReason, (lost: number | null, from: Se
   "sync-timeout": () => "没有在限定时间内与 Leader 同步",
   "leader-behind": (lost) => `的 epoch 或数据比 ${leaderName(lost)} 新，不能跟随它`,
   "zxid-rollover": () => "身为 Leader，这个 epoch 的 zxid 计数已经用完",
-  left: (_, from) =>
-    from === "LEADING"
-      ? "不再担任 Leader"
-      : from === "FOLLOWING" || from === "OBSERVING"
-        ? "不再跟随 Leader"
-        : "退出原来的角色",
+  left: (_, from) => {
+    if (from === "LEADING") return "不再担任 Leader";
+    return from === "FOLLOWING" || from === "OBSERVING" ? "不再跟随 Leader" : "退出原来的角色";
+  },
   heard: () => "的日志缺失；从其他服务器的日志可知其在线",
 };
 
@@ -178,7 +176,9 @@ export const texts: ExplainMessages = {
     if (guessed) return explainUnknownQuorum(of, guessed);
     if (unit === "groups")
       return `服务器分为 ${of} 组，需要在其中 ${need} 组内过半。组内按各服务器配置的权重计票（默认为 1）。`;
-    const there = up < need ? `只有 ${up} 台` : up === need ? `正好 ${up} 台` : `${up} 台`;
+    let there = `${up} 台`;
+    if (up < need) there = `只有 ${there}`;
+    if (up === need) there = `正好 ${there}`;
     return `${of} 台服务器有投票权，过半需要 ${need} 票；${there}在线${pausedText(paused)}。`;
   },
   up: ({ need, of, unit, guessed }, up, paused) =>

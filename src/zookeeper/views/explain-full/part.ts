@@ -78,9 +78,9 @@ function legendOf(before: readonly Part[], messages: ExplainContext["messages"])
 function votesOf(facts: readonly Fact[]) {
   return facts.flatMap((fact) => {
     if (fact.kind === "older-election" || !("vote" in fact)) return [];
-    const other =
-      "was" in fact ? fact.was : "against" in fact ? fact.against : "received" in fact ? fact.received : null;
-    return [fact.vote, other];
+    if ("was" in fact) return [fact.vote, fact.was];
+    if ("against" in fact) return [fact.vote, fact.against];
+    return [fact.vote, "received" in fact ? fact.received : null];
   });
 }
 
@@ -102,8 +102,9 @@ function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Par
   ];
   const blocks = entries(items, part, context);
   if (blocks.length === 0) return [];
-  const { decision, joining, result } = words.headings;
-  const text = decided.length > 0 ? decision : joined.length > 0 ? joining : result;
+  let text = words.headings.result;
+  if (decided.length > 0) text = words.headings.decision;
+  else if (joined.length > 0) text = words.headings.joining;
   return [{ kind: "subheading", text }, ...blocks];
 }
 

@@ -201,7 +201,8 @@ export const texts = {
   follows: ({ sids, leader, leaderState, observes, isCounted }: Claim<"follows">) => {
     const decides = `${isCounted ? `${withVerb(sids, "has", "have")} seen a quorum of votes for` : withVerb(sids, "chooses", "choose")} S${leader} and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}`;
     if (leaderState === undefined || leaderState === "LEADING") return `${decides}.`;
-    return `${decides}, but S${leader} is ${leaderState === "LOOKING" ? "still LOOKING" : leaderState === "DOWN" ? "down" : `itself ${leaderState}`}.`;
+    if (leaderState === "LOOKING") return `${decides}, but S${leader} is still LOOKING.`;
+    return `${decides}, but S${leader} is ${leaderState === "DOWN" ? "down" : `itself ${leaderState}`}.`;
   },
   joins: ({ sids, leader, observes }: Claim<"joins">) =>
     `${withVerb(sids, "learns", "learn")} that S${leader} is the leader and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}.`,

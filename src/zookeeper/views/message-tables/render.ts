@@ -59,6 +59,15 @@ export function renderMessageTables(
     header.source === "log" ? header.cluster.servers.map(({ sid }) => sid) : initiallyRunning(header),
   );
   const steps = sections.filter(({ step }) => step).length;
+  const describeLegends = (section: Section, context: SectionContext): Block[] => {
+    const legend = describeNotation(context.notation, messages);
+    const marks = !areMarksExplained && hasMarks(section) ? [messages.legend([messages.notation.changed])] : [];
+    const newLegends = [...(legend === notation ? [] : [legend]), ...marks];
+    notation = legend;
+    areMarksExplained ||= marks.length > 0;
+    isSplitLegendShown ||= context.notation.split;
+    return newLegends.length === 0 ? [] : [{ kind: "line", text: messages.sentences(newLegends), tone: "quiet" }];
+  };
   sections.forEach((section, index) => {
     for (const sid of [...startedIn(section), ...parseSidList(section.step?.action["failed"])]) started.add(sid);
     const number = sections.slice(0, index + 1).filter((other) => other.step).length;
@@ -69,13 +78,7 @@ export function renderMessageTables(
       const unstarted = [...section.states.keys()].filter((sid) => !started.has(sid));
       blocks.push({ kind: "line", text: lookingText(section, unstarted, areSynonymsShown, context) });
       areSynonymsShown = true;
-      const legend = describeNotation(context.notation, messages);
-      const marks = !areMarksExplained && hasMarks(section) ? [messages.legend([messages.notation.changed])] : [];
-      const newLegends = [...(legend === notation ? [] : [legend]), ...marks];
-      if (newLegends.length > 0) blocks.push({ kind: "line", text: messages.sentences(newLegends), tone: "quiet" });
-      notation = legend;
-      areMarksExplained ||= marks.length > 0;
-      isSplitLegendShown ||= context.notation.split;
+      blocks.push(...describeLegends(section, context));
     }
     const rounds = section.rounds.filter(({ round }) => isSelected(round, selection));
     const roundContext = { ...context, isOld: createStaleVoteCheck(section, sections[index - 1]?.states ?? new Map()) };
@@ -91,13 +94,7 @@ export function renderMessageTables(
     isSplitLegendShown ||= split;
     blocks.push(...phases);
   });
-  if (isWholeRun && sections.length > 1) {
-    const last = sections.at(-1);
-    const states = groupByState(last?.states ?? new Map());
-    // Real logs may not show the leader's quorum, so fall back to a server that is LEADING when the logs end.
-    const leads = header.source === "log" ? states.find(({ state }) => state === "LEADING")?.sids : undefined;
-    blocks.push({ kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) });
-  }
+  if (isWholeRun && sections.length > 1) blocks.push(buildEndHeading(roundLog, messages));
   if (isWholeRun && selection.phases) {
     const fates = describeWriteOutcomes(roundLog, {
       cluster: header.cluster,
@@ -115,6 +112,13 @@ export function renderMessageTables(
     blocks.push({ kind: "line", text, tone: met ? "strong" : "bad" });
   }
   return blocks;
+}
+
+function buildEndHeading({ header, sections, result }: RoundLog, messages: TableMessages): Block {
+  const states = groupByState(sections.at(-1)?.states ?? new Map());
+  // Real logs may not show the leader's quorum, so fall back to a server that is LEADING when the logs end.
+  const leads = header.source === "log" ? states.find(({ state }) => state === "LEADING")?.sids : undefined;
+  return { kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) };
 }
 
 function initiallyRunning({ cluster }: Header): number[] {
@@ -224,24 +228,17 @@ function roundBlocks(round: Round, section: Section, selection: RoundSelection, 
   const first = !round.rows.some(hasReceivedVotes);
   const answers = joinsOnly(section) && !first;
   const isLast = round.round === section.rounds.at(-1)?.round;
-  const text = answers ? messages.answers : round.casts || !isLast ? messages.round(round.round) : messages.counting;
   const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
-  const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
-  const note = answers
-    ? isOld
-      ? messages.oldVotes
-      : ""
-    : !round.casts
-      ? unchangedNote(shown, messages)
-      : own
-        ? messages.ownVotes
-        : messages.votesArrive;
-  const condensed = section.states.size > condenseThreshold;
-  const table = condensed
-    ? buildCondensedTable(shown, context)
-    : first
-      ? buildInitialVotesTable(shown, context)
-      : buildVotesTable(shown, context);
+  let text = round.casts || !isLast ? messages.round(round.round) : messages.counting;
+  let note = own ? messages.ownVotes : messages.votesArrive;
+  if (answers) {
+    const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
+    text = messages.answers;
+    note = isOld ? messages.oldVotes : "";
+  } else if (!round.casts) note = unchangedNote(shown, messages);
+  const buildTable = first ? buildInitialVotesTable : buildVotesTable;
+  const table =
+    section.states.size > condenseThreshold ? buildCondensedTable(shown, context) : buildTable(shown, context);
   return [
     { kind: "subheading", text, note },
     { kind: "table", table },

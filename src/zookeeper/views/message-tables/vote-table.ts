@@ -65,7 +65,8 @@ function condensedCells(row: Row, context: SectionContext): Cell[] {
   const { messages, notation } = context;
   const own = (vote: Vote | null) => vote?.leader === row.sid;
   const [best] = row.heard;
-  const heard = textCell(best ? bestText(best) : row.heardCount > 0 ? messages.nothingBetter : "");
+  const otherwise = row.heardCount > 0 ? messages.nothingBetter : "";
+  const heard = textCell(best ? bestText(best) : otherwise);
   const holds = own(row.holds) ? messages.ownVoteEach : voteOrNothing(row.holds, context);
   return [
     textCell(own(row.held) ? messages.ownVoteEach : voteOrNothing(row.held, context)),
@@ -156,13 +157,15 @@ export function isUncounted({ by, from }: ReceiveEvent, tally: TallyEvent | unde
   return by === "equal" && tally?.quorum === true && !tally.supporters.includes(from);
 }
 
+const reportTones: Partial<Record<ReceiveEvent["outcome"], "won" | "lost">> = { joined: "won", ignored: "lost" };
+
 /** Such as "S1 FOLLOWING S3". The sender's epoch is appended unless the legend already gives it. */
 function reportText({ event }: ReceivedVote, notation: RoundNotation, messages: TableMessages): ReceivedVoteText {
   const { leader, peerEpoch } = event.vote;
   const otherEpoch = peerEpoch === notation.epoch ? undefined : peerEpoch;
   const reported = (epoch?: number) => `S${event.from} ${messages.reports(event.state, leader, epoch)}`;
   const text = reported(otherEpoch);
-  const tone = event.outcome === "joined" ? "won" : event.outcome === "ignored" ? "lost" : "agreed";
+  const tone = reportTones[event.outcome] ?? "agreed";
   // The + 1 keeps the comma before "epoch" on the first line.
   return otherEpoch === undefined ? { text, tone } : { text, tone, breakAt: reported().length + 1 };
 }

@@ -95,11 +95,9 @@ function actionText(sid: number, action: ActionText): string {
 }
 
 function placeText({ step, afterMs, round }: FirstDifferenceText): string {
-  const of = step === undefined ? (afterMs === undefined ? "" : `after ${afterMs} ms`) : `step ${step}`;
-  const inRound = round === undefined ? "" : `round ${round}`;
-  if (of !== "" && inRound !== "") return step === undefined ? ` ${of}, in ${inRound}` : ` in ${inRound} of ${of}`;
-  if (of === "") return inRound === "" ? " in the decision" : ` in ${inRound}`;
-  return step === undefined ? ` ${of}, in the decision` : ` in the decision of ${of}`;
+  const moment = round === undefined ? "the decision" : `round ${round}`;
+  if (step !== undefined) return ` in ${moment} of step ${step}`;
+  return afterMs === undefined ? ` in ${moment}` : ` after ${afterMs} ms, in ${moment}`;
 }
 
 function noChangeText(sid: number, reason: NoChange): string {

@@ -86,8 +86,9 @@ function actionText(sid: number, deed: ActionText): string {
 }
 
 function placeText({ step, afterMs, round }: FirstDifferenceText): string {
-  const of = step === undefined ? (afterMs === undefined ? "" : `${afterMs} ms 之后的`) : `第 ${step} 步的`;
-  return `${of}${round === undefined ? "决定" : `第 ${round} 轮交换`}`;
+  const moment = round === undefined ? "决定" : `第 ${round} 轮交换`;
+  if (step !== undefined) return `第 ${step} 步的${moment}`;
+  return afterMs === undefined ? moment : `${afterMs} ms 之后的${moment}`;
 }
 
 function noChangeText(sid: number, reason: NoChange): string {

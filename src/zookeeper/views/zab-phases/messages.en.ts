@@ -82,7 +82,8 @@ export const texts = {
       : `${says}. That is ${formatSupport(support)}, but a quorum is ${support.need}${groups(support)}.`;
   },
   serving: (sids: readonly number[], epoch: number | undefined, same: boolean) => {
-    const who = !same ? servers(sids) : sids.length > 1 ? "They" : "It";
+    const pronoun = sids.length > 1 ? "They" : "It";
+    const who = same ? pronoun : servers(sids);
     return `${who} ${sids.length > 1 ? "serve" : "serves"} clients${epoch === undefined ? "" : ` in epoch ${epoch}`}.`;
   },
 

@@ -61,8 +61,10 @@ export const texts: PhaseMessages = {
     if (!support) return `${says}。`;
     return `${says}：${formatSupport(support)}，${isQuorum ? "过半" : needed(support)}。`;
   },
-  serving: (sids, epoch, same) =>
-    `${same ? (sids.length > 1 ? "它们" : "它") : `${servers(sids)} `}开始${epoch === undefined ? "" : `在 epoch ${epoch} 中`}服务。`,
+  serving: (sids, epoch, same) => {
+    const pronoun = sids.length > 1 ? "它们" : "它";
+    return `${same ? pronoun : `${servers(sids)} `}开始${epoch === undefined ? "" : `在 epoch ${epoch} 中`}服务。`;
+  },
 
   committed: "已提交",
   onlyLogged: "只写入日志",
