@@ -196,7 +196,7 @@ export const texts = {
     const { listed, others, isCut } = selectCounts(counts);
     const amount = ({ have, unit }: CandidateCount) => (unit === "groups" ? plural(have, "group") : have);
     const texts = listed.map((one) => `S${one.vote.leader}: ${amount(one)}${one.isEnough ? ` ${check}` : ""}`);
-    if (others) texts.push(`others: ${amount(others)}`);
+    if (others) texts.push(`rest ${amount(others)} each`);
     return `${texts.join(", ")}${isCut ? " …" : ""}`;
   },
 
@@ -392,12 +392,8 @@ export const texts = {
     `${shortServers(sids)} got zxid ${zxid} from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}. That zxid marks the start of an epoch, not a write.`,
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `S${wins} would ${isSame ? "also win" : "win instead"} if all voters had received a write in epoch ${epoch}. Their zxids would then be equal, so the highest server id would decide.`,
-  deleted: (written: WriteList, sids: readonly number[], doubt: PossiblyConfirmedWrites | undefined) => {
-    const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}`;
-    return doubt
-      ? `${deletes}. ${doubtText(doubt, written.count)}`
-      : `${deletes}: no other server ever had ${them(written.count)}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`;
-  },
+  deleted: (written: WriteList, sids: readonly number[]) =>
+    `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}: no other server ever had ${them(written.count)}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`,
   copyDeleted: (written: WriteList, sids: readonly number[], keptBy: readonly number[]) => {
     const deletes = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}.`;
     if (keptBy.length === 0) return deletes;

@@ -277,10 +277,8 @@ export const texts: ElectionTableMessages = {
     `没有哪次写入的 zxid 是 ${zxid}：${servers(sids)} 加入时收到 S${leader} 的快照，zxid 由此而来。`,
   afterAnyWrite: (epoch, wins, isSame) =>
     `如果参加投票的服务器都收到过 epoch ${epoch} 中的写入，它们的 zxid 就会相同，那时 S${wins} ${isSame ? "同样" : ""}会因 sid 更大而当选。`,
-  deleted: ({ text, count }, sids, doubt) =>
-    doubt
-      ? `${servers(sids)} 删除 zxid 为 ${text} 的事务。${doubtText(doubt)}`
-      : `${servers(sids)} 删除 zxid 为 ${text} 的事务：其他服务器都没有这${count > 1 ? "些" : "个"}事务，也从未向客户端确认过。`,
+  deleted: ({ text, count }, sids) =>
+    `${servers(sids)} 删除 zxid 为 ${text} 的事务：其他服务器都没有这${count > 1 ? "些" : "个"}事务，也从未向客户端确认过。`,
   copyDeleted: ({ text }, sids, keptBy) =>
     `${servers(sids)} 删除 zxid 为 ${text} 的事务。${keptBy.length === 0 ? "" : `最终 ${servers(keptBy)} 有这些数据。`}`,
   diverged: ({ text }, sids) =>

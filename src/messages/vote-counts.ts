@@ -21,7 +21,7 @@ export interface ListedCounts {
 export function selectCounts(counts: readonly CandidateCount[]): ListedCounts {
   const lowest = counts.at(-1);
   const singles = counts.slice(1).filter(({ sids, have }) => sids.length === 1 && have === lowest?.have);
-  const others = singles.length > 1 ? singles[0] : undefined;
+  const others = singles.length > 2 ? singles[0] : undefined;
   const listed = others ? counts.filter((count) => !singles.includes(count)) : counts;
   const highest = listed.filter(({ have }) => have === counts[0]?.have);
   if (listed.length <= maxListed || highest.length === listed.length) return { listed, others, isCut: false };

@@ -21,7 +21,7 @@ export interface ElectionTableRow {
   readonly label: string;
   /** An indented detail of a scenario step, such as one round of votes. */
   readonly within?: boolean;
-  /** The label starts with the number of a step, so its further lines are indented. */
+  /** The label starts with the number of a step, so a second line beside the cells would look like another step. */
   readonly isNumbered?: boolean;
   /** Empty if the row has only a label. */
   readonly cells: readonly ElectionTableCell[];

@@ -180,9 +180,9 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
     // With a gap of one space, the label could touch the `*` that marks a changed vote.
-    const wrapped = wrapRowLabel(row, labels - indent.length - (margin - gap));
-    // A label of more than two lines goes above the cells, at full width.
-    const above = wrapped.length > 2 ? wrap(row.label, width - indent.length) : [];
+    const wrapped = wrapLabel(row.label, labels - indent.length - (margin - gap));
+    // A label that needs too many lines goes above the cells, at full width.
+    const above = wrapped.length > (row.isNumbered ? 1 : 2) ? wrap(row.label, width - indent.length) : [];
     const [first = "", ...rest] = above.length > 0 ? [] : wrapped;
     const cells = row.cells.map((cell, column) => {
       const mark = cell.changed ? chalk.yellow.bold("*") : " ";
@@ -198,12 +198,6 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
     return [...above.map((text) => indent + text), ...[line, ...below].map((text) => text.trimEnd())];
   });
   return [...(legend === undefined ? [] : wrap(legend, width)), ...head, ...body];
-}
-
-function wrapRowLabel({ label, isNumbered }: ElectionTableRow, width: number): string[] {
-  const lines = wrapLabel(label, width);
-  const hanging = lines.map((line, at) => (at > 0 ? `   ${line}` : line));
-  return isNumbered && hanging.every((line) => widthOf(line) <= width) ? hanging : lines;
 }
 
 function colourCell({ text, tone, changed }: ElectionTableCell, chalk: Style["chalk"]): string {

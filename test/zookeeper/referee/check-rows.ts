@@ -44,7 +44,7 @@ export function checkCount(
     return [...supporters.values()].every(({ length }) => length === 1) ? [] : ["a candidate has more than one vote"];
   const amountOf = (candidate: number) => raw.count(supporters.get(candidate) ?? [], line).have;
   const shown = [...count.matchAll(/S(\d+): (\d+)(?: groups?)?( ✔)?/g)];
-  const [, others] = /others: (\d+)/.exec(count) ?? [];
+  const [, others] = /rest (\d+)/.exec(count) ?? [];
   const rest = [...supporters.keys()].filter((candidate) => !shown.some(([, sid]) => Number(sid) === candidate));
   const highest = Math.max(...[...supporters.keys()].map(amountOf));
   const conditions = [

@@ -174,7 +174,7 @@ test("a note on writes is printed at its own step, and the referee rejects the l
 test("the referee catches this fault: a deleted write is not reported", async () => {
   const lines = await simulate("--zxid 1:15,0,0 --start 2+3,1");
   const faults = judge(lines, ({ steps, views }) => ({
-    steps: steps.filter(({ kind }) => kind !== "deleted"),
+    steps: steps.filter(({ kind }) => kind !== "copy-deleted"),
     fates: [],
     views: { ...views, "the table": ["S3 becomes and stays the leader."] },
   }));
@@ -185,9 +185,9 @@ test("the referee catches this fault: a deleted write is not reported", async ()
 
 test("the referee catches this fault: no client is said to have been told, although a disk is empty", async () => {
   const faults = judge(await simulate("--zxid 1:15,0,1:7 --start 2+3,1"), ({ steps }) => ({
-    steps: steps.map((one) => (one.kind === "deleted" ? { ...one, doubt: undefined } : one)),
+    steps: steps.map((one) => (one.kind === "lost" ? { ...one, doubt: undefined } : one)),
   }));
-  expect(faults).toMatch(/^deleted .* not true that the run proves it$/m);
+  expect(faults).toMatch(/^lost .* not true that the run proves it$/m);
 });
 
 test("a quorum has the time at which it was seen, and the referee rejects the time at which it was lost", async () => {

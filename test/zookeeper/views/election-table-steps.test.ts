@@ -58,8 +58,13 @@ test("a tie that does not fit the votes column continues on the next line", asyn
   expect(Math.max(...text.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
 });
 
-test("candidates with one vote each share a count", async () => {
-  expect((await printRows("four-servers")).join("\n")).toContain("(3, 0) (4, 0) S2: 2, others: 1");
+test("two candidates with one vote each are named, and more share a count", async () => {
+  expect(inOneLine(await print("simulate four-servers -f markdown"))).toContain("| S2: 2, S3: 1, S4: 1 |");
+  expect(inOneLine(await print("simulate partition -f markdown"))).toContain("| S1: 2, rest 1 each |");
+});
+
+test("a step's label that does not fit beside the cells takes its own line", async () => {
+  expect(await printRows("deposed-leader")).toContain("1. only S3 gets 2 writes");
 });
 
 test("a round has the same number in the table, --rounds and explain --round", async () => {

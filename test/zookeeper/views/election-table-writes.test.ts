@@ -77,7 +77,9 @@ test("every view reports the writes that a quorum of empty disks deletes, and be
 
 test("writes that an empty disk may once have had are not described as never confirmed", async () => {
   const text = await runSimulate("--zxid 1:15,0,1:7 --start 2+3,1");
-  expect(text).toContain("S1 deletes writes 8 to 15. Clients may have been told that the writes succeeded.");
+  expect(text).toContain(
+    "Writes 8 to 15 are lost, although S1 had them. Clients may have been told that the writes succeeded.",
+  );
   expect(text).not.toContain(unconfirmed);
 });
 
@@ -95,6 +97,7 @@ test("old writes are lost even if new writes get the same zxids", async () => {
 
 test("a follower that keeps lost writes under the zxids of new ones is said to differ from its leader", async () => {
   const text = await runSimulate("--zxid 1:15,0,0 --start 2+3 --write 3 --start 1");
+  expect(text).toContain("Writes 1 to 15 are lost");
   expect(text).toContain("S1 deletes writes 4 to 15.");
   expect(text).toContain("The data of S1 differs from the leader's. S1 keeps the lost writes 1 to 3");
 });

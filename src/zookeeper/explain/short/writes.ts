@@ -9,7 +9,7 @@ import type { WriteOutcome } from "../../rounds/write-outcomes.ts";
 import { countWrites, mergeRanges, toValidRanges } from "../../rounds/zxid-set.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import type { Fate } from "../facts.ts";
-import { countLostWrites } from "../lost-writes.ts";
+import { countLostWrites, mayBeAcknowledged } from "../lost-writes.ts";
 import { type TransactionReport, TransactionTracker } from "../transaction-tracker.ts";
 import { findLastWonElection } from "./how-elected.ts";
 import { type FateClaim, place, stepAt, type WriteStatement } from "./statements.ts";
@@ -40,7 +40,7 @@ export function findWriteStatements(timeline: Timeline): WriteStatement[] {
   return [
     ...findFailedStarts(view),
     ...findSnapshotZxids(report, view),
-    ...findFates(report, view),
+    ...mergeLosses(findFates(report, view)),
     ...findDeletions(report.outcomes, view),
     ...findDivergedLearners(report.outcomes, timeline),
     ...findWinnerAfterWrite(timeline),
@@ -98,9 +98,25 @@ function findFates({ fates, outcomes }: TransactionReport, view: ZooKeeperView):
   });
 }
 
-/** All servers that ever had the uncommitted writes delete them in one step, so one sentence says it all. */
-function isOneDeletion({ isLost, isCommitted, had, left, deletions }: WriteOutcome, view: ZooKeeperView): boolean {
-  if (!isLost || isCommitted || left.length > 0) return false;
+/** One election can lose writes whose copies end differently. They share a statement, which then names no copy. */
+function mergeLosses(statements: readonly WriteStatement[]): WriteStatement[] {
+  const keyOf = (one: WriteStatement) => {
+    const isLoss = one.kind === "lost" || one.kind === "undone" || one.kind === "committed-lost";
+    return isLoss ? JSON.stringify({ ...one, ranges: [], left: [] }) : String(statements.indexOf(one));
+  };
+  return groupBy(statements, keyOf).map(([first, ...others]) => {
+    if (others.length === 0 || !("ranges" in first)) return first;
+    const ranges = mergeRanges([first, ...others].flatMap((one) => ("ranges" in one ? one.ranges : [])));
+    if (!("left" in first)) return { ...first, ranges };
+    const isLeftSame = others.every((one) => "left" in one && String(one.left) === String(first.left));
+    return { ...first, ranges, left: isLeftSame ? first.left : [] };
+  });
+}
+
+/** All servers that ever had the unacknowledged writes delete them in one step, so one sentence says it all. */
+function isOneDeletion(outcome: WriteOutcome, view: ZooKeeperView): boolean {
+  const { isLost, had, left, deletions } = outcome;
+  if (!isLost || mayBeAcknowledged(outcome) || left.length > 0) return false;
   const steps = new Set(deletions.map(({ line }) => stepAt(view, line)));
   return steps.size === 1 && String(sortUnique(sidsOf(deletions))) === String(had);
 }

@@ -20,6 +20,8 @@ export interface RowContext extends Wording {
   readonly signs: Symbols;
   /** True if the logs span several days, so that row labels must include the date. */
   readonly days?: boolean;
+  /** Whether a row says that its votes belong to a newer election. Otherwise only a note does. */
+  readonly showsElections?: boolean;
   readonly isSlide?: boolean;
 }
 
@@ -67,7 +69,7 @@ function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): El
   const { words, signs } = context;
   const { cause, cellStates, changes, support } = frame;
   const changed = new Set(changes.map(({ sid }) => sid));
-  const label = withStepNumber(formatRowLabel(cause, words, context.days), cause);
+  const label = withStepNumber(formatRowLabel(cause, words, context), cause);
   const leaders = countLeaders(cellStates);
   const cells = [...cellStates].map(([sid, cellState]): ElectionTableCell => {
     const isChanged = changed.has(sid);
@@ -94,7 +96,11 @@ function isIndented(cause: FrameCause): boolean {
   return !["first", "step", "left-out", "members"].includes(cause.kind);
 }
 
-export function formatRowLabel(cause: FrameCause, words: ElectionTableMessages, days = false): string {
+export function formatRowLabel(
+  cause: FrameCause,
+  words: ElectionTableMessages,
+  { days = false, showsElections = false }: Pick<RowContext, "days" | "showsElections"> = {},
+): string {
   switch (cause.kind) {
     case "first":
       return words.first;
@@ -114,9 +120,9 @@ export function formatRowLabel(cause: FrameCause, words: ElectionTableMessages, 
     case "first-votes":
       return words.firstVotes(cause.sids);
     case "round":
-      return words.round(cause.round, cause.newElectionEpoch);
+      return words.round(cause.round, showsElections ? cause.newElectionEpoch : undefined);
     case "votes":
-      return words.votesAfter(cause.ms, cause.newElectionEpoch);
+      return words.votesAfter(cause.ms, showsElections ? cause.newElectionEpoch : undefined);
     case "elected":
       return words.elected(cause.leader);
     case "joined":

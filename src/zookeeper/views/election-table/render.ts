@@ -54,7 +54,7 @@ export function renderElectionTable(trace: ZooKeeperView, options: ElectionTable
   const paragraphs = isSlide
     ? [words.sentences([needed, special]).trim(), ...describeSlideResult(view, all, words)]
     : [needed, words.rule, special];
-  const electionTable = buildElectionTable(frames, context);
+  const electionTable = buildElectionTable(frames, { ...context, showsElections: full });
   const legend = paragraphs.filter((text) => text !== "");
   const heading =
     options.heading?.map((text): Block => ({ kind: "line", text })) ??

@@ -45,7 +45,7 @@ export function describeRanges(
     case "copy-deleted":
       return words.copyDeleted(writes, claim.sids, claim.keptBy);
     case "deleted":
-      return words.deleted(writes, claim.sids, claim.doubt);
+      return words.deleted(writes, claim.sids);
     case "undone":
       return words.undone(writes, claim.leader, claim.left, claim.byEpoch);
     case "survived":
