@@ -4,6 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { readPageData } from "../../page/page-data.ts";
 
 interface Example {
   /** The name of the built-in scenario that reproduces the example. */
@@ -163,7 +164,8 @@ test.each([
   "html",
 ])("the format %s has round 1, the vote counts and the state names", async (format) => {
   const { out } = await run(["simulate", "five-server-restart", "-f", format]);
-  for (const text of ["round 1", "S2: 3", "LOOKING", "FOLLOWING", "LEADING"]) expect(out).toContain(text);
+  const shown = format === "html" ? JSON.stringify(readPageData(out)) : out;
+  for (const text of ["round 1", "S2: 3", "LOOKING", "FOLLOWING", "LEADING"]) expect(shown).toContain(text);
 });
 
 test("the election table says why a late server's own vote changes nothing", async () => {

@@ -1,6 +1,7 @@
 /** Tests the election table and the short explanation of runs with several steps. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { readPageData } from "../../page/page-data.ts";
 
 async function print(command: string): Promise<string> {
   return (await run(command.split(" "))).out;
@@ -21,7 +22,9 @@ test("a returning server takes two rows, and the leader and its follower count f
     "S3 joins S2 FOLLOWING LEADING FOLLOWING",
   ]);
   expect(await print(`explain ${returning}`)).not.toContain("election 2");
-  expect(await print(`simulate ${returning} -f html`)).not.toContain("election 2");
+  const page = JSON.stringify(readPageData(await print(`simulate ${returning} -f html`)));
+  expect(page).toContain("4. S3 is back");
+  expect(page).not.toContain("round 3");
 });
 
 test("--full shows the old vote that a returning server adopts, and counts it for the leader", async () => {

@@ -4,6 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { readPageData } from "../../page/page-data.ts";
 
 async function runSimulate(flags: string, files: Record<string, string> = {}): Promise<string> {
   const { out } = await run(["simulate", ...flags.split(" ")], { files });
@@ -68,8 +69,8 @@ test("every view reports the writes that a quorum of empty disks deletes, and be
   const explanation = await runExplain(emptyQuorum);
   expect(explanation).toContain(`${lost}. What happened`);
   expect(await runExplain(`${emptyQuorum} --brief`)).toContain(lost);
-  const page = await runSimulate(`${emptyQuorum} -f html`);
-  for (const text of [table, explanation, page]) expect(text).toContain("S1 deletes writes 1 to 15.");
+  const page = JSON.stringify(readPageData(await runSimulate(`${emptyQuorum} -f html`)));
+  for (const text of [table, explanation, page]) expect(text).toContain("S1 deletes writes 1 to 15");
   expect(JSON.parse(await runExplain(`${emptyQuorum} --json`)).transactions).toMatchObject([
     { kind: "lost", range: ["0x100000001", "0x10000000f"], dropped: [1], left: [], mayBeConfirmed: "members" },
   ]);
