@@ -4,6 +4,7 @@ import type { ClusterDescription } from "../../../src/library/scenario.ts";
 import { runScenario } from "../../../src/page/edit-scenario.ts";
 import { builtinDescription } from "../../../src/scenario/importers/builtin-scenarios.ts";
 import { run } from "../../cli/fake-io.ts";
+import { readPageData } from "../../page/page-data.ts";
 
 const three = [1, 2, 3];
 const relist = (sid: number, members: number[]) => [{ fail: [sid] }, { restart: [sid], members }];
@@ -96,8 +97,9 @@ test("a cut trace is not explained, because its end decides what is lost", async
 test("the slide and the page show the lists and the lost write", async () => {
   for (const format of ["svg", "html"]) {
     const { out } = await run(["simulate", "grow-badly", "--format", format]);
-    expect(out).toContain("member list");
-    expect(out).toContain("S1 and S2 drop the acknowledged write 1:4");
+    const shown = format === "html" ? JSON.stringify(readPageData(out)) : out;
+    expect(shown).toContain("member list");
+    expect(shown).toContain("S1 and S2 drop the acknowledged write 1:4");
   }
 });
 
