@@ -64,7 +64,7 @@ export function createTracePrinter(
           words: electionTableMessagesOf(language),
           full,
         });
-      return printElectionTable(electionTable, { format, command: options.command }, outputStyle);
+      return printElectionTable(electionTable, { ...options, format }, outputStyle);
     }
     const renderSegment = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
     const words = protocolMessagesOf(language);

@@ -1,7 +1,7 @@
 import type { Run } from "../compare/results.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { Language } from "../messages/languages.ts";
-import type { PictureFormat } from "../render/print.ts";
+import type { PictureFormat, PrintOptions } from "../render/print.ts";
 import type { Style } from "../render/style.ts";
 import type { DiskSet } from "../scenario/disks/disk.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
@@ -39,6 +39,8 @@ export interface TableOptions {
   readonly step?: number | undefined;
   /** The command line, which the SVG format shows at the bottom if it fits. */
   readonly command?: string | undefined;
+  /** Not called if the output has no election table. */
+  readonly onTableParts?: PrintOptions["onTableParts"];
   /** A lesson's own lines above ZooKeeper's election table, in place of the headline and the legend. */
   readonly heading?: readonly string[] | undefined;
 }

@@ -2,7 +2,7 @@ import type { Block } from "./document.ts";
 import { blocksToMarkdown } from "./markdown.ts";
 import { buildSlide, slideToSvg } from "./picture/slide.ts";
 import type { Style } from "./style.ts";
-import { blocksToText } from "./terminal-text.ts";
+import { blocksToTableParts, blocksToText, type TableParts } from "./terminal-text.ts";
 
 export const pictureFormats = ["svg", "mermaid"] as const;
 export type PictureFormat = (typeof pictureFormats)[number];
@@ -15,9 +15,13 @@ export interface PrintOptions {
   readonly format: "table" | "markdown" | "svg";
   /** The command that produces this output. SVG pictures show it at the bottom. */
   readonly command?: string | undefined;
+  /** Receives terminal text in pieces too, for showing it row by row. */
+  readonly onTableParts?: ((parts: TableParts | undefined) => void) | undefined;
 }
 
-export function printElectionTable(blocks: readonly Block[], { format, command }: PrintOptions, style: Style): string {
+export function printElectionTable(blocks: readonly Block[], options: PrintOptions, style: Style): string {
+  const { format, command, onTableParts } = options;
+  if (format === "table") onTableParts?.(blocksToTableParts(blocks, style));
   if (format === "markdown") return blocksToMarkdown(blocks);
   const slide = format === "svg" ? buildSlide(blocks) : undefined;
   return slide ? slideToSvg(slide, command, style.messages.language) : blocksToText(blocks, style);

@@ -1,23 +1,59 @@
 import CliTable from "cli-table3";
 import type { Block, Cell, CellLine, Table } from "./document.ts";
-import { electionTableToText } from "./election-table/text.ts";
+import { drawElectionTable, linesOf } from "./election-table/text.ts";
 import type { Style } from "./style.ts";
 import { minCellWidth, widthOf, wrap, wrapCell } from "./text-width.ts";
 
 export function blocksToText(blocks: readonly Block[], style: Style): string {
-  const parts: string[] = [];
+  return `${renderEachBlock(blocks, style).join("\n")}\n`;
+}
+
+/** The text of `blocksToText` in pieces. Each piece consists of whole lines. */
+export interface TableParts {
+  /** The first sentence, which names the winner. */
+  readonly headline: string;
+  readonly legend: string;
+  readonly columnHeadings: string;
+  readonly rows: readonly string[];
+  /** The text below the election table, starting with an empty line. It includes the columns that did not fit. */
+  readonly footer: string;
+}
+
+/** Returns undefined if there is no election table. */
+export function blocksToTableParts(blocks: readonly Block[], style: Style): TableParts | undefined {
+  const at = blocks.findIndex(({ kind }) => kind === "election-table");
+  const block = blocks[at];
+  if (block?.kind !== "election-table") return undefined;
+  const [table, ...otherColumns] = drawElectionTable(block.electionTable, block.join, style);
+  if (!table) return undefined;
+  const texts = renderEachBlock(blocks, style);
+  const above = texts.slice(0, at);
+  const toText = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join("");
+  return {
+    headline: toText(above.slice(0, 1)),
+    legend: toText([...above.slice(1), "", ...table.legend]),
+    columnHeadings: toText(table.head),
+    rows: table.rows.map(toText),
+    footer: toText([...otherColumns.flatMap((part) => ["", ...linesOf(part)]), ...texts.slice(at + 1)]),
+  };
+}
+
+/** A block's text starts with the empty line before it, if any, and has no final line break. */
+function renderEachBlock(blocks: readonly Block[], style: Style): string[] {
+  const texts: string[] = [];
   let previous: Block | undefined;
   let labelWidth = 0;
   for (const [at, written] of blocks.entries()) {
     const block = style.ascii && "text" in written ? { ...written, text: toAscii(written.text) } : written;
-    if (previous && gapBefore(block, previous)) parts.push("");
+    let text: string;
     if (block.kind === "entry") {
       if (previous?.kind !== "entry") labelWidth = widestLabel(blocks, at);
-      parts.push(block.step === undefined ? entryText(block, labelWidth, style) : numberedItemText(block, style));
-    } else parts.push(blockText(block, style));
+      text = block.step === undefined ? entryText(block, labelWidth, style) : numberedItemText(block, style);
+    } else text = blockText(block, style);
+    texts.push(previous && gapBefore(block, previous) ? `\n${text}` : text);
     previous = block;
   }
-  return `${parts.join("\n")}\n`;
+  return texts;
 }
 
 const asciiReplacements: Readonly<Record<string, string>> = { "…": "...", "×": "x", "§": "section " };
@@ -83,7 +119,7 @@ function blockText(block: Exclude<Block, Entry>, { chalk, width, ascii }: Style)
     case "table":
       return tableText(block.table, { chalk, width, ascii });
     case "election-table":
-      return electionTableToText(block.electionTable, block.join, { chalk, width }).join("\n");
+      return drawElectionTable(block.electionTable, block.join, { chalk, width }).map((part) => linesOf(part).join("\n")).join("\n\n");
     case "line": {
       const tone = { strong: chalk.bold, quiet: chalk.dim, bad: chalk.red };
       const color = block.tone ? tone[block.tone] : (text: string) => text;

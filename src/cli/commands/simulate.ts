@@ -1,3 +1,4 @@
+import type { TableParts } from "../../render/terminal-text.ts";
 import { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { defaultScenario, loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
@@ -72,19 +73,21 @@ async function run(inputs: readonly string[], options: SimulateOptions, context:
   if (wantsPlay && !isOnTerminal) notify({ kind: "needs-terminal", option: "--play" });
   const isPlayed = wantsPlay && isOnTerminal;
   const result = await writeOutput(io, options, async (output) => {
-    const electionTable: string[] = [];
-    const bufferedOutput = { write: (text: string) => electionTable.push(text) };
-    const printer = await createTracePrinter(
-      protocolService,
-      shownOptions,
-      isPlayed ? bufferedOutput : output,
-      context,
-    );
+    const played: { text: string; parts?: TableParts | undefined } = { text: "" };
+    const onTableParts = (parts: TableParts | undefined) => {
+      played.parts = parts;
+    };
+    const buffer = { write: (text: string) => (played.text += text) };
+    const printer = isPlayed
+      ? await createTracePrinter(protocolService, { ...shownOptions, onTableParts }, buffer, context)
+      : await createTracePrinter(protocolService, shownOptions, output, context);
     // All output formats except JSON and NDJSON keep the trace events in memory until the simulation ends.
     const keepsEvents = options.format !== "ndjson" && options.format !== "json";
     const last = simulateTrace(protocolService, cluster, (line) => printer.line(line), keepsEvents);
-    if (isPlayed)
-      await (await import("../terminal/row-by-row.ts")).stepThroughTable(electionTable.join(""), language, io);
+    if (isPlayed) {
+      const { stepThroughTable } = await import("../terminal/row-by-row.ts");
+      await stepThroughTable(played.text, played.parts, language, io);
+    }
     return last;
   });
   const hasNoScenarioArguments = inputs.length === 0 && flagsToArgv(flags, options).length === 0;

@@ -1,25 +1,15 @@
+import type { TableParts } from "../../render/terminal-text.ts";
 import type { Io } from "../../app/files/io.ts";
 import type { Language } from "../../messages/languages.ts";
 import { noticeMessagesOf } from "../translations.ts";
 import { Screen } from "./screen.ts";
 
-interface TableParts {
-  /** The first sentence, which names the winner. */
-  readonly headline: string;
-  readonly legend: string;
-  readonly columnHeadings: string;
-  readonly rows: readonly string[];
-  /** The text below the election table, starting with an empty line. */
-  readonly footer: string;
-}
-
 /**
  * Shows an election table one row at a time, and then the result. Enter shows the next row, a number jumps to that row,
- * and `q` quits. If `text` has no table, it is shown one screen at a time.
+ * and `q` quits. Without `parts`, the whole `text` is shown one screen at a time.
  */
-export async function stepThroughTable(text: string, language: Language, io: Io): Promise<void> {
+export async function stepThroughTable(text: string, parts: TableParts | undefined, language: Language, io: Io): Promise<void> {
   const screen = new Screen(io, language);
-  const parts = splitTable(text);
   if (!parts) return screen.printParagraphs(text);
   const total = parts.rows.length;
   for (let shown = 0; shown <= total; ) {
@@ -46,33 +36,4 @@ function renderFrame({ legend, columnHeadings, rows }: TableParts, shown: number
   let first = Math.max(0, shown - screen.capacity);
   while (first < shown - 1 && !fits(from(first))) first++;
   return from(first);
-}
-
-const colourEscape = /\p{Cc}\[[\d;]*m/gu;
-
-/** Splits a rendered election table into its parts. Returns undefined if the text has no such table. */
-function splitTable(text: string): TableParts | undefined {
-  const lines = text.split(/(?<=\n)/);
-  const plain = lines.map((line) => line.replace(colourEscape, "").trimEnd());
-  // Find the line of column headings (S1, S2, …). Its indentation equals the width of the row labels.
-  const head = plain.findIndex((line) => /^ {4,}S\d+/.test(line));
-  if (head < 0) return undefined;
-  const labelWidth = plain[head]?.search(/\S/) ?? 0;
-  const blank = plain.indexOf("", head);
-  const end = blank < 0 ? lines.length : blank;
-  const rows: string[] = [];
-  for (let at = head + 1; at < end; at++) {
-    // A long row label wraps onto extra lines, which have no cells. So a line that ends within the label column belongs
-    // to the row above.
-    const isContinuation = rows.length > 0 && (plain[at]?.length ?? 0) <= labelWidth;
-    rows.push(`${isContinuation ? rows.pop() : ""}${lines[at]}`);
-  }
-  const afterHeadline = Math.min(head, plain.findIndex((line) => /[.。]$/.test(line)) + 1);
-  return {
-    headline: lines.slice(0, afterHeadline).join(""),
-    legend: lines.slice(afterHeadline, head).join(""),
-    columnHeadings: lines[head] ?? "",
-    rows,
-    footer: lines.slice(end).join(""),
-  };
 }

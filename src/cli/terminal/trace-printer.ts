@@ -1,3 +1,4 @@
+import type { TableOptions } from "../../protocols/service.ts";
 import { createTables, type ProtocolService } from "../../app/explain.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { PageData } from "../../render/html/page-data.ts";
@@ -22,7 +23,7 @@ export interface TracePrinter {
 /** JSON is written line by line; tables are written after the last line. */
 export async function createTracePrinter(
   protocolService: ProtocolService,
-  options: TraceOutputOptions & { readonly command?: string },
+  options: TraceOutputOptions & Pick<TableOptions, "command" | "onTableParts">,
   output: Target,
   context: CommandContext,
 ): Promise<TracePrinter> {

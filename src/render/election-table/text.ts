@@ -22,8 +22,20 @@ interface TableLayout {
   readonly keepsCountsWhole?: true;
 }
 
+/** The lines of a drawn table. A row can take several lines. */
+export interface DrawnTable {
+  /** Explains the abbreviations in the cells. */
+  readonly legend: readonly string[];
+  readonly head: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+export function linesOf({ legend, head, rows }: DrawnTable): string[] {
+  return [...legend, ...head, ...rows.flat()];
+}
+
 /** To fit the terminal, tries smaller gaps, abbreviated cells and merged columns, and last splits the table. */
-export function electionTableToText(electionTable: ElectionTable, join: HeaderJoiner, style: TextStyle): string[] {
+export function drawElectionTable(electionTable: ElectionTable, join: HeaderJoiner, style: TextStyle): DrawnTable[] {
   const withoutExtraRows = dropShortOnlyRows(electionTable);
   const { tight, narrow, short, shortest } = electionTable.legends ?? {};
   const adjacentMerged = mergeEqualColumns(electionTable, join, true);
@@ -35,7 +47,7 @@ export function electionTableToText(electionTable: ElectionTable, join: HeaderJo
     ...withGapVariants(shortenCells(withoutExtraRows, "tight"), tight),
   ];
   const best = drawShortestLayout(complete.flatMap(withCountVariants), style);
-  if (best) return best;
+  if (best) return [best];
   const candidates: TableLayout[] = [
     ...(narrow === undefined ? [] : withGapVariants(shortenCells(withoutExtraRows, "narrow"), narrow)),
     ...withGapVariants(shortenCells(electionTable, "short"), short),
@@ -53,7 +65,7 @@ export function electionTableToText(electionTable: ElectionTable, join: HeaderJo
   ];
   const fitting = candidates.find((candidate) => requiredWidth(candidate) <= style.width);
   const drawn = fitting && drawShortestLayout(withCountVariants(fitting), style);
-  if (drawn) return drawn;
+  if (drawn) return [drawn];
   const wide = candidates.at(-1)?.electionTable ?? electionTable;
   // The heading of a merged column lists many servers, and can be wider than the terminal.
   const maxHeadWidth = Math.max(minLabelWidth, style.width - requiredLabelWidth(wide) - margin - countWidth(wide));
@@ -62,28 +74,28 @@ export function electionTableToText(electionTable: ElectionTable, join: HeaderJo
     gap: margin,
     maxHeadWidth,
   });
-  const parts: string[][] = [];
+  const parts: DrawnTable[] = [];
   for (let from = 0; from < wide.columns.length; ) {
     let to = from + 1;
     while (to < wide.columns.length && requiredWidth(part(from, to + 1)) <= style.width) to++;
-    parts.push(from > 0 ? [""] : [], drawLayout(part(from, to), style));
+    parts.push(drawLayout(part(from, to), style));
     from = to;
   }
-  return parts.flat();
+  return parts;
 }
 
 /**
  * Draws the fitting layout with the fewest lines. The first one has the most readable cells, so abbreviated cells win
  * only if they save more than two lines.
  */
-function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle): string[] | undefined {
-  let best: { readonly lines: string[]; readonly cost: number } | undefined;
+function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle): DrawnTable | undefined {
+  let best: { readonly drawn: DrawnTable; readonly cost: number } | undefined;
   for (const candidate of candidates.filter((one) => requiredWidth(one) <= style.width)) {
     const drawn = drawLayout(candidate, style);
-    const cost = drawn.length + (candidate.electionTable === candidates[0]?.electionTable ? 0 : 2);
-    if (!best || cost < best.cost) best = { lines: drawn, cost };
+    const cost = linesOf(drawn).length + (candidate.electionTable === candidates[0]?.electionTable ? 0 : 2);
+    if (!best || cost < best.cost) best = { drawn, cost };
   }
-  return best?.lines;
+  return best?.drawn;
 }
 
 function withCountVariants(layout: TableLayout): TableLayout[] {
@@ -160,7 +172,7 @@ function indentOf({ within }: ElectionTableRow): string {
   return within ? "   " : " ";
 }
 
-function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string[] {
+function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): DrawnTable {
   const { electionTable, gap, legend } = candidate;
   const widths = columnWidths(candidate);
   const labels = Math.min(
@@ -176,7 +188,7 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
     const counts = electionTable.counts === undefined || line > 0 ? "" : spaces + electionTable.counts;
     return chalk.dim(`${" ".repeat(labels)}${columns.join("")}${counts}`.trimEnd());
   });
-  const body = electionTable.rows.flatMap((row) => {
+  const rows = electionTable.rows.map((row) => {
     const indent = indentOf(row);
     if (row.cells.length === 0) return wrap(row.label, width - indent.length).map((line) => indent + line);
     // With a gap of one space, the label could touch the `*` that marks a changed vote.
@@ -197,7 +209,7 @@ function drawLayout(candidate: TableLayout, { chalk, width }: TextStyle): string
     });
     return [...above.map((text) => indent + text), ...[line, ...below].map((text) => text.trimEnd())];
   });
-  return [...(legend === undefined ? [] : wrap(legend, width)), ...head, ...body];
+  return { legend: legend === undefined ? [] : wrap(legend, width), head, rows };
 }
 
 function colourCell({ text, tone, changed }: ElectionTableCell, chalk: Style["chalk"]): string {

@@ -53,7 +53,7 @@ function refuseOptions<Options>(options: Options, names: readonly (keyof Options
 export type StillOptions = TableOptions & { readonly format: Exclude<TableOptions["format"], "animation"> };
 
 export function createResizePrinter(options: StillOptions, style: () => Style): TracePrinter {
-  const { format, full, step, command } = options;
+  const { format, full, step } = options;
   if (format === "csv" || format === "mermaid") throw refusal(`--format ${format}`);
   if (format !== "svg") refuseOptions(options, ["messages", "phases", "rounds", "server"]);
   return collect((view) => {
@@ -61,7 +61,7 @@ export function createResizePrinter(options: StillOptions, style: () => Style): 
     const outputStyle = style();
     const wording = wordingFor(view, outputStyle.messages.language, outputStyle.ascii);
     const blocks = renderResizeTable(view, findOutcome(view), { ...wording, full, step, isSlide: format === "svg" });
-    return printElectionTable(blocks, { format, command }, outputStyle);
+    return printElectionTable(blocks, { ...options, format }, outputStyle);
   });
 }
 

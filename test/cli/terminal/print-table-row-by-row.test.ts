@@ -50,3 +50,10 @@ test("--play keeps the column headings in view when the election table is taller
 test("--play prints everything at once without an interactive terminal", async () => {
   expect((await run(["simulate", "--play"])).out).toBe((await run(["simulate"])).out);
 });
+
+test("--play shows a label above its cells together with those cells", async () => {
+  const argv = "simulate --servers 7 --leader 7 --partition 1,2,3/4,5,6,7 --heal --full".split(" ");
+  const frames = (await screensOf([...argv, "--play"], () => "")).filter((screen) => screen.includes("\nRow "));
+  const first = frames.find((frame) => frame.includes("the network splits"));
+  expect(first?.split("\n").at(-3)).toMatch(/^ {8,}\S/);
+});

@@ -18,7 +18,7 @@ export function createElectionTablePrinter(
     (view) => {
       const outputStyle = style();
       const blocks = renderElectionTable(view, toElectionTableOptions(view, options, outputStyle));
-      return printElectionTable(blocks, { format, command: options.command }, outputStyle);
+      return printElectionTable(blocks, { ...options, format }, outputStyle);
     },
   );
 }
