@@ -2,8 +2,9 @@ import type { ElectionTableMessages } from "../messages/election-table.en.ts";
 import { electionTableMessagesOf } from "../messages/translations.ts";
 import type { Block } from "../render/document.ts";
 import { collapseSteps, maxScreenRows, maxSlideRows } from "../render/election-table/collapse-rows.ts";
+import type { HeaderJoiner } from "../render/election-table/columns.ts";
 import { addNetwork, trackNetwork } from "../render/election-table/network-faults.ts";
-import type { ElectionTableRow } from "../render/election-table/table.ts";
+import type { ElectionTable, ElectionTableRow } from "../render/election-table/table.ts";
 import { buildElectionTableHeading, buildFailedExpectationBlocks, titleOf } from "../render/headings.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../trace/format/protocol-events.ts";
@@ -46,11 +47,10 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
   const subject = title ?? describeStepForHeadline(requestedSteps, context);
   const rows = [...firstRow(shown, context), ...shown.flatMap((chapter) => chapter.rows)];
   const counts = rows.some(({ count }) => count !== undefined) ? extension.counts : undefined;
-  const electionTable = {
-    columns: [
-      ...sidsOf(view.trace.header.cluster.servers).map(words.server),
-      ...(extension.extraColumn ? [extension.extraColumn.head] : []),
-    ],
+  const sids = sidsOf(view.trace.header.cluster.servers);
+  const electionTable: ElectionTable = {
+    parties: extension.extraColumn ? [...sids, "zookeeper"] : sids,
+    columns: [...sids.map(words.server), ...(extension.extraColumn ? [extension.extraColumn.head] : [])],
     ...(counts !== undefined && { counts }),
     rows: dimUnchangedCells(rows),
   };
@@ -61,7 +61,7 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
       electionTable: isSlide
         ? addNetwork(electionTable, trackNetwork(view, extension.extraColumn !== undefined))
         : electionTable,
-      join: (heads) => joinHeadings(heads, words.columns),
+      join: createHeaderJoiner(words),
     },
     ...extension.below(requestedSteps.map(({ segment }) => segment)).map(sanitizeBlock),
     ...[
@@ -104,9 +104,12 @@ function dimUnchangedCells(rows: readonly ElectionTableRow[]): ElectionTableRow[
   }));
 }
 
-function joinHeadings(heads: readonly string[], columns: (sids: readonly number[]) => string): string {
-  const sids = heads.flatMap((head) => (/^S\d+$/.test(head) ? [Number(head.slice(1))] : []));
-  return [columns(sids), ...heads.filter((head) => !/^S\d+$/.test(head))].filter((text) => text !== "").join(" ");
+function createHeaderJoiner(words: ElectionTableMessages): HeaderJoiner {
+  return ({ columns, parties }) => {
+    const sids = parties.filter((party) => typeof party === "number");
+    const others = columns.filter((_, at) => parties[at] === "zookeeper");
+    return [words.columns(sids), ...others].filter((text) => text !== "").join(" ");
+  };
 }
 
 function sanitizeBlock(block: Block): Block {

@@ -15,7 +15,7 @@ export function animateElectionTable(
 ): Animation | undefined {
   const slide = buildSlide(blocks);
   if (!slide) return undefined;
-  const { columns, rows } = slide.electionTable;
+  const { columns, parties, rows } = slide.electionTable;
   const after = blocks.slice(blocks.findIndex(({ kind }) => kind === "election-table") + 1);
   const notes = after.flatMap((block) => ("text" in block && block.text !== "" ? splitIntoCaptions(block.text) : []));
   const scenes = rows.map(
@@ -26,7 +26,7 @@ export function animateElectionTable(
       cells: row.cells,
       rowCount: at + 1,
       network: row.network,
-      flights: findFirstRequests(row, rows[at - 1], columns, messages),
+      flights: findFirstRequests(row, rows[at - 1], parties, messages),
       ...(!row.within && { begins: row.label }),
       ...(at === rows.length - 1 && { isOver: true }),
     }),
@@ -54,17 +54,15 @@ function describeChanges(
 function findFirstRequests(
   row: ElectionTableRow,
   above: ElectionTableRow | undefined,
-  columns: readonly string[],
+  parties: readonly (Party | undefined)[],
   messages: readonly DiagramMessage[],
 ): Flight[] {
-  // Some protocols have a last column for ZooKeeper.
-  const service = /^S\d/.test(columns.at(-1) ?? "") ? -1 : columns.length - 1;
-  const columnOf = (party: Party) => (party === "zookeeper" ? service : columns.indexOf(`S${party}`));
   const requests = messages.filter(
     ({ line, kind }) => line > (above?.line ?? 1) && line <= (row.line ?? 0) && kind !== "reply",
   );
   const flights = requests.flatMap(({ text, ...ends }): Flight[] => {
-    const [from, to] = [columnOf(ends.from), columnOf(ends.to)];
+    const from = parties.indexOf(ends.from);
+    const to = parties.indexOf(ends.to);
     if (from < 0 || to < 0 || from === to || text !== requests[0]?.text) return [];
     return [{ from, to, text, fate: isLinked(row.network, from, to) ? "sent" : "lost" }];
   });

@@ -55,7 +55,7 @@ export function blocksToMermaid(
   const isMerged = whole.columns.length > maxColumns;
   const electionTable = isMerged ? mergeEqualColumns(whole, found.join, false) : whole;
   const lanes = isMerged ? findEqualColumns(whole, false) : whole.columns.map((_, column) => [column]);
-  const parties = whole.columns.map(partyOf);
+  const { parties } = whole;
   const laneOf = new Map(lanes.flatMap((columns, lane) => columns.map((column) => [parties[column], lane] as const)));
   const names = electionTable.columns.map((head, lane) => (laneOf.get("zookeeper") === lane ? "ZooKeeper" : head));
   const heading = blocks.slice(0, blocks.indexOf(found)).flatMap((block) => ("text" in block ? [block.text] : []));
@@ -74,10 +74,6 @@ export function blocksToMermaid(
     ...rows,
   ];
   return `${lines.join("\n  ")}\n`;
-}
-
-function partyOf(heading: string): Party {
-  return /^S\d+$/.test(heading) ? Number(heading.slice(1)) : "zookeeper";
 }
 
 /** The messages sent since the previous row. */

@@ -119,7 +119,9 @@ function blockText(block: Exclude<Block, Entry>, { chalk, width, ascii }: Style)
     case "table":
       return tableText(block.table, { chalk, width, ascii });
     case "election-table":
-      return drawElectionTable(block.electionTable, block.join, { chalk, width }).map((part) => linesOf(part).join("\n")).join("\n\n");
+      return drawElectionTable(block.electionTable, block.join, { chalk, width })
+        .map((part) => linesOf(part).join("\n"))
+        .join("\n\n");
     case "line": {
       const tone = { strong: chalk.bold, quiet: chalk.dim, bad: chalk.red };
       const color = block.tone ? tone[block.tone] : (text: string) => text;

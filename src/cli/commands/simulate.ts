@@ -1,4 +1,3 @@
-import type { TableParts } from "../../render/terminal-text.ts";
 import { Command } from "commander";
 import type { Io } from "../../app/files/io.ts";
 import { defaultScenario, loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
@@ -8,6 +7,7 @@ import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import { simulateTrace } from "../../app/simulate.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { isArchiveName } from "../../formats/archives/detect-binary-format.ts";
+import type { TableParts } from "../../render/terminal-text.ts";
 import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import { formatShellCommand } from "../../text/shell-quote.ts";
 import { hasOwnLists } from "../../trace/cluster/member-lists.ts";

@@ -1,6 +1,6 @@
-import type { TableParts } from "../../render/terminal-text.ts";
 import type { Io } from "../../app/files/io.ts";
 import type { Language } from "../../messages/languages.ts";
+import type { TableParts } from "../../render/terminal-text.ts";
 import { noticeMessagesOf } from "../translations.ts";
 import { Screen } from "./screen.ts";
 
@@ -8,7 +8,12 @@ import { Screen } from "./screen.ts";
  * Shows an election table one row at a time, and then the result. Enter shows the next row, a number jumps to that row,
  * and `q` quits. Without `parts`, the whole `text` is shown one screen at a time.
  */
-export async function stepThroughTable(text: string, parts: TableParts | undefined, language: Language, io: Io): Promise<void> {
+export async function stepThroughTable(
+  text: string,
+  parts: TableParts | undefined,
+  language: Language,
+  io: Io,
+): Promise<void> {
   const screen = new Screen(io, language);
   if (!parts) return screen.printParagraphs(text);
   const total = parts.rows.length;

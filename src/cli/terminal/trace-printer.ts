@@ -1,6 +1,6 @@
-import type { TableOptions } from "../../protocols/service.ts";
 import { createTables, type ProtocolService } from "../../app/explain.ts";
 import { InputError } from "../../errors/input-error.ts";
+import type { TableOptions } from "../../protocols/service.ts";
 import type { PageData } from "../../render/html/page-data.ts";
 import { loadPageRenderer } from "../../render/html/render-page.ts";
 import { plainStyle } from "../../render/style.ts";

@@ -106,10 +106,11 @@ function renderPartitionElectionTable(
     rows.push({ label, cells });
   }
   const columns = names.length > maxPartitionColumns ? sids.map(words.server) : names.map(sanitize);
+  const parties = names.length > maxPartitionColumns ? sids : [];
   const text = names.length > maxPartitionColumns ? own.partitionsLed(names.length) : own.partitionLeaders;
   return [
     { kind: "subheading", text },
-    { kind: "election-table", electionTable: { columns, rows }, join: (heads) => heads.join(" ") },
+    { kind: "election-table", electionTable: { columns, parties, rows }, join: (group) => group.columns.join(" ") },
   ];
 }
 

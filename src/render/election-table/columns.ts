@@ -1,6 +1,7 @@
 import type { CellForm, ElectionTable, ElectionTableCell, ElectionTableRow } from "./table.ts";
 
-export type HeaderJoiner = (heads: readonly string[]) => string;
+/** Builds one heading for a group of equal columns. */
+export type HeaderJoiner = (group: Pick<ElectionTable, "columns" | "parties">) => string;
 
 function columnKeyOf({ rows }: ElectionTable, column: number): string {
   return rows
@@ -35,9 +36,14 @@ export function mergeEqualColumns(
   const groups = findEqualColumns(electionTable, adjacentOnly);
   if (groups.length === electionTable.columns.length) return electionTable;
   const mergedIndexOf = (column: number) => groups.findIndex((columns) => columns.includes(column));
+  const merged = groups.map((group) => ({
+    columns: group.map((column) => electionTable.columns[column] ?? ""),
+    parties: group.map((column) => electionTable.parties[column]),
+  }));
   return {
     ...electionTable,
-    columns: groups.map((columns) => join(columns.map((column) => electionTable.columns[column] ?? ""))),
+    columns: merged.map(join),
+    parties: merged.map(({ parties }) => (parties.length === 1 ? parties[0] : undefined)),
     rows: electionTable.rows.map((row) => ({
       ...remapArrows(row, mergedIndexOf),
       cells: row.cells.length === 0 ? [] : groups.flatMap(mergedCellOf(row)),
@@ -99,6 +105,7 @@ export function sliceColumns(electionTable: ElectionTable, from: number, to: num
   return {
     ...electionTable,
     columns: electionTable.columns.slice(from, to),
+    parties: electionTable.parties.slice(from, to),
     rows: electionTable.rows.map((row) => ({ ...row, cells: row.cells.slice(from, to) })),
   };
 }

@@ -1,6 +1,10 @@
+import type { Party } from "../../trace/format/protocol-events.ts";
+
 /** An election with one column per server and time running downwards. Servers are identified by column index. */
 export interface ElectionTable {
   readonly columns: readonly string[];
+  /** Whom each column shows. Undefined for a merged column, or one that shows something else. */
+  readonly parties: readonly (Party | undefined)[];
   /** The heading of the column with the vote counts, if there is one. */
   readonly counts?: string;
   readonly rows: readonly ElectionTableRow[];

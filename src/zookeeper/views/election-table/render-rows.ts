@@ -32,6 +32,7 @@ export function buildElectionTable(frames: readonly Frame[], baseContext: RowCon
   const sids = [...(frames[0]?.cellStates.keys() ?? [])];
   return {
     columns: sids.map(words.server),
+    parties: sids,
     ...legendsOf(frames, context),
     ...(frames.some(({ support }) => support) && { counts: words.votesHeading }),
     rows: frames.flatMap((frame, at) => [

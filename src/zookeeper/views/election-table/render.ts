@@ -1,6 +1,7 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { Block } from "../../../render/document.ts";
 import { maxScreenRows, maxSlideRows } from "../../../render/election-table/collapse-rows.ts";
+import type { HeaderJoiner } from "../../../render/election-table/columns.ts";
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
 import { buildElectionTableHeading, buildFailedExpectationBlocks } from "../../../render/headings.ts";
 import type { Symbols } from "../../../render/style.ts";
@@ -95,8 +96,8 @@ export function selectStep(step: number, chapters: readonly Chapter[]): readonly
   return [{ ...chapter, frames: [first, ...chapter.frames] }];
 }
 
-export function createHeaderJoiner(words: ElectionTableMessages) {
-  return (heads: readonly string[]) => words.columns(heads.map((head) => Number(head.replace(/\D+/g, ""))));
+export function createHeaderJoiner(words: ElectionTableMessages): HeaderJoiner {
+  return ({ parties }) => words.columns(parties.filter((party) => typeof party === "number"));
 }
 
 /** Saves room on a slide. The new zxids still appear in later votes. */
