@@ -2,7 +2,9 @@
 
 import { InputError } from "../errors/input-error.ts";
 import type { Source } from "../protocols/service.ts";
+import type { PrintOptions } from "../render/print.ts";
 import type { Style } from "../render/style.ts";
+import type { TableParts } from "../render/terminal-text.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { parseChanges } from "../scenario/what-if.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
@@ -27,16 +29,26 @@ export async function loadQuizTrace(source: Source): Promise<WholeTrace<TraceEve
 }
 
 /** The election table of the scenario that a lesson shows, as `simulate` prints it, or with the lesson's legend. */
+export async function renderLessonTableParts(lesson: Lesson, style: Style): Promise<TableParts> {
+  let parts: TableParts | undefined;
+  await renderLessonTable(lesson, "table", style, (found) => {
+    parts = found;
+  });
+  if (!parts) throw new Error(`no election table for lesson ${lesson.id}`);
+  return parts;
+}
+
 export async function renderLessonTable(
   { id, shows }: Lesson,
   format: "table" | "markdown",
   style: Style,
+  onTableParts?: PrintOptions["onTableParts"],
 ): Promise<string> {
   const cluster = builtin(shows);
   if (!cluster) throw new Error(`no scenario ${shows}`);
   const protocol = await loadProtocol(cluster.protocol);
   const heading = loadLessonMessages(style.messages.language).lessons[id].legend;
-  const tables = await protocol.tables({ format, step: getLesson(id).step, heading }, () => style);
+  const tables = await protocol.tables({ format, step: getLesson(id).step, heading, onTableParts }, () => style);
   tables.add(traceHeader(cluster));
   return tables.add(protocol.simulate(cluster, (event) => tables.add(event))) ?? "";
 }

@@ -8,11 +8,13 @@ export function blocksToText(blocks: readonly Block[], style: Style): string {
   return `${renderEachBlock(blocks, style).join("\n")}\n`;
 }
 
-/** The text of `blocksToText` in pieces. Each piece consists of whole lines. */
+/** The text of `blocksToText`, in pieces of whole lines. */
 export interface TableParts {
   /** The first sentence, which names the winner. */
   readonly headline: string;
   readonly legend: string;
+  /** Explains shortened cells. An empty line separates it from `legend`. */
+  readonly abbreviations: string;
   readonly columnHeadings: string;
   readonly rows: readonly string[];
   /** The text below the election table, starting with an empty line. It includes the columns that did not fit. */
@@ -31,7 +33,8 @@ export function blocksToTableParts(blocks: readonly Block[], style: Style): Tabl
   const toText = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join("");
   return {
     headline: toText(above.slice(0, 1)),
-    legend: toText([...above.slice(1), "", ...table.legend]),
+    legend: toText(above.slice(1)),
+    abbreviations: toText(table.legend),
     columnHeadings: toText(table.head),
     rows: table.rows.map(toText),
     footer: toText([...otherColumns.flatMap((part) => ["", ...linesOf(part)]), ...texts.slice(at + 1)]),

@@ -1,10 +1,11 @@
 import { Argument, Command } from "commander";
-import { renderLessonTable } from "../../app/teaching.ts";
+import { renderLessonTable, renderLessonTableParts } from "../../app/teaching.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
 import type { Block } from "../../render/document.ts";
 import { renderBlocks } from "../../render/print.ts";
+import type { TableParts } from "../../render/terminal-text.ts";
 import type { LessonDocument, LessonsDocument } from "../../teaching/learn/build-lesson.ts";
 import { buildLesson, buildLessonBlocks, type Lesson, loadLessonMessages } from "../../teaching/learn/build-lesson.ts";
 import { lessonIds } from "../../teaching/learn/lessons.ts";
@@ -127,7 +128,7 @@ async function teach(first: number | undefined, options: Options, context: Comma
   let number = first ?? (await askForLesson(nextAfter(progress), session));
   while (number !== undefined) {
     const lesson = buildLesson(number, style);
-    const table = await renderLessonTable(lesson, "table", style);
+    const table = await renderLessonTableParts(lesson, style);
     save({ ...progress, at: number });
     await printLesson(renderBlocks(buildLessonBlocks(lesson, language), "text", style), table, screen);
     const { right, asked, stopped } = await askQuestions(lesson.questions, lesson.questions.length, session);
@@ -169,12 +170,12 @@ async function askForLesson(next: number, { screen, texts }: PromptSession): Pro
 }
 
 /** The legend goes above the table if that fits on the screen, and otherwise below it. */
-async function printLesson(text: string, electionTable: string, screen: Screen): Promise<void> {
-  const [legend = "", table = "", ...footer] = electionTable.trimEnd().split("\n\n");
-  const toText = (paragraphs: readonly string[]) => paragraphs.map((paragraph) => `\n${paragraph}\n`).join("");
-  const withLegend = [text + toText([legend, table]), `${text}${legend}\n${toText([table])}`].find(
+async function printLesson(text: string, parts: TableParts, screen: Screen): Promise<void> {
+  const legend = parts.headline + parts.legend;
+  const table = parts.abbreviations + parts.columnHeadings + parts.rows.join("");
+  const withLegend = [`${text}\n${legend}\n${table}`, `${text}${legend}\n${table}`].find(
     (layout) => screen.heightOf(layout) <= screen.capacity,
   );
-  await screen.print(withLegend ?? text + toText([table]));
-  await screen.printParagraphs(toText(withLegend ? footer : [legend, ...footer]));
+  await screen.print(withLegend ?? `${text}\n${table}`);
+  await screen.printParagraphs(withLegend ? parts.footer : `\n${legend}${parts.footer}`);
 }

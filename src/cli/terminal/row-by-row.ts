@@ -32,12 +32,17 @@ export async function stepThroughTable(
  * Renders the first `shown` rows of the election table. If the screen is too small, the legend is left out first, and
  * then the oldest rows.
  */
-function renderFrame({ legend, columnHeadings, rows }: TableParts, shown: number, screen: Screen): string {
+function renderFrame(
+  { legend, abbreviations, columnHeadings, rows }: TableParts,
+  shown: number,
+  screen: Screen,
+): string {
   // Keep one line free, because pressing Enter adds a line. Otherwise the top of the table would scroll away and could
   // not be erased.
   const fits = (frame: string) => screen.heightOf(frame) < screen.capacity;
   const from = (first: number) => columnHeadings + rows.slice(first, shown).join("");
-  if (fits(legend + from(0))) return legend + from(0);
+  const withLegend = `${legend}\n${abbreviations}${from(0)}`;
+  if (fits(withLegend)) return withLegend;
   let first = Math.max(0, shown - screen.capacity);
   while (first < shown - 1 && !fits(from(first))) first++;
   return from(first);
