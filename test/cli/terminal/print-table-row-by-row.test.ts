@@ -51,9 +51,8 @@ test("--play prints everything at once without an interactive terminal", async (
   expect((await run(["simulate", "--play"])).out).toBe((await run(["simulate"])).out);
 });
 
-test("--play shows a label above its cells together with those cells", async () => {
-  const argv = "simulate --servers 7 --leader 7 --partition 1,2,3/4,5,6,7 --heal --full".split(" ");
-  const frames = (await screensOf([...argv, "--play"], () => "")).filter((screen) => screen.includes("\nRow "));
-  const first = frames.find((frame) => frame.includes("the network splits"));
-  expect(first?.split("\n").at(-3)).toMatch(/^ {8,}\S/);
+test("--play shows all lines of a row together", async () => {
+  const argv = "simulate --servers 7 --leader 7 --fail 1,3,7 --restart 1,3,7 --play".split(" ");
+  const frame = (await screensOf(argv, () => "")).find((screen) => screen.includes("\n 2. "));
+  for (const part of ["are back", "(7,0)", "others: 1"]) expect(frame).toContain(part);
 });
