@@ -71,6 +71,14 @@ export interface Abstention {
 
 export type Startup = Voting | Refusal | Abstention;
 
+export function lacksLogs(startup: Startup): boolean {
+  return startup.kind === "votes" && startup.remarks.some(({ kind }) => kind === "no-logs");
+}
+
+export function isEmpty(startup: Startup): boolean {
+  return startup.kind === "abstains" || (startup.kind === "votes" && !startup.snapshot && startup.zxid === 0n);
+}
+
 /** The first remark of each kind, except about a snapshot that a hole names already. */
 export function selectRemarks(startup: Startup): Remark[] {
   if (startup.kind === "abstains") return [];

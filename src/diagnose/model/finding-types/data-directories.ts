@@ -16,6 +16,8 @@ export type DirectoryFinding =
       readonly directories: readonly string[];
       /** The directories that do not load, or have a hole or no transaction log. They may have newer writes. */
       readonly incomplete: readonly string[];
+      /** The directories that may have older writes that the newest data lacks. */
+      readonly diverged: readonly string[];
       /** The directories of which only the myid file was found. */
       readonly withoutData: readonly string[];
       /** The arguments with which `zk-elect explain` reads the same data. */

@@ -1,4 +1,5 @@
-import { hexZxid } from "../../../zxid.ts";
+import { lacksLogs, type Voting } from "../../../formats/data-files/startup.ts";
+import { counterOf, epochOf, hexZxid } from "../../../zxid.ts";
 import { citeFile, listDirectories } from "../../analysis/data-directories.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isMyidFile } from "../../evidence/data-dir.ts";
@@ -26,10 +27,13 @@ function findNewestData(facts: Facts): FindingOf<"newest-data">[] {
     startup.kind === "votes" && startup.holes.length === 0 ? [{ ...directory, startup }] : [],
   );
   const zxid = sound.reduce((highest, { startup }) => (startup.zxid > highest ? startup.zxid : highest), 0n);
-  const newest = sound.filter(({ startup }) => startup.zxid === zxid);
-  if (zxid === 0n) return [];
-  const isComplete = (path: string) =>
-    sound.some((one) => one.path === path && one.startup.remarks.every(({ kind }) => kind !== "no-logs"));
+  // Snapshots alone do not show which server wrote last.
+  if (zxid === 0n || (sound.length > 1 && sound.every(({ startup }) => lacksLogs(startup)))) return [];
+  const highest = sound.filter(({ startup }) => startup.zxid === zxid);
+  const whole = highest.filter((one) => !highest.some((other) => mayLackWritesOf(one.startup, other.startup)));
+  const newest = whole.length > 0 ? whole : highest;
+  const diverged = sound.filter((other) => newest.some((one) => mayLackWritesOf(one.startup, other.startup)));
+  const isComplete = (path: string) => sound.some((one) => one.path === path && !lacksLogs(one.startup));
   const evidence = newest.map(({ startup, path }) => citeFile(startup.lastFile ?? path, facts));
   const newestSids = newest.every((one) => one.sids.length > 0) ? newest.flatMap((one) => one.sids) : [];
   return [
@@ -38,8 +42,18 @@ function findNewestData(facts: Facts): FindingOf<"newest-data">[] {
       zxid: hexZxid(zxid),
       directories: newest.map(({ path }) => path),
       incomplete: directories.map(({ path }) => path).filter((path) => !isComplete(path)),
+      diverged: diverged.map(({ path }) => path),
       withoutData: withoutData.map((file) => file.replace(/[/\\]?myid$/, "") || "."),
       inputs: [...directories.flatMap(({ folders }) => folders), ...withoutData],
     }),
   ];
+}
+
+/** A higher zxid does not prove more data: a new epoch may begin without the last writes of the one before. */
+function mayLackWritesOf({ snapshot, logged }: Voting, other: Voting): boolean {
+  const base = snapshot?.zxid ?? 0n;
+  if (counterOf(other.zxid) > 0 && epochOf(other.zxid) < epochOf(base)) return true;
+  const lastWrites = [other.snapshot?.zxid ?? 0n, ...other.logged.map(({ last }) => last)];
+  const isLogged = (zxid: bigint) => logged.some(({ first, last }) => first <= zxid && zxid <= last);
+  return lastWrites.some((zxid) => counterOf(zxid) > 0 && zxid > base && !isLogged(zxid));
 }

@@ -1,7 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { buildDataFiles } from "../../../../src/lab/data-files.ts";
 import { diagnose } from "../../../../src/library/logs.ts";
+import { makeZxid } from "../../../../src/zxid.ts";
 import { runIn } from "../../../cli/fake-io.ts";
 import { disks, readFolder, truth } from "../../../formats/data-files/helpers.ts";
 import { testRule } from "../../support/test-rule.ts";
@@ -47,10 +49,22 @@ testRule("data-hole", {
 const withoutMyids = (files: Record<string, string>) =>
   Object.fromEntries(Object.entries(files).filter(([name]) => !name.endsWith("myid")));
 
+const withoutLogs = (files: Record<string, string>) =>
+  Object.fromEntries(Object.entries(files).filter(([name]) => !name.includes("/log.")));
+
+/** A server in epoch 2, which has one write. */
+function serverWith(sid: number, snapshot: bigint, writesOfEpoch1: number): Record<string, string> {
+  const log = [...Array.from({ length: writesOfEpoch1 }, (_, at) => makeZxid(1, at + 1)), makeZxid(2, 1)];
+  const files = [...buildDataFiles({ currentEpoch: 2, acceptedEpoch: 2, snapshot, log })];
+  const named = files.map(([name, bytes]) => [`zk${sid}/version-2/${name}`, Buffer.from(bytes).toString("latin1")]);
+  return { [`zk${sid}/myid`]: String(sid), ...Object.fromEntries(named) };
+}
+
 testRule("newest-data", {
   valid: [
     { name: "there is one directory", files: filesOf("a/zk1") },
     { name: "two directories have the same id", files: filesOf("a/zk1", "d/zk1") },
+    { name: "every dataLogDir was left out", files: withoutLogs(filesOf("b/zk1", "b/zk2", "b/zk3")) },
   ],
   invalid: [
     {
@@ -62,6 +76,21 @@ testRule("newest-data", {
       name: "another server has the same zxid, but a hole",
       files: filesOf("i/zk1", "i/zk2", "i/zk3"),
       finding: { severity: "note", sids: [1, 2], incomplete: ["i/zk3"] },
+    },
+    {
+      name: "a server with a lower zxid has writes that the newest lacks",
+      files: filesOf("e/zk1", "e/zk2", "e/zk5"),
+      finding: { severity: "note", sids: [2], diverged: ["e/zk5"] },
+    },
+    {
+      name: "the newest snapshot is from a later epoch, and may be that of an empty server",
+      files: { ...filesOf("a/zk1"), ...serverWith(2, makeZxid(2), 0) },
+      finding: { severity: "note", sids: [2], diverged: ["a/zk1"] },
+    },
+    {
+      name: "another server has the same zxid, but lacks the end of an epoch",
+      files: { ...serverWith(1, 0n, 9), ...serverWith(2, 0n, 5) },
+      finding: { severity: "note", sids: [1], diverged: [] },
     },
     {
       name: "the ids are unknown",
