@@ -45,6 +45,10 @@ export const texts = {
     }
     return `S${sid} has a hole in its data: it starts without the writes${from} up to ${shortZxid(upTo)}, and does not notice (see ${file}).`;
   },
+  holeStays: (sid: number) =>
+    `Joining a leader may not repair S${sid}. Before you start it, follow the steps that zk-elect diagnose prints for its directory.`,
+  empty: (sids: readonly number[]) =>
+    `Check that ${servers(sids)} really ${pluralForm(sids, "has", "have")} no data: a renamed version-2, or a broken link to it, looks the same.`,
   noLogs: (sid: number) =>
     `S${sid} has a snapshot, but no transaction log. If it has a dataLogDir, pass that too: it may have newer writes.`,
   sidFromName: (sid: number, directory: string) => `${directory} has no myid file, so its name gave the id ${sid}.`,

@@ -1,4 +1,4 @@
-import { type Startup, selectRemarks } from "../formats/data-files/startup.ts";
+import { isEmpty, lacksLogs, type Startup, selectRemarks } from "../formats/data-files/startup.ts";
 import type { DiskSet } from "../scenario/disks/disk.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
@@ -31,11 +31,10 @@ const maxHoles = 3;
 function describeStartup(sid: number, startup: Startup, messages: DiskMessages): string[] {
   if (startup.kind === "abstains") return [messages.abstains(sid)];
   if (startup.kind === "refuses") return [messages.refuses(sid, startup)];
-  const withoutLogs = startup.remarks.filter(({ kind }) => kind === "no-logs");
-  return [
-    ...startup.holes.slice(0, maxHoles).map((hole) => messages.hole(sid, hole)),
-    ...withoutLogs.map(() => messages.noLogs(sid)),
-  ];
+  const sentences = startup.holes.slice(0, maxHoles).map((hole) => messages.hole(sid, hole));
+  if (sentences.length > 0) sentences.push(messages.holeStays(sid));
+  if (lacksLogs(startup)) sentences.push(messages.noLogs(sid));
+  return sentences;
 }
 
 export function describeRemarks({ disks }: DiskSet, messages: DiskMessages): string[] {
@@ -43,5 +42,7 @@ export function describeRemarks({ disks }: DiskSet, messages: DiskMessages): str
     ...(isSidFromName ? [messages.sidFromName(sid, directory)] : []),
     ...selectRemarks(startup).flatMap(({ kind, file }) => (kind === "no-logs" ? [] : messages.remarks[kind](file))),
   ]);
+  const empty = sidsOf(disks.filter(({ startup }) => isEmpty(startup)));
+  if (empty.length > 0) sentences.push(messages.empty(empty));
   return sentences.map(sanitize);
 }

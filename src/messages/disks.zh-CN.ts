@@ -34,6 +34,9 @@ export const texts: DiskMessages = {
     }
     return `S${sid} 的数据有缺口：它缺少${from}直到 ${shortZxid(upTo)} 的写入，却会照常启动（见 ${file}）。`;
   },
+  holeStays: (sid) =>
+    `S${sid} 加入领导者后，缺口也未必能补上。启动它之前，请对它的目录运行 zk-elect diagnose，并按步骤处理。`,
+  empty: (sids) => `请确认 ${servers(sids)} 确实没有数据：version-2 被改名，或者是失效的链接时，看起来也是这样。`,
   noLogs: (sid) => `S${sid} 有快照，但没有事务日志。如果它另有 dataLogDir，请一并给出：其中可能有更新的写入。`,
   sidFromName: (sid, directory) => `${directory} 中没有 myid 文件，服务器 ID ${sid} 取自目录名。`,
   remarks: {

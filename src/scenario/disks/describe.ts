@@ -11,7 +11,7 @@ import { applyFlags, type ScenarioFlags } from "../flags/apply-flags.ts";
 import type { Cluster, Server } from "../model/cluster.ts";
 import type { Description } from "../model/description.ts";
 import type { Disk } from "./disk.ts";
-import { type DiskHistory, resolveHistories } from "./histories.ts";
+import { type DiskHistory, hasStartedOver, resolveHistories } from "./histories.ts";
 
 type Member = Pick<Server, "sid" | "role" | "weight" | "group">;
 
@@ -29,7 +29,7 @@ export function describeDisks(
   const servers = [
     ...disks.map((disk) => ({
       ...members?.find(({ sid }) => sid === disk.sid),
-      ...describeDisk(disk, histories.get(disk.sid)),
+      ...describeDisk(disk, histories),
     })),
     ...(members ?? []).filter(({ sid }) => !sidsOf(disks).includes(sid)),
   ];
@@ -52,7 +52,7 @@ export function describeDisks(
   return { ...description, data: { ...data, servers: marked, down: [...down] } };
 }
 
-function describeDisk({ sid, startup }: Disk, history: DiskHistory | undefined): object {
+function describeDisk({ sid, startup }: Disk, histories: ReadonlyMap<number, DiskHistory>): object {
   if (startup.kind !== "votes") return { sid };
   const { zxid, epoch, acceptedEpoch, snapshot } = startup;
   const data = snapshot || zxid > 0n ? { snapshot: hexZxid(snapshot?.zxid ?? 0n) } : {};
@@ -61,9 +61,9 @@ function describeDisk({ sid, startup }: Disk, history: DiskHistory | undefined):
     zxid: hexZxid(zxid),
     epoch,
     acceptedEpoch,
-    history: history?.writes.map(({ first, last }) => [hexZxid(first), hexZxid(last)]),
+    history: histories.get(sid)?.writes.map(({ first, last }) => [hexZxid(first), hexZxid(last)]),
     ...data,
-    ...(isDamaged(startup) && { damaged: true }),
+    ...((isDamaged(startup) || hasStartedOver(sid, histories)) && { damaged: true }),
   };
 }
 

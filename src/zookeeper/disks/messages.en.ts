@@ -27,6 +27,11 @@ export const texts = {
   onlyHoles: "Do not start the servers yet: every first quorum would elect a leader with a hole in its data.",
   unread: (sids: readonly number[]) =>
     `It is unknown which server has the newest data, because the data of ${servers(sids)} could not be read.`,
+  withoutLogs: (sids: readonly number[]) =>
+    `The disks do not show a safe start order, because no transaction log was found for ${servers(sids)}.`,
+  onlyReadData: "The following advice covers only the data that was read.",
+  startedTogether: "That is the result if the servers start together.",
+  otherOrderLoses: "Another start order can lose writes that may have been acknowledged.",
   tooFewDisks: "To find a safe start order, pass the data directories of the other servers too.",
   anyOrder: "The servers can start in any order: every first quorum elects a leader with all the writes.",
   sameLoss: "The start order makes no difference to the data.",
@@ -70,7 +75,7 @@ export const texts = {
     return `The writes that a leader lacks may have been acknowledged to clients${unreliable.length > 0 ? why : ""}.`;
   },
   notAcknowledged:
-    "No quorum has the writes that a leader lacks, so no client was told that they succeeded. This assumes that these are all the voters, and that no disk was wiped or restored.",
+    "No quorum has the writes that a leader lacks, so no client was told that they succeeded. This assumes that the list of voters is right, and that no disk was wiped or restored.",
   unverified: (sids: readonly number[], leader: number) =>
     `The data of ${servers(sids)} ends in an epoch before the snapshot of S${leader}. The disks do not show whether that snapshot has those last writes; this result assumes so.`,
   copyFirst: "Copy the version-2 folders before you start any server.",

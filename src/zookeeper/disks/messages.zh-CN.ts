@@ -22,6 +22,10 @@ export const texts: QuorumMessages = {
   noQuorum: "能启动的服务器太少，无法过半。",
   onlyHoles: "先不要启动服务器：无论哪些服务器先过半，选出的领导者的数据都有缺口。",
   unread: (sids) => `无法确定哪台服务器的数据最新，因为读不到 ${servers(sids)} 的数据。`,
+  withoutLogs: (sids) => `无法确定安全的启动顺序，因为没有找到 ${servers(sids)} 的事务日志。`,
+  onlyReadData: "以下建议只依据已读到的数据。",
+  startedTogether: "这是各服务器同时启动的结果。",
+  otherOrderLoses: "换一种启动顺序，就可能丢失也许已经确认过的写入。",
   tooFewDisks: "要找出安全的启动顺序，请同时给出其他服务器的数据目录。",
   anyOrder: "服务器可以按任意顺序启动：无论哪些先过半，选出的领导者都有全部写入。",
   sameLoss: "启动顺序对数据没有影响。",
@@ -58,7 +62,7 @@ export const texts: QuorumMessages = {
     return `领导者缺少的写入可能已经向客户端确认过${unreliable.length > 0 ? why : ""}。`;
   },
   notAcknowledged:
-    "领导者缺少的写入都没有到达过半的服务器，所以没有客户端被告知写入成功。前提是参与投票的只有这些服务器，且没有磁盘被清空或从备份恢复过。",
+    "领导者缺少的写入都没有到达过半的服务器，所以没有客户端被告知写入成功。前提是参与投票的服务器名单无误，且没有磁盘被清空或从备份恢复过。",
   unverified: (sids, leader) =>
     `${servers(sids)} 的数据止于 S${leader} 的快照之前的 epoch。从磁盘上看不出该快照是否包含其最后几次写入；这里假定包含。`,
   copyFirst: "启动任何服务器之前，先复制各个 version-2 目录。",

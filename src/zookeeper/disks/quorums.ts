@@ -1,5 +1,6 @@
 /** When an ensemble is down, the first quorum that starts decides who leads, and so which writes survive. */
 
+import { lacksLogs } from "../../formats/data-files/startup.ts";
 import type { DiskSet } from "../../scenario/disks/disk.ts";
 import { resolveHistories } from "../../scenario/disks/histories.ts";
 import type { Cluster, Server } from "../../scenario/model/cluster.ts";
@@ -31,7 +32,7 @@ export interface FirstQuorum {
   readonly leader: number;
   /** The writes that another disk has and the leader lacks, as ranges `[first, last]`. */
   readonly lacks: readonly ZxidRange[];
-  /** True if the leader may lack more, because a disk was not read, or no disk lists the writes in a snapshot. */
+  /** True if the leader may lack more, because a disk or its logs were not read, or no disk lists the writes in a snapshot. */
   readonly mayLackMore: boolean;
   /** True if the leader's own data has a hole. It then serves without those writes, and its followers do not notice. */
   readonly hasHole: boolean;
@@ -61,12 +62,15 @@ export interface QuorumAdvice {
   readonly unreliable: readonly number[];
   /** The servers whose directory is missing, or does not load. */
   readonly unread: readonly number[];
+  /** The servers whose dataLogDir, if it was left out, could change the advice. */
+  readonly withoutLogs: readonly number[];
 }
 
 interface DiskServer extends Server {
   readonly writes: TransactionLog;
   readonly unknownBefore: number | undefined;
   readonly hasHole: boolean;
+  readonly lacksLogs: boolean;
 }
 
 /** Five voters have ten smallest quorums, and seven have 35. */
@@ -78,9 +82,8 @@ export function adviseFirstQuorum(cluster: Cluster, { disks }: DiskSet): QuorumA
     const { startup } = disks.find(({ sid }) => sid === server.sid) ?? {};
     const history = histories.get(server.sid);
     if (!history || startup?.kind !== "votes") return [];
-    return [
-      { ...server, writes: history.writes, unknownBefore: history.unknownBefore, hasHole: startup.holes.length > 0 },
-    ];
+    const { writes, unknownBefore } = history;
+    return [{ ...server, writes, unknownBefore, hasHole: startup.holes.length > 0, lacksLogs: lacksLogs(startup) }];
   });
   const started = cluster.steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
   const ranked = servers
@@ -95,7 +98,11 @@ export function adviseFirstQuorum(cluster: Cluster, { disks }: DiskSet): QuorumA
   const unreliable = sidsOf(
     cluster.servers.filter(({ role, zxid, damaged }) => role === "participant" && (zxid === 0n || damaged)),
   );
-  return { quorums, unreliable, unread, ...chooseServers(quorums, ranked, servers) };
+  const choice = chooseServers(quorums, ranked, servers);
+  // More writes on the one server that must start first would only confirm that advice.
+  const isOnlyChoice = (sid: number) => choice.include.length === 1 && choice.include.includes(sid);
+  const withoutLogs = sidsOf(servers.filter((server) => server.lacksLogs && !isOnlyChoice(server.sid)));
+  return { quorums, unreliable, unread, withoutLogs, ...choice };
 }
 
 function voteOf({ sid, zxid, epoch }: Server) {
@@ -141,7 +148,8 @@ function describeQuorum(
   const ahead = servers.filter((server) => hasUnlisted(server) || hasDiverged(server, leader));
   // Leader.getEpochToPropose, and Learner.registerWithLeader.
   const newEpoch = Math.max(...members.map(({ acceptedEpoch }) => acceptedEpoch)) + 1;
-  const mayLackMore = hasUnread || servers.some(hasUnlisted);
+  const mayLackMore =
+    hasUnread || servers.some((server) => hasUnlisted(server) || (server !== leader && server.lacksLogs));
   const hasHole = leader.hasHole || lacks.some(({ first }) => servers.some((one) => isSkipped(first, one, leader)));
   return {
     servers: sortUnique(sidsOf(members)),
@@ -186,7 +194,7 @@ function chooseServers(
   quorums: readonly FirstQuorum[],
   ranked: readonly DiskServer[],
   servers: readonly DiskServer[],
-): Omit<QuorumAdvice, "quorums" | "unreliable" | "unread"> {
+): Omit<QuorumAdvice, "quorums" | "unreliable" | "unread" | "withoutLogs"> {
   const quorumOf = ({ sid }: Server) => quorums.find(({ leader }) => leader === sid);
   const [newest] = ranked
     .filter((server) => quorumOf(server)?.hasHole === false)

@@ -1,4 +1,4 @@
-import type { Startup } from "../../formats/data-files/startup.ts";
+import { isEmpty, type Startup } from "../../formats/data-files/startup.ts";
 import { describeFaults, describeMembers, describeRemarks, diskMessagesOf } from "../../messages/disks.ts";
 import { createMessageLookup, type Language } from "../../messages/languages.ts";
 import type { Block } from "../../render/document.ts";
@@ -44,8 +44,20 @@ export function renderDisks(
   ];
 }
 
+/** What `--brief` adds to the result of a run in which all servers start together. */
+export function summarizeDisks(cluster: Cluster, disks: DiskSet, language: Language): string[] {
+  const messages = messagesOf(language);
+  const advice = adviseFirstQuorum(cluster, disks);
+  const isAtRisk = advice.worse.some(({ mayBeAcknowledged }) => mayBeAcknowledged);
+  return [
+    messages.startedTogether,
+    ...describeAdvice(advice, disks, messages),
+    ...(isAtRisk ? [messages.otherOrderLoses] : []),
+  ];
+}
+
 function describeAdvice(advice: QuorumAdvice, { members, disks }: DiskSet, messages: QuorumMessages): string[] {
-  const { quorums, best, include, exclude, onlyIncluded, unread } = advice;
+  const { quorums, best, include, exclude, onlyIncluded, unread, withoutLogs } = advice;
   if (quorums.length === 0) return [messages.noQuorum];
   if (!best) return [messages.onlyHoles];
   // A real ensemble has at least three voters, so the others could form another quorum.
@@ -56,8 +68,14 @@ function describeAdvice(advice: QuorumAdvice, { members, disks }: DiskSet, messa
     const writes = onlyIncluded.map(({ first, last }): ZxidRange => [first, last]);
     sentences.push(messages.include(include, writes));
   }
-  const lacksWrites = best.lacks.length > 0 || (best.mayLackMore && unread.length === 0);
-  if (unread.length > 0) sentences.unshift(messages.unread(unread));
+  const doubts: string[] = [];
+  if (unread.length > 0) doubts.push(messages.unread(unread));
+  if (withoutLogs.length > 0) doubts.push(messages.withoutLogs(withoutLogs));
+  if (doubts.length > 0) {
+    if (best.lacks.length > 0) sentences.push(messages.alwaysLacks(best));
+    return sentences.length > 0 ? [...doubts, messages.onlyReadData, ...sentences] : doubts;
+  }
+  const lacksWrites = best.lacks.length > 0 || best.mayLackMore;
   if (sentences.length === 0) sentences.push(lacksWrites ? messages.sameLoss : messages.anyOrder);
   if (lacksWrites) sentences.push(messages.alwaysLacks(best));
   return sentences;
@@ -70,7 +88,7 @@ function describeDisk({ sid, directory, startup }: Disk, messages: QuorumMessage
 
 function describeSource(startup: Startup, messages: QuorumMessages): string {
   if (startup.kind === "refuses") return messages.cannotStart;
-  if (startup.kind === "abstains" || (!startup.snapshot && startup.zxid === 0n)) return messages.noData;
+  if (startup.kind === "abstains" || isEmpty(startup)) return messages.noData;
   return messages.readFrom(startup.snapshot?.name, transactionCountOf(startup.logged), startup.holes.length > 0);
 }
 

@@ -95,9 +95,13 @@ async function explainBrief(source: Source, options: ExplainOptions, { style }: 
   const words = explainMessagesOf(messages.language);
   const table = electionTableMessagesOf(messages.language);
   const loss = lostWrites ? [table.ends(table.lostWrites(lostWrites))] : [];
+  const advice = isDownEnsemble(source)
+    ? (await import("../disks/render.ts")).summarizeDisks(source.cluster, source.disks, messages.language)
+    : [];
   const texts = [
     renderHeadline({ answer, unknown }, words),
     ...loss,
+    ...advice,
     ...unknown.map((what) => describeUnknown(what, words)),
   ];
   return { text: `${words.paragraph(texts)}\n`, met };

@@ -139,6 +139,56 @@ describe("explain", () => {
     expect(await textOf(folder, "explain .")).toMatch(/^S3 must not be in the first quorum/);
   });
 
+  test.each([
+    [["zk1", "zk2", "zk3"]],
+    [["zk2"]],
+  ])("without the logs of %s, no start order is called safe", async (names) => {
+    const folder = folderWith({ b: "b" });
+    for (const name of names) rmSync(join(folder, "b", name, "version-2/log.100000001"));
+    const text = await textOf(folder, "explain b");
+    expect(text).toMatch(/^The disks do not show a safe start order, because no transaction log was found for S/);
+    expect(text).not.toContain("any order");
+    expect(await quorumsOf(folder, "b")).toContainEqual(
+      expect.objectContaining({ servers: [1, 3], mayLackMore: true }),
+    );
+  });
+
+  test("advice from a part of the data says so", async () => {
+    const folder = folderWith({ a: "a" });
+    rmSync(join(folder, "a/zk1/version-2/log.100000001"));
+    expect(await textOf(folder, "explain a")).toContain(
+      "for S1. The following advice covers only the data that was read. S3",
+    );
+  });
+
+  test("servers that started over without data do not show that no client was told", async () => {
+    const folder = ensembleWith([0n, [1, 1, 15]], [0n, [2, 1, 3]], [makeZxid(2), [2, 1, 3]]);
+    for (const command of ["explain .", "explain . --brief", "simulate ."]) {
+      const text = await textOf(folder, command);
+      expect(text).toContain("may have been acknowledged");
+      expect(text).not.toContain("no client");
+    }
+  });
+
+  test("a good first quorum does not repair a hole, as real servers show", async () => {
+    expect(await textOf(disks, "explain i")).toContain("Joining a leader may not repair S3.");
+    expect((await runAt(disks, "-q simulate i --start 1+2,3")).err).toContain("Joining a leader may not repair S3.");
+  });
+
+  test("a server whose version-2 is a broken link is not simply called empty", async () => {
+    const folder = folderWith({ b: "b" });
+    rmSync(join(folder, "b/zk2/version-2"), { recursive: true });
+    symlinkSync(join(folder, "not-copied"), join(folder, "b/zk2/version-2"));
+    expect(await textOf(folder, "explain b")).toContain("Check that S2 really has no data");
+  });
+
+  test("--brief says in its one line which start order loses writes", async () => {
+    const { out } = await runAt(disks, "explain a --brief");
+    expect(out).toMatch(/^S1 leads: .* S1 must be in the first quorum: .* may have been acknowledged\.\n$/);
+    expect(await textOf(disks, "explain b --brief")).not.toContain("acknowledged");
+    expect(await textOf(disks, "explain a --start 2+3,1 --brief")).toMatch(/^S3 leads.* 8 writes are lost that may/);
+  });
+
   test("a large ensemble gets one row per possible leader", async () => {
     const folder = ensembleWith(...[9, 9, 8, 8, 8, 8, 8].map((last): [bigint, [1, 1, number]] => [0n, [1, 1, last]]));
     expect(await textOf(folder, "explain .")).toMatch(
