@@ -2,7 +2,7 @@ import { isDataFileName, isEpochFile, isMyidFile } from "../diagnose/evidence/da
 import type { Zone } from "../logs/time/time-zone.ts";
 import type { DiagnosisFilter, DiagnosisResult } from "./diagnose.ts";
 import { diagnose } from "./diagnose.ts";
-import { createFileAccess } from "./disks/file-access.ts";
+import { createFileAccess, findLinkedData } from "./disks/file-access.ts";
 import { mountArchives } from "./files/archives.ts";
 import {
   findLogsCollectingErrors,
@@ -32,9 +32,11 @@ export async function findDiagnosisInputs(
     mayLackFiles ||= warning.kind === "broken-archive";
     listener.warn(warning);
   });
-  const { files, faults: emptyArgumentErrors } = findLogsCollectingErrors(paths, io, isCompanionFile);
+  const { files: found, faults: emptyArgumentErrors } = findLogsCollectingErrors(paths, io, isCompanionFile);
   const named = new Set(paths.map((path) => toForwardSlashes(path, io)));
-  const guessed = files.filter((file) => !named.has(file) && (isNonComposeYaml(file) || mayBeTerminalOutput(file)));
+  const searched = found.filter((file) => !named.has(file));
+  const files = [...new Set([...found, ...findLinkedData(searched, io)])];
+  const guessed = searched.filter((file) => isNonComposeYaml(file) || mayBeTerminalOutput(file));
   return { files, io, filter: { possiblyUnrelatedFiles: new Set(guessed), mayLackFiles, emptyArgumentErrors } };
 }
 

@@ -1,8 +1,10 @@
 import { InputError } from "../../errors/input-error.ts";
 import { decompress } from "../../formats/archives/decompress.ts";
 import { fileError } from "../files/file-errors.ts";
+import { findFilesRecursively } from "../files/find-log-files.ts";
 import type { Io } from "../files/io.ts";
 import type { LogListener } from "../logs/warnings.ts";
+import { isDataFile, nameOf, parentOf } from "./find-directories.ts";
 import type { DiskAccess } from "./read-directory.ts";
 
 /** @param listener shows the progress */
@@ -16,6 +18,19 @@ export function createFileAccess(io: Io, listener: LogListener): DiskAccess {
     exists: (path) => io.find(path) !== undefined,
     gunzip: decompress,
   };
+}
+
+/** A search does not follow links to folders, but a server whose version-2 is such a link is not empty. */
+export function findLinkedData(files: readonly string[], io: Io): string[] {
+  const folders = files.filter((file) => nameOf(file) === "myid").map((myid) => myid.replace(/myid$/, "version-2"));
+  const unseen = folders.filter((folder) => !files.some((file) => parentOf(file) === folder));
+  return unseen.flatMap((folder) => {
+    try {
+      return io.find(folder) === "directory" ? findFilesRecursively(folder, io, isDataFile) : [];
+    } catch (error) {
+      throw error instanceof InputError ? error : fileError(folder, error);
+    }
+  });
 }
 
 function listNames(folder: string, io: Io): string[] {

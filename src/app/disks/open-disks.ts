@@ -19,7 +19,7 @@ import { isPipe, toInputArgument } from "../input/to-command-line.ts";
 import { isRealConfigName, membersKey, readMemberLists } from "../logs/open-log-files.ts";
 import type { LogContext, LogListener } from "../logs/warnings.ts";
 import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
-import { createFileAccess } from "./file-access.ts";
+import { createFileAccess, findLinkedData } from "./file-access.ts";
 import {
   type DataDirectory,
   type FoundDirectories,
@@ -91,15 +91,6 @@ async function listFiles(path: string, io: Io, faults: LocatedError[]): Promise<
     faults.push(...(error instanceof InputError ? error : fileError(path, error)).faults);
     return [];
   }
-}
-
-/** A search does not follow links to folders, but a server whose version-2 is such a link is not empty. */
-function findLinkedData(files: readonly string[], io: Io): string[] {
-  const folders = files.filter((file) => nameOf(file) === "myid").map((myid) => myid.replace(/myid$/, "version-2"));
-  const unseen = folders.filter((folder) => !files.some((file) => parentOf(file) === folder));
-  return unseen.flatMap((folder) =>
-    io.find(folder) === "directory" ? findFilesRecursively(folder, io, () => true) : [],
-  );
 }
 
 /** Logs next to the data come first, unless there are flags, which logs cannot take. */

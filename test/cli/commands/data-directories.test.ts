@@ -248,6 +248,7 @@ describe("layouts", () => {
     renameSync(join(folder, "a/zk1/version-2"), join(folder, "elsewhere"));
     symlinkSync(join(folder, "elsewhere"), join(folder, "a/zk1/version-2"));
     expect(await votesOf(folder, "a")).toBe(votesOfA);
+    expect(await textOf(folder, "diagnose a")).toContain("The newest data is on S1, up to zxid 0x10000000f.");
   });
 
   test("warns if a dataLogDir may have been left out", async () => {
