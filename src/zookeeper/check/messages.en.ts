@@ -69,6 +69,8 @@ export const texts = {
       ? `A vote for S${better} from S${from[0]} reaches S${to} too late.`
       : `Votes for S${better} from ${servers(from)} reach S${to} too late.`,
   decidesEarly: (sid: number, better: number) => `S${sid} decides before it gets any vote for S${better}.`,
+  /** Labels a row of votes that is not one round. */
+  later: "later",
   /** `changed` is undefined if changed votes are bold. */
   marks: (changed: string | undefined, quorum: string) =>
     `${changed ?? "Bold"} marks a change, and ${quorum} a quorum.`,

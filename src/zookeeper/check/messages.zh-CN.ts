@@ -53,6 +53,7 @@ export const texts: CheckMessages = {
   lost: (from, to) => `S${from} 发给 S${to} 的一张选票丢失。`,
   late: (from, to, better) => `${servers(from)} 投给 S${better} 的选票没有及时到达 S${to}。`,
   decidesEarly: (sid, better) => `S${sid} 还没收到投给 S${better} 的选票就做出了决定。`,
+  later: "随后",
   marks: (changed) => `${changed === undefined ? "粗体" : `${changed} `}表示改投。`,
   risksData: "数据比 Leader 新的服务器太多，Leader 可能缺少已提交的事务。",
   traceHint: (property) => `要看反例的后续，请加上：--counterexample ${property} | zk-elect table`,

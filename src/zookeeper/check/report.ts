@@ -113,7 +113,9 @@ function renderViolations({ violations, walks }: CheckResult, style: Style, isMa
   const [words, tableWords] = [checkMessagesOf(language), electionTableMessagesOf(language)];
   const view = viewUntilViolation(last);
   const notation = chooseSlideNotation(view, view);
-  const options = { words: tableWords, signs: symbolsFor(style.ascii), title: undefined, full: true, notation };
+  // The search has no clock, so a time in a row's label would be arbitrary.
+  const untimedWords = { ...tableWords, votesAfter: () => words.later };
+  const options = { words: untimedWords, signs: symbolsFor(style.ascii), title: undefined, full: true, notation };
   const key = tableWords.sentences([
     ...describeExampleVote(view.trace.events.findLast((event) => event.type === "decide")?.vote, options),
     words.marks(isMarkdown ? undefined : "*", options.signs.check),

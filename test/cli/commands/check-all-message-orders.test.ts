@@ -210,3 +210,13 @@ describe("the sentence that a violation is known behaviour", () => {
     expect(joinLines(out)).not.toMatch(/known behaviour|cannot commit/);
   });
 });
+
+test.each([
+  ["en", "later"],
+  ["zh-CN", "随后"],
+  ["zh-TW", "隨後"],
+])("in %s, a row of votes has no time, because the search has no clock", async (lang, label) => {
+  const { out } = await run(["check", "--property", "one-leader", "--lang", lang]);
+  expect(out).toMatch(new RegExp(`^ +${label} +\\*\\(2, 0\\)`, "m"));
+  expect(out).not.toMatch(/\d ms/);
+});
