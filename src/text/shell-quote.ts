@@ -1,5 +1,5 @@
-export function formatShellCommand(words: readonly string[], isWindows = false): string {
-  return ["zk-elect", ...words.map(isWindows ? windowsQuote : shellQuote)].join(" ");
+export function formatShellCommand(words: readonly string[], isWindows = false, program = "zk-elect"): string {
+  return [program, ...words.map(isWindows ? windowsQuote : shellQuote)].join(" ");
 }
 
 /** cmd.exe knows only double quotes, and PowerShell reads `1,2` without quotes as a list. */

@@ -111,7 +111,7 @@ function printSuggestions(
     .slice(0, maxSuggestions)
     .map(
       ([command, note]): Example => [
-        formatShellCommand([...command, ...languageArguments], io.isWindows).replace(/^zk-elect/, () => io.program),
+        formatShellCommand([...command, ...languageArguments], io.isWindows, io.program),
         note,
       ],
     );

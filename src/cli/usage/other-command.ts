@@ -39,7 +39,8 @@ export async function suggestOtherCommand(
   const input = await identifyMainInput(command.args, io);
   const [kind] = input?.kinds ?? [];
   if (!input || !kind || input.kinds.some((one) => readers[one].includes(command.name()))) return undefined;
-  const suggested = formatShellCommand([readers[kind][0], ...command.args.flatMap(toInputArgument)], io.isWindows);
+  const words = [readers[kind][0], ...command.args.flatMap(toInputArgument)];
+  const suggested = formatShellCommand(words, io.isWindows, io.program);
   return [{ file: input.name, fault: ["otherInput", kind, command.name(), suggested] }];
 }
 

@@ -160,6 +160,11 @@ describe("the hints on a terminal", () => {
     expect(err).toMatch(/^ {2}npm start -- explain/m);
     expect(err).not.toMatch(/^ {2}zk-elect/m);
   });
+
+  test("begin with npm start -- if they name the right command for an input", async () => {
+    const { err } = await run(["table", "late-joiner"], { program: "npm start --" });
+    expect(err).toContain("run: npm start -- simulate late-joiner\n");
+  });
 });
 
 test.each([
