@@ -55,6 +55,7 @@
 队尾: 佇列尾端
 
 # Files, commands and text
+回车: Enter
 配置: 設定
 配置文件: 設定檔
 压缩文件: 壓縮檔

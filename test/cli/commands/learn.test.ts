@@ -80,6 +80,20 @@ test.each(languages)("in %s, lesson 4 shows its legend above the whole table at 
   expectToFit(first);
 });
 
+test.each([
+  ["en", "The run below is a simulation, not real servers:"],
+  ["zh-CN", "下面是模拟，不是真实的服务器："],
+])("in %s, lesson 14 says just above its table that the run is simulated", async (lang, sentence) => {
+  const { out } = await run(["learn", "14", "--lang", lang]);
+  const [introduction = ""] = out.split("\n\n");
+  expect(introduction.slice(-sentence.length)).toBe(sentence);
+});
+
+test("in zh-TW, a lesson's prompt calls the key Enter", async () => {
+  const [first = ""] = await screensOf(["learn", "1", "--lang", "zh-TW"], () => "q");
+  expect(first).toContain("（Enter：繼續");
+});
+
 test("lesson 1 explains the terms of its table above it, and uses none of later lessons", async () => {
   const { out } = await run(["learn", "1"]);
   const [aboveTable = ""] = out.split(/^ +S1 /m);
