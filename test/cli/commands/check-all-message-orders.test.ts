@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { main } from "../../../src/cli/main.ts";
 import { check } from "../../../src/library/check.ts";
 import { widthOf } from "../../../src/render/text-width.ts";
+import { readPageData } from "../../page/page-data.ts";
 import { slowTest } from "../../tiers.ts";
 import { fakeIo, run, runAndGetErrors } from "../fake-io.ts";
 
@@ -140,7 +141,7 @@ describe("--counterexample", async () => {
       expect.stringContaining("this trace comes from the command zk-elect check, and cannot be simulated again"),
     ]);
     const hasScenario = async (trace: string) =>
-      (await run(["table", "-f", "html"], { stdin: trace })).out.includes('"description":{');
+      readPageData((await run(["table", "-f", "html"], { stdin: trace })).out).description !== undefined;
     expect(await hasScenario(stdin)).toBe(false);
     expect(await hasScenario((await run(["simulate", "--json"])).out)).toBe(true);
   });
