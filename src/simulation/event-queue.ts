@@ -1,5 +1,5 @@
 /** A queue of items scheduled in virtual time. Items that are due at the same time keep their insertion order. */
-export class Timeline<T> {
+export class EventQueue<T> {
   readonly #buckets = new Map<number, T[]>();
   /** The distinct due times, latest first. */
   #times: number[] = [];

@@ -1,5 +1,5 @@
 import type { Network as Conditions } from "../../scenario/model/cluster.ts";
-import { Timeline } from "../event-queue.ts";
+import { EventQueue } from "../event-queue.ts";
 import type { Links } from "../network-links.ts";
 import { createSeededRandom } from "../seeded-random.ts";
 import { Channels } from "../tcp-channel.ts";
@@ -32,7 +32,7 @@ function isResent({ heartbeat, from, to }: Envelope<unknown>): boolean {
 export class Network<M> {
   readonly #random: () => number;
   readonly #channels: Channels<Address>;
-  readonly #inFlight = new Timeline<Envelope<M>>();
+  readonly #inFlight = new EventQueue<Envelope<M>>();
   #awaited = 0;
 
   constructor(conditions: Conditions, links: Links | null, onDraw?: () => void) {

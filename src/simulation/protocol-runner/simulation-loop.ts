@@ -3,7 +3,7 @@ import type { Action, Cluster, Step } from "../../scenario/model/cluster.ts";
 import { zxidsToHex } from "../../trace/format/encode-as-ndjson.ts";
 import type { ProtocolResult } from "../../trace/format/protocol-events.ts";
 import { WaitForecast } from "../estimate-events.ts";
-import { Timeline } from "../event-queue.ts";
+import { EventQueue } from "../event-queue.ts";
 import { Links } from "../network-links.ts";
 import { createSeededRandom } from "../seeded-random.ts";
 import type { InitialState, TimerEffect } from "./initial-state.ts";
@@ -42,7 +42,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   readonly #random: () => number;
   readonly #backlog = new Backlog<M>();
   /** The sids of the servers that have just resumed. */
-  readonly #catchingUp = new Timeline<number>();
+  readonly #catchingUp = new EventQueue<number>();
   /** A heartbeat that was held back can still cause a timeout later, although the state looks final. */
   readonly #holdsMessages: boolean;
   /** From 0 to 1. It is drawn when a timer first needs it. */

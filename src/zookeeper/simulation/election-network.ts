@@ -1,5 +1,5 @@
 import type { Network as Conditions, LinkEnds } from "../../scenario/model/cluster.ts";
-import { Timeline } from "../../simulation/event-queue.ts";
+import { EventQueue } from "../../simulation/event-queue.ts";
 import type { Links } from "../../simulation/network-links.ts";
 import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { Channels } from "../../simulation/tcp-channel.ts";
@@ -42,7 +42,7 @@ export class Network {
   /** By sender: the voters in its member list, which get its broadcasts. */
   readonly #voters: ReadonlySet<number>[];
   #dirty = false;
-  readonly #inFlight = new Timeline<Delivery>();
+  readonly #inFlight = new EventQueue<Delivery>();
 
   /**
    * @param sids the sid of each server, by index

@@ -1,5 +1,5 @@
 import type { Network as Conditions } from "../../scenario/model/cluster.ts";
-import { Timeline } from "../../simulation/event-queue.ts";
+import { EventQueue } from "../../simulation/event-queue.ts";
 import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { type Channel, type ChannelConditionsLookup, Channels } from "../../simulation/tcp-channel.ts";
 import { epochOf } from "../../zxid.ts";
@@ -38,7 +38,7 @@ const seedOfQuorumNetwork = 0x5ab;
 export class QuorumNetwork {
   readonly #channels: Channels<Node>;
   readonly #cut: (from: Node, to: Node) => boolean;
-  readonly #inFlight = new Timeline<Transit>();
+  readonly #inFlight = new EventQueue<Transit>();
   readonly #waiting = new Map<LinkDirection, Link>();
 
   /**
