@@ -2,6 +2,7 @@ import type { Address, Input, Step } from "../../simulation/protocol-runner/prot
 import { type Client, clientStep } from "../zookeeper-clients/client.ts";
 import type { Reply } from "../zookeeper-clients/model.ts";
 import { addTask, onBrokerRead, onBrokersListed, onPartitionRead, onPartitionWritten } from "./controller.ts";
+import { onControllerRpc } from "./controller-rpcs.ts";
 import {
   onControllerCreateReply,
   onControllerRead,
@@ -13,22 +14,19 @@ import {
   registerBroker,
 } from "./election.ts";
 import type { KafkaEvent, StateEvent } from "./events.ts";
+import { onFetchResponse, onLeaderDisconnected, repeatFetches } from "./follower.ts";
 import { brokerWithLeader } from "./initial-state.ts";
 import type { BrokerMessage, KafkaMessage } from "./model.ts";
 import { type Broker, changeRole, type Draft, downBroker, type KafkaEffect, takeWriter } from "./model.ts";
-import { logOf } from "./replica-log.ts";
 import {
   answerPendingFetches,
   appendClientRecords,
   lagTimer,
-  onControllerRpc,
   onFetchRequest,
-  onFetchResponse,
   onFollowerLag,
   onIsrWritten,
-  onLeaderDisconnected,
-  repeatFetches,
-} from "./replication.ts";
+} from "./partition-leader.ts";
+import { logOf } from "./replica-log.ts";
 import { onShutdownReply, requestControlledShutdown, retryControlledShutdown, shutdownTimer } from "./shutdown.ts";
 import { brokerOf, brokersPath, controllerEpochPath, controllerPath, partitionOf } from "./znodes.ts";
 

@@ -5,7 +5,7 @@ import { lineOf, type Range, viewOf } from "../../trace/trace-view.ts";
 import type { Part, ProtocolExplanation } from "../presenter.ts";
 import { measureZnodeOutages } from "../zookeeper-clients/explain.ts";
 import { inSyncFacts, leaderSelectionFacts, mergeConsecutiveRpcFacts, rpcFacts } from "./explain-partitions.ts";
-import { hasUndecidedRecords, leaderChanges, type PartitionLeaderChange, writeFacts } from "./explain-records.ts";
+import { writeFacts } from "./explain-records.ts";
 import {
   type IndexedEvent,
   type KafkaFact,
@@ -16,6 +16,7 @@ import {
   sumOf,
 } from "./facts.ts";
 import { initialEpoch } from "./initial-state.ts";
+import { hasUndecidedRecords, leaderChanges, type PartitionLeaderChange } from "./leader-changes.ts";
 import { controllerPath } from "./znodes.ts";
 
 export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {

@@ -3,9 +3,10 @@ import { counterOf } from "../../zxid.ts";
 import { clientWithLeader } from "../zookeeper-clients/client.ts";
 import { initialSession } from "../zookeeper-clients/service.ts";
 import { ShardedMap } from "../zookeeper-clients/sharded-map.ts";
+import { fetchIntervalMs } from "./follower.ts";
 import type { Broker, Controller, KafkaEffect, Options, Partition, Replica } from "./model.ts";
+import { lagTimer } from "./partition-leader.ts";
 import { logOf } from "./replica-log.ts";
-import { fetchIntervalMs, lagTimer } from "./replication.ts";
 import { selectOffline, withoutReplicas } from "./selectors.ts";
 import { controllerEpochPath, type StoredPartition, statePath } from "./znodes.ts";
 

@@ -19,9 +19,9 @@ import { sessionQuietMs } from "../zookeeper-clients/client.ts";
 import { areSessionsStable } from "../zookeeper-clients/service.ts";
 import { brokerStep, crashedBroker, wipedBroker } from "./broker.ts";
 import type { KafkaEvent, StateEvent } from "./events.ts";
+import { fetchIntervalMs } from "./follower.ts";
 import { initialRecordCounts, initialReplicas } from "./initial-state.ts";
 import { type Broker, downBroker, type KafkaMessage, type Options, type Replica } from "./model.ts";
-import { fetchIntervalMs } from "./replication.ts";
 import { createInitialService, type Service, serviceStep, storedPartitions } from "./service.ts";
 import { controllerPath } from "./znodes.ts";
 

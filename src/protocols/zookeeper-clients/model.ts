@@ -86,7 +86,6 @@ export type WatchEventType = "created" | "deleted" | "changed" | "children";
  * The trace events of the ZooKeeper service. In session and watch events, `held` is the total number of watches after
  * the event.
  */
-
 export type ZnodeEvent =
   /**
    * A session changed. `disconnected` means that the client crashed: its watches are dropped, but the session and its

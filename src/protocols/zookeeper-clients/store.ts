@@ -142,7 +142,6 @@ function setWatch(watches: Watches, path: string, session: number): Watches | nu
   return sessions.includes(session) ? null : watches.with(path, [...sessions, session]);
 }
 
-/** Returns null if there is no such watch (WatchManager.removeWatcher). */
 /** Removes all watches of a session (WatchManager.removeWatcher). */
 export function dropWatches(watches: Watches, session: number): { readonly left: Watches; readonly dropped: number } {
   let left = watches;

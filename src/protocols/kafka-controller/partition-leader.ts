@@ -1,10 +1,11 @@
-/** How a broker handles the controller's RPCs (ReplicaManager.becomeLeaderOrFollower, stopReplicas). */
+/**
+ * A partition leader: it appends records, answers fetches and maintains the in-sync replicas (kafka.cluster.Partition).
+ */
 
 import type { Znode } from "../zookeeper-clients/model.ts";
 import {
   type AnnouncedPartition,
   type Broker,
-  type ControllerRpc,
   type Draft,
   emitEvent,
   type KafkaEffect,
@@ -14,82 +15,11 @@ import {
   type Replica,
   requestStateWrite,
 } from "./model.ts";
-import {
-  appendBatch,
-  appendRecords,
-  endOfEpoch,
-  findDivergence,
-  lastEpoch,
-  logOf,
-  recordsFrom,
-  truncateLog,
-} from "./replica-log.ts";
+import { appendRecords, findDivergence, recordsFrom } from "./replica-log.ts";
 import { encodePartitionState, partitionOf, statePath } from "./znodes.ts";
 
-const emptyReplica: Replica = { log: logOf(0), highWatermark: 0, leader: null, epoch: -1, waiting: false, led: null };
-
-/** Rejects the RPC if the broker has seen a higher controller epoch (STALE_CONTROLLER_EPOCH). */
-export function onControllerRpc(draft: Draft, from: number, rpc: ControllerRpc): void {
-  const { sid, epoch: current } = draft;
-  const { controllerEpoch: epoch, kind } = rpc;
-  if (epoch < current) {
-    emitEvent(draft, { type: "fenced", sid, from, rpc: kind, epoch, current });
-    draft.effects.push({
-      kind: "send",
-      to: from,
-      message: { kind: "StaleControllerEpoch", rpc: kind, epoch: current },
-    });
-    return;
-  }
-  draft.epoch = epoch;
-  if (kind === "UpdateMetadata") {
-    emitEvent(draft, { type: "accepted", sid, from, rpc: kind, epoch, leads: 0, follows: 0 });
-    return;
-  }
-  const roleCounts = kind === "LeaderAndIsr" ? applyLeaderAndIsr(draft, rpc.partitions) : applyStopReplica(draft, rpc);
-  emitEvent(draft, { type: "accepted", sid, from, rpc: kind, epoch, ...roleCounts });
-  if (draft.shutdown === null) sendFetches(draft, null);
-}
-
-function applyLeaderAndIsr(
-  draft: Draft,
-  partitions: readonly AnnouncedPartition[],
-): { leads: number; follows: number } {
-  const replicas = new Map(draft.replicas);
-  let leads = 0;
-  let follows = 0;
-  for (const announced of partitions) {
-    const replica = replicas.get(announced.partition) ?? emptyReplica;
-    if (announced.leaderEpoch <= replica.epoch) continue;
-    if (announced.leader === draft.sid) {
-      replicas.set(announced.partition, makeLeader(draft, replica, announced));
-      leads++;
-    } else {
-      replicas.set(announced.partition, makeFollower(replica, announced));
-      follows++;
-    }
-  }
-  draft.replicas = replicas;
-  return { leads, follows };
-}
-
-function applyStopReplica(draft: Draft, { partitions, remove }: Extract<ControllerRpc, { kind: "StopReplica" }>) {
-  const replicas = new Map(draft.replicas);
-  for (const partition of partitions) {
-    const replica = replicas.get(partition);
-    if (remove) replicas.delete(partition);
-    else if (replica) replicas.set(partition, { ...replica, leader: null, led: null, waiting: false });
-  }
-  draft.replicas = replicas;
-  return { leads: 0, follows: 0 };
-}
-
-/**
- * A partition leader: it appends records, answers fetches and maintains the in-sync replicas (kafka.cluster.Partition).
- */
-
 /** Follows Partition.makeLeader. */
-function makeLeader(draft: Draft, replica: Replica, announced: AnnouncedPartition): Replica {
+export function makeLeader(draft: Draft, replica: Replica, announced: AnnouncedPartition): Replica {
   const { partition, leaderEpoch: epoch, isr, replicas, version, controllerEpoch, target } = announced;
   const { log, highWatermark } = replica;
   emitEvent(draft, { type: "leads", sid: draft.sid, partition, epoch, end: log.end, highWatermark });
@@ -257,100 +187,4 @@ export function onIsrWritten(draft: Draft, path: string, epoch: number, znode: Z
 export function onFollowerLag(draft: Draft, sid: number): void {
   draft.lagging = new Set([...draft.lagging, sid]);
   for (const [partition, { led }] of draft.replicas) if (led?.isr.includes(sid)) reviewIsr(draft, partition);
-}
-
-/** The follower's side of replication (ReplicaFetcherThread). */
-
-/** The default of replica.fetch.wait.max.ms. */
-export const fetchIntervalMs = 500;
-
-/** Follows Partition.makeFollower. */
-function makeFollower(replica: Replica, { leader, leaderEpoch }: AnnouncedPartition): Replica {
-  return { ...replica, leader, epoch: leaderEpoch, led: null, waiting: leader !== null };
-}
-
-function fetchRequestFor(partition: string, { log, epoch }: Replica): PartitionFetchRequest {
-  return { partition, epoch, offset: log.end, last: lastEpoch(log) };
-}
-
-/** Fetches for the replicas that are `waiting`. `names` is null for all partitions. */
-function sendFetches(draft: Draft, names: ReadonlySet<string> | null): void {
-  draft.effects.push(...buildFetches(draft, names, false));
-}
-
-/** Returns the periodic fetch requests, which also tell every leader that this follower is alive. */
-export function repeatFetches(broker: Broker): readonly KafkaEffect[] {
-  return buildFetches(broker, null, true);
-}
-
-function buildFetches(
-  { replicas, sid }: Pick<Broker, "replicas" | "sid">,
-  names: ReadonlySet<string> | null,
-  isPeriodic: boolean,
-): KafkaEffect[] {
-  const effects: KafkaEffect[] = [];
-  const byLeader = new Map<number, PartitionFetchRequest[]>();
-  for (const [name, replica] of replicas) {
-    const { leader, waiting } = replica;
-    if (leader === null || leader === sid) continue;
-    const list = byLeader.get(leader) ?? [];
-    if (waiting && (names?.has(name) ?? true)) list.push(fetchRequestFor(name, replica));
-    byLeader.set(leader, list);
-  }
-  for (const [leader, partitions] of byLeader) {
-    if (!isPeriodic && partitions.length === 0) continue;
-    const message = { kind: "Fetch", partitions } as const;
-    effects.push({ kind: "send", to: leader, message, ...(isPeriodic && { heartbeat: true }) });
-  }
-  if (byLeader.size > 0) effects.push({ kind: "timer", name: "fetch", ms: fetchIntervalMs });
-  return effects;
-}
-
-export function onFetchResponse(draft: Draft, from: number, parts: readonly PartitionFetchResponse[]): void {
-  const replicas = new Map(draft.replicas);
-  const toFetchAgain = new Set<string>();
-  for (const part of parts) {
-    const replica = replicas.get(part.partition);
-    if (replica?.leader !== from || replica.epoch !== part.epoch) continue;
-    const next = applyFetchResponse(draft, replica, part);
-    if (next.waiting) toFetchAgain.add(part.partition);
-    replicas.set(part.partition, next);
-  }
-  draft.replicas = replicas;
-  if (toFetchAgain.size > 0) sendFetches(draft, toFetchAgain);
-}
-
-function applyFetchResponse(
-  draft: Draft,
-  replica: Replica,
-  { partition, records, highWatermark, diverging }: PartitionFetchResponse,
-): Replica {
-  const { log, epoch } = replica;
-  if (diverging) {
-    const own = endOfEpoch(log, diverging.epoch);
-    const end = Math.min(own.end, diverging.end);
-    const truncatedLog = truncateLog(log, end);
-    emitEvent(draft, {
-      type: "records",
-      sid: draft.sid,
-      change: "truncated",
-      partition,
-      from: end,
-      to: log.end,
-      epoch,
-    });
-    return { ...replica, log: truncatedLog, highWatermark: Math.min(replica.highWatermark, end), waiting: true };
-  }
-  const fits = records !== undefined && records.from === log.end;
-  const grown = fits ? appendBatch(log, records) : log;
-  const newHighWatermark = Math.max(replica.highWatermark, Math.min(highWatermark, grown.end));
-  return { ...replica, log: grown, highWatermark: newHighWatermark, waiting: fits };
-}
-
-/** Fetch requests to `sid` are lost, so they are marked to be sent again. */
-export function onLeaderDisconnected(draft: Draft, sid: number): void {
-  const replicas = [...draft.replicas].map(
-    ([name, replica]) => [name, replica.leader === sid ? { ...replica, waiting: true } : replica] as const,
-  );
-  draft.replicas = new Map(replicas);
 }
