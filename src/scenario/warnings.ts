@@ -1,7 +1,8 @@
 import { isMapping } from "../formats/object-type-guards.ts";
 import { compareZxids } from "../zxid.ts";
 import type { Cluster } from "./model/cluster.ts";
-import { type Description, findNotice, type ImportNotice, type PodOrder } from "./model/description.ts";
+import type { Description, PodOrder } from "./model/description.ts";
+import { findNotice, type ImportNotice } from "./model/import-notice.ts";
 import { type ProtocolExtensions, protocolOf } from "./model/protocol-specific-fields.ts";
 import { findAssumedZxids } from "./normalize/servers.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { blankLongList } from "../../src/formats/yaml.ts";
+import { blankLongList } from "../../src/formats/yaml-long-list.ts";
 import { run, runAndGetErrors } from "../cli/fake-io.ts";
 
 test.each([

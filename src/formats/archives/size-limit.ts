@@ -1,14 +1,14 @@
+/**
+ * Protects against decompression bombs. Parsing a bomb would waste time, so the data of a file that expands
+ * suspiciously fast is held back until the file looks harmless.
+ */
+
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { BrokenArchiveError } from "./byte-stream.ts";
 import { decompress } from "./decompress.ts";
 import { formatUnpackCommand, looksLikeGzip } from "./detect-binary-format.ts";
 import { alwaysAllowedBytes, exceedsSizeLimit, maxRatio } from "./unpack-limit.ts";
-
-/**
- * Protects against decompression bombs. Parsing a bomb would waste time, so the data of a file that expands
- * suspiciously fast is held back until the file looks harmless.
- */
 
 /** Always delivered, because callers often need only the start of a file. */
 const unbufferedBytes = 256 << 10;

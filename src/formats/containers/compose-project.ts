@@ -3,8 +3,9 @@
 import { positionAt, splitLines } from "../../text/line-and-column.ts";
 import { fieldsOf } from "../object-type-guards.ts";
 import { readYaml } from "../yaml.ts";
-import { type EnvFiles, interpolate, parseEnvFile, stripDotSlash } from "./env-files.ts";
+import { type EnvFiles, parseEnvFile, stripDotSlash } from "./env-files.ts";
 import { type Variable, Variables } from "./env-variables.ts";
+import { interpolate } from "./interpolate.ts";
 
 type Fields = Record<string, unknown>;
 

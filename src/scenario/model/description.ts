@@ -1,7 +1,7 @@
 import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import type { InputLocation, LocatedError } from "../../errors/input-error.ts";
-import type { NamedServer } from "./server-names.ts";
+import type { ImportNotice } from "./import-notice.ts";
 
 export interface ValidationIssue {
   path: Path;
@@ -48,40 +48,4 @@ export interface Description {
 
 export function describeLocation({ path = "", line }: InputLocation): MessagePart {
   return path === "" && line !== undefined ? ["line", line] : ["written", path];
-}
-
-/** Tells the user how their input was interpreted. It has no effect on the simulation. */
-
-export type ImportNotice =
-  /** `args` are the command-line arguments that mean the same as the user's sentences. */
-  | { readonly kind: "read-as"; readonly args: readonly string[] }
-  /** How a vote with three unlabelled numbers was read, such as (epoch, zxid, sid). */
-  | { readonly kind: "assumed-vote-order"; readonly vote: string; readonly order: string }
-  /** Settings of a zoo.cfg that affect elections. */
-  | { readonly kind: "unsimulated-settings"; readonly names: readonly string[] }
-  | { readonly kind: "unread-fields"; readonly names: readonly string[] }
-  /** The sids given to servers with names such as A, B and C. */
-  | { readonly kind: "renamed-servers"; readonly servers: readonly NamedServer[] }
-  /** Step flags replace the `count` steps of the scenario. */
-  | { readonly kind: "replaced-steps"; readonly count: number }
-  /** The only `--start` runs before a `--fail` that was typed first. */
-  | { readonly kind: "late-start" }
-  /** Servers that a deployment file configures (`server.N`) but has no container for. */
-  | { readonly kind: "external-servers"; readonly sids: readonly number[] };
-
-/** A note in `added` replaces an earlier note of the same kind. */
-export function mergeNotices(earlier: readonly ImportNotice[] = [], added: readonly ImportNotice[]): ImportNotice[] {
-  return [...earlier.filter(({ kind }) => !added.some((notice) => notice.kind === kind)), ...added];
-}
-
-export function findNotice<Kind extends ImportNotice["kind"]>(notices: readonly ImportNotice[] = [], kind: Kind) {
-  return notices.find((notice): notice is Extract<ImportNotice, { kind: Kind }> => notice.kind === kind);
-}
-
-export function unreadFieldNotices(names: readonly string[]): ImportNotice[] {
-  return names.length > 0 ? [{ kind: "unread-fields", names }] : [];
-}
-
-export function renamedServerNotices(servers: readonly NamedServer[]): ImportNotice[] {
-  return servers.length > 0 ? [{ kind: "renamed-servers", servers }] : [];
 }

@@ -1,7 +1,8 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Cell, Row } from "../../formats/tables.ts";
-import { type Description, mergeNotices } from "../model/description.ts";
+import type { Description } from "../model/description.ts";
+import { mergeNotices } from "../model/import-notice.ts";
 import { sidFromName } from "../model/server-names.ts";
 import { type Column, matchColumnName, parseCellValue } from "./table-column-names.ts";
 

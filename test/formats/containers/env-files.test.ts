@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { interpolate, parseEnvFile } from "../../../src/formats/containers/env-files.ts";
+import { parseEnvFile } from "../../../src/formats/containers/env-files.ts";
+import { interpolate } from "../../../src/formats/containers/interpolate.ts";
 
 /** Writes "@" for "$", so that the linter does not mistake these strings for templates. */
 const restoreDollarSigns = (text: string) => text.replaceAll("@", "$");

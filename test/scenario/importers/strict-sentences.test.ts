@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { flagExample } from "../../../src/messages/error-catalog.ts";
 import { readDescription } from "../../../src/scenario/importers/read-scenario-text.ts";
-import { findNotice } from "../../../src/scenario/model/description.ts";
+import { findNotice } from "../../../src/scenario/model/import-notice.ts";
 import { run } from "../../cli/fake-io.ts";
 import { problemsOf } from "../helpers.ts";
 

@@ -1,6 +1,6 @@
 import type { Path } from "../../../errors/field-path.ts";
 import { isMapping } from "../../../formats/object-type-guards.ts";
-import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/description.ts";
+import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../model/import-notice.ts";
 import { findLetteredServers } from "../../model/server-names.ts";
 import { parseStatusCell } from "../../model/server-states.ts";
 import {

@@ -17,7 +17,8 @@ import { fieldsOf } from "../../../formats/object-type-guards.ts";
 import { readYaml } from "../../../formats/yaml.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import { groupBy } from "../../../trace/lists.ts";
-import { type Description, mergeNotices, type PodOrder } from "../../model/description.ts";
+import type { Description, PodOrder } from "../../model/description.ts";
+import { mergeNotices } from "../../model/import-notice.ts";
 import { applyPodOrder, podOrderOf } from "../../parse-values/pod-order.ts";
 import { looksLikeZooCfg, propertiesToDescription } from "./zoo-cfg.ts";
 

@@ -3,7 +3,8 @@ import { quote } from "../../../errors/quote-value.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import { applyFlags } from "../../flags/apply-flags.ts";
 import { flagsToArgv } from "../../flags/to-flags.ts";
-import { type Description, mergeNotices } from "../../model/description.ts";
+import type { Description } from "../../model/description.ts";
+import { mergeNotices } from "../../model/import-notice.ts";
 import { isSentence } from "./is-sentence.ts";
 import { countLongRange, findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
 import {

@@ -7,7 +7,7 @@ import type { StepFlag } from "../../flags/parse-flags.ts";
 import { flagsToArgv } from "../../flags/to-flags.ts";
 import { unknownZxid } from "../../model/defaults.ts";
 import type { Description } from "../../model/description.ts";
-import { findNotice, mergeNotices } from "../../model/description.ts";
+import { findNotice, mergeNotices } from "../../model/import-notice.ts";
 import { parseTupleHeading, votePattern } from "../../parse-values/vote-tuples.ts";
 import { blankTableRows } from "../lists/row-lines.ts";
 import type { Fact } from "./sentence/parser-state.ts";
