@@ -64,9 +64,9 @@ export function ActionBar({ columns, scene, selected, picking, messages, notice,
   }
   const picked = selected === undefined ? [] : [selected];
   const cut: PendingSelection = { kind: "cut", columns: picked };
-  const presence = scene.presence?.[selected ?? -1];
+  const presence = selected === undefined ? undefined : scene.presence?.[selected];
   const canWrite = scene.cells.some(({ shape }) => shape === "leads");
-  const canMissWrite = canWrite && scene.cells[selected ?? -1]?.shape === "follows";
+  const canMissWrite = canWrite && selected !== undefined && scene.cells[selected]?.shape === "follows";
   return (
     <div class="actions">
       <p role="status" class={notice && "warning"}>

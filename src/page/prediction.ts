@@ -16,7 +16,8 @@ export function createSceneQuestion(
   next: Scene | undefined,
   messages: PageMessages,
 ): Question | undefined {
-  const [column = -1] = next?.focus?.columns ?? [];
+  const column = next?.focus?.columns[0];
+  if (column === undefined) return undefined;
   const name = animation.columns[column];
   if (!next?.focus || name === undefined) return undefined;
   const { kind, vote } = next.focus;

@@ -15,10 +15,10 @@ interface Props {
 const maxWideColumns = 6;
 
 export function ServerDetails({ animation, scene, selected, messages, onZxid }: Props) {
-  const name = animation.columns[selected ?? -1];
+  const name = selected === undefined ? undefined : animation.columns[selected];
   const isInFocus = selected === undefined || scene.focus === undefined || scene.focus.columns.includes(selected);
   const compared = isInFocus ? scene.compared : undefined;
-  const known = scene.known?.[selected ?? -1] ?? [];
+  const known = selected === undefined ? [] : (scene.known?.[selected] ?? []);
   return (
     <div class="details">
       {name !== undefined && (

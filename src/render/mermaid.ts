@@ -103,8 +103,8 @@ function toArrows(messages: readonly DiagramMessage[], laneOf: ReadonlyMap<Party
 function findNextLeader({ rows }: ElectionTable, from: number): number | undefined {
   const leads = (cell: ElectionTableCell | undefined) => cell?.shape === "leads" || cell?.shape === "elected";
   for (let at = from; at < rows.length; at++) {
-    const lane = rows[at]?.cells.findIndex((cell, column) => leads(cell) && !leads(cellsAbove(rows, at)[column])) ?? -1;
-    if (lane >= 0) return lane;
+    const lane = rows[at]?.cells.findIndex((cell, column) => leads(cell) && !leads(cellsAbove(rows, at)[column]));
+    if (lane !== undefined && lane >= 0) return lane;
   }
   return undefined;
 }

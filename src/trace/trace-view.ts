@@ -123,7 +123,7 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
   /** Oldest first. */
   leadersAt(index: number): Leadership[] {
     return this.leaderships.filter(
-      ({ began, ended }) => (began?.index ?? -1) < index && (ended?.index ?? Number.POSITIVE_INFINITY) >= index,
+      ({ began, ended }) => (!began || began.index < index) && (ended?.index ?? Number.POSITIVE_INFINITY) >= index,
     );
   }
 

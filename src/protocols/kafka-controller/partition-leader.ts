@@ -152,8 +152,8 @@ function reviewIsr(draft: Draft, partition: string): void {
     if (sid === draft.sid) return true;
     if (draft.lagging.has(sid)) return false;
     if (led.isr.includes(sid)) return true;
-    const end = led.followers.get(sid)?.end ?? -1;
-    return end >= replica.highWatermark && end >= led.epochStartOffset;
+    const end = led.followers.get(sid)?.end;
+    return end !== undefined && end >= replica.highWatermark && end >= led.epochStartOffset;
   };
   const asked = [...new Set([...led.isr, ...led.replicas])].filter(inSync);
   if (String(asked) === String(led.isr)) return;

@@ -72,9 +72,10 @@ function outcome({ states, running, reachable }: ClusterView<Actor>): Outcome {
   const eligibleBrokers = brokers.filter(
     ({ sid, role }) => role !== "DOWN" && running(sid) && reachable(sid, "zookeeper"),
   );
-  const owner = service.store.znodes.get(controllerPath)?.session ?? -1;
+  const owner = service.store.znodes.get(controllerPath)?.session;
   const leader = eligibleBrokers.find(
-    ({ controller, registered, client }) => controller !== null && registered && client.session === owner,
+    ({ controller, registered, client }) =>
+      controller !== null && registered && owner != null && client.session === owner,
   );
   const partitions = storedPartitions(service);
   return { leader: leader?.sid ?? null, eligible: eligibleBrokers.map(({ sid }) => sid), partitions };

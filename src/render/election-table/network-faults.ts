@@ -54,8 +54,13 @@ function describeNetwork(
 ): NetworkState | undefined {
   if (split.isWhole) return undefined;
   const reached = sids.map((sid) => new Set(split.sideOf(sid) ?? sids));
-  const shareGroup = (a: number, b: number) => reached[a]?.has(sids[b] ?? -1) === true;
-  const carries = (a: number, b: number) => shareGroup(a, b) && !split.isCut(sids[a] ?? -1, sids[b] ?? -1);
+  const sidAt = (column: number) => {
+    const sid = sids[column];
+    if (sid === undefined) throw new Error(`no server in column ${column}`);
+    return sid;
+  };
+  const shareGroup = (a: number, b: number) => reached[a]?.has(sidAt(b)) === true;
+  const carries = (a: number, b: number) => shareGroup(a, b) && !split.isCut(sidAt(a), sidAt(b));
   const unassigned = new Set(sids.keys());
   const sides: number[][] = [];
   for (const first of unassigned) {
@@ -75,7 +80,7 @@ function describeNetwork(
       }),
     ),
   );
-  const isClient = (column: number) => split.reachesZooKeeper(sids[column] ?? -1);
+  const isClient = (column: number) => split.reachesZooKeeper(sidAt(column));
   const zooKeeperSide = hasZooKeeper ? sides.find((side) => side.some(isClient)) : undefined;
   for (const from of zooKeeperSide ?? []) if (!isClient(from)) cuts.push({ from, to: sids.length, isOneWay: false });
   zooKeeperSide?.push(sids.length);

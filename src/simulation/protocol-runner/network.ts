@@ -143,10 +143,10 @@ export class Backlog<M> {
     if (!isResent(envelope)) return;
     const { heartbeat, from, to } = envelope;
     // Only the latest ping matters, so a long partition does not fill the backlog.
-    const older = heartbeat
-      ? this.#envelopes.findIndex((one) => one.heartbeat && one.from === from && one.to === to)
-      : -1;
-    if (older >= 0) this.#envelopes.splice(older, 1);
+    if (heartbeat) {
+      const older = this.#envelopes.findIndex((one) => one.heartbeat && one.from === from && one.to === to);
+      if (older >= 0) this.#envelopes.splice(older, 1);
+    }
     // The receiver's state can change during the delay, so the message may no longer be redundant.
     this.#envelopes.push({ ...envelope, redundant: false });
   }

@@ -30,7 +30,7 @@ export class ConclusionTracker {
   #hasSends = false;
   #hasReceives = false;
   /** Saves a `seen.add` call when consecutive events come from the same server. */
-  #lastSid = -1;
+  #lastSid: number | undefined;
 
   constructor(header: Header) {
     this.#header = header;

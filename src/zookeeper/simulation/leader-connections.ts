@@ -346,7 +346,8 @@ export class LeaderConnections {
   }
 
   #chosenLeader(node: Node): Node | undefined {
-    return this.#bySid.get(node.fle?.current.vote.leader ?? -1);
+    const leader = node.fle?.current.vote.leader;
+    return leader == null ? undefined : this.#bySid.get(leader);
   }
 
   #tryAttach(node: Node): boolean {

@@ -276,7 +276,11 @@ export class Simulation {
         network.heal();
         break;
       case "write":
-        this.#ensemble.write(action.count, action.reach, this.#bySid.get(action.via ?? -1));
+        this.#ensemble.write(
+          action.count,
+          action.reach,
+          action.via === undefined ? undefined : this.#bySid.get(action.via),
+        );
         break;
       case "wait":
       // `command` steps, such as Kafka's `shut-down`, have no effect on a simulated ZooKeeper server.

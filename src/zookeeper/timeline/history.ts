@@ -21,8 +21,8 @@ interface Role {
   /** A leader's own sid if it leads. Null if none is known. */
   readonly leader: number | null;
   readonly serves: boolean;
-  /** An event index, or -1. */
-  readonly lookingSince: number;
+  /** An event index. Absent if the server has not begun an election in this trace. */
+  readonly lookingSince?: number;
 }
 
 /** Each server's role and vote just before any event. Votes are stored as event indexes to save memory. */
@@ -35,16 +35,14 @@ export class ServerHistories {
     this.#view = view;
     const { header, events } = view.trace;
     const { servers, leader = null } = header.cluster;
-    const now = new Map<number, Role>(
-      servers.map(({ sid }) => [sid, { leader, serves: sid === leader, lookingSince: -1 }]),
-    );
+    const now = new Map<number, Role>(servers.map(({ sid }) => [sid, { leader, serves: sid === leader }]));
     this.#roles = new ServerTimeline(now);
     for (const { sid } of servers) this.#votes.set(sid, []);
     events.forEach((event, index) => {
       if (event.type === "vote") this.#votes.get(event.sid)?.push(index);
       if (event.type !== "state" && event.type !== "decide" && event.type !== "phase") return;
       // A server can have a log without being in the configuration.
-      const before = now.get(event.sid) ?? { leader: null, serves: false, lookingSince: -1 };
+      const before = now.get(event.sid) ?? { leader: null, serves: false };
       const after = roleAfter(before, event, index);
       if (after === before) return;
       now.set(event.sid, after);
@@ -80,7 +78,8 @@ export class ServerHistories {
   voteAt(sid: number, index: number): Occurrence<VoteEvent> | undefined {
     const votes = this.#votes.get(sid) ?? [];
     const last = votes[countLeading(votes, (vote) => vote < index) - 1];
-    if (last === undefined || last < (this.#roles.of(sid, index)?.lookingSince ?? -1)) return undefined;
+    const lookingSince = this.#roles.of(sid, index)?.lookingSince;
+    if (last === undefined || (lookingSince !== undefined && last < lookingSince)) return undefined;
     return this.#view.occurrence(last) as Occurrence<VoteEvent>;
   }
 }

@@ -152,7 +152,7 @@ export class Timeline {
   #findOverlaps(): LeaderOverlap[] {
     const { events, result } = this.view.trace;
     return this.view.overlaps.flatMap(({ leaderships, began, ended }) => {
-      const moment = (began?.index ?? -1) + 1;
+      const moment = began ? began.index + 1 : 0;
       const shown = leaderships.filter((one) => {
         const { kind } = this.serverAt(one.sid, moment);
         // A leader that goes silent may have crashed. It counts only if a later event ends its leadership.

@@ -76,7 +76,7 @@ function addQuorumSize(statements: StepStatement[], { view }: Timeline): StepSta
   if (!statement) return statements;
   const { t, at, until, step } = statement;
   const changed = view.ofType("members").findLast(({ line }) => line < (statement.events[0] ?? 0));
-  const support = supportOf(view.clusterAt((changed?.index ?? -1) + 1), []);
+  const support = supportOf(view.clusterAt(changed ? changed.index + 1 : 0), []);
   const events = changed ? [changed.line] : [];
   const size: StepStatement = { kind: "quorum-size", support, t, at, until, step, events };
   return [...statements.slice(0, first + 1), size, ...statements.slice(first + 1)];

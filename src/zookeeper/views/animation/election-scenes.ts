@@ -144,7 +144,7 @@ function buildRejectedVoteScene(frame: Frame, above: Frame, row: number, context
     return isRejected && own !== undefined && own[rule] > loss.was[rule];
   });
   const sids = sidsOf(received.map(({ event }) => event));
-  const own = selfVotes.get(sids[0] ?? -1);
+  const own = sids[0] === undefined ? undefined : selfVotes.get(sids[0]);
   if (!own) return [];
   return [
     {

@@ -50,7 +50,8 @@ export function buildScene(
     buildCell(sid, cellState, { ...rows, leaders, isChanged: changed.has(sid), same: false }),
   );
   const follows = [...cellStates.values()].flatMap((cellState, column) => {
-    const leader = "leader" in cellState ? sids.indexOf(cellState.leader ?? -1) : -1;
+    if (!("leader" in cellState) || cellState.leader == null) return [];
+    const leader = sids.indexOf(cellState.leader);
     return leader < 0 || leader === column ? [] : [[column, leader] as const];
   });
   const scene = {

@@ -39,7 +39,7 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
     if (!own) return [];
     // Users expect a former leader to lead again after a restart.
     const hasLed =
-      why.kind === "back" && terms.some((term) => term.sid === sid && (term.began?.index ?? -1) < won.index);
+      why.kind === "back" && terms.some((term) => term.sid === sid && (!term.began || term.began.index < won.index));
     const by = hasLed ? undefined : findBetterField(own.event.vote, vote);
     return by || hasLed ? [{ sid, by, why, own }] : [];
   });

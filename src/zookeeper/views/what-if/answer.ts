@@ -25,9 +25,9 @@ export async function explainWithChanges(
   tools: ExplainTools,
 ): Promise<ExplainResult> {
   checkOptions(options);
-  return options.whatIf === undefined
-    ? explainWhyNot(source, options.whyNot ?? -1, options, tools)
-    : explainWhatIf(source, options.whatIf, options, tools);
+  if (options.whatIf !== undefined) return explainWhatIf(source, options.whatIf, options, tools);
+  if (options.whyNot === undefined) throw new Error("neither --what-if nor --why-not is set");
+  return explainWhyNot(source, options.whyNot, options, tools);
 }
 
 async function explainWhyNot(
