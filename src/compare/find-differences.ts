@@ -1,5 +1,6 @@
 import { supportOf } from "../trace/cluster/quorum.ts";
-import type { StepAction, TraceCluster } from "../trace/format/events.ts";
+import type { TraceCluster } from "../trace/format/events.ts";
+import { objectsIn, type ParsedStep, parseStep } from "../trace/parse-step.ts";
 import { type Difference, groupRows, type Span, type Two } from "./differences.ts";
 import type { Row } from "./results.ts";
 
@@ -52,8 +53,8 @@ function findLeaderless(rows: readonly Row[], cluster: TraceCluster): Difference
 
 /** Whether the scenario ends with a partition in which no side has a quorum of running servers. */
 function isSplit(cluster: TraceCluster, up: readonly number[]): boolean {
-  const last = stepsOf(cluster).findLast(({ partition, heal }) => partition !== undefined || heal !== undefined);
-  const sides = (last?.["partition"] ?? []) as readonly (readonly number[])[];
+  const last = stepsOf(cluster).findLast(({ partition, heal }) => partition || heal);
+  const sides = last?.partition ?? [];
   return (
     sides.length > 0 &&
     sides.every((side) => {
@@ -66,8 +67,8 @@ function isSplit(cluster: TraceCluster, up: readonly number[]): boolean {
   );
 }
 
-function stepsOf({ steps }: TraceCluster): StepAction[] {
-  return (Array.isArray(steps) ? steps : []) as StepAction[];
+function stepsOf({ steps }: TraceCluster): ParsedStep[] {
+  return objectsIn(steps).map(parseStep);
 }
 
 /** In such a scenario, the time without a leader includes waiting for servers to start. */

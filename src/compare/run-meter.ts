@@ -1,5 +1,6 @@
 import type { ServerState, StepEvent } from "../trace/format/events.ts";
 import type { AnyEvent, MessageEvent, RoleEvent } from "../trace/format/protocol-events.ts";
+import { parseStep } from "../trace/parse-step.ts";
 import { LeadershipTimes } from "./leader-time.ts";
 import type { Run, Summary } from "./results.ts";
 
@@ -93,10 +94,11 @@ export class RunMeter {
     this.#lastLeader = sid;
   }
 
-  #onStep({ action: { pause, resume } }: StepEvent): void {
+  #onStep({ action }: StepEvent): void {
+    const { pause = [], resume = [] } = parseStep(action);
     this.#eligibleAtStepStart = undefined;
-    if (Array.isArray(pause)) for (const sid of pause) this.#downOrPaused.add(sid);
-    if (Array.isArray(resume)) for (const sid of resume) this.#downOrPaused.delete(sid);
+    for (const sid of pause) this.#downOrPaused.add(sid);
+    for (const sid of resume) this.#downOrPaused.delete(sid);
   }
 
   #onSessionExpired(sid: number): void {

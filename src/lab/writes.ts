@@ -1,7 +1,8 @@
 /** Follows the acknowledged writes of a scenario that may lose some. Two leaders may use the same zxid. */
+
 import type { TraceEvent, ZxidRange } from "../trace/format/events.ts";
 import { groupBy } from "../trace/lists.ts";
-import { parseSidList } from "../trace/trackers/leadership-tracker.ts";
+import { parseStep } from "../trace/parse-step.ts";
 import { pairZxid } from "../zxid.ts";
 
 export interface Write {
@@ -43,7 +44,7 @@ export function trackWrites(
   for (const event of events) {
     if (event.type === "step") {
       step = event.index + 1;
-      for (const sid of parseSidList(event.action["wipe"])) stored.delete(sid);
+      for (const sid of parseStep(event.action).wipe ?? []) stored.delete(sid);
     } else if (event.type === "propose" && !event.reach) {
       // The lab runs each step until the servers have settled, so such a write is always committed.
       const [first] = rangeOf(event);

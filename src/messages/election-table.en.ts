@@ -1,5 +1,6 @@
 import type { Support } from "../trace/cluster/quorum.ts";
 import type { StateReason, StepAction } from "../trace/format/events.ts";
+import { parseStep } from "../trace/parse-step.ts";
 import type { Outage } from "../trace/trackers/outages.ts";
 import { formatSpan, type Span } from "./format-numbers.ts";
 import { serverLabel } from "./format-server-lists.ts";
@@ -18,7 +19,7 @@ import {
 import { formatLinks, formatNetwork } from "./links.en.ts";
 import { texts as service } from "./outages.en.ts";
 import { describeStuck, describeWeights } from "./quorum.en.ts";
-import { extractNumbers, formatCrashPoint, parseLinkNames, parseWriteStep } from "./scenario-steps.ts";
+import { formatCrashPoint, toLinkNames } from "./scenario-steps.ts";
 import { type CandidateCount, isOneVoteEach, selectCounts } from "./vote-counts.ts";
 
 const writes = (count: number) => plural(count, "write");
@@ -150,27 +151,28 @@ function failedChoiceText({ sids, leader, reason, isCutOff }: FailedLeaderChoice
 }
 
 function stepText(action: StepAction, leader: number | undefined): string {
-  const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
-  const act = (value: unknown, one: string, many: string) =>
-    `${shortServers(extractNumbers(value))} ${pluralForm(extractNumbers(value), one, many)}`;
-  if (action.failed) return act(action.failed, "fails", "fail");
+  const { failed, start, fail, at, restart, pause, resume, wipe, partition, cut, heal, waitMs, write } =
+    parseStep(action);
+  const act = (sids: readonly number[], one: string, many: string) =>
+    `${shortServers(sids)} ${pluralForm(sids, one, many)}`;
+  if (failed) return act(failed, "fails", "fail");
   if (start) return act(start, "starts", "start");
   if (fail) return `${act(fail, "fails", "fail")}${formatCrashPoint(at, moments)}`;
   if (restart) return act(restart, "is back", "are back");
   if (pause) return act(pause, "pauses", "pause");
   if (resume) return act(resume, "continues", "continue");
   if (wipe) return act(wipe, "loses its data", "lose their data");
-  if (cut) return `messages ${formatLinks(parseLinkNames(cut))} stop`;
+  if (cut) return `messages ${formatLinks(toLinkNames(cut))} stop`;
   if (heal) return "the network heals";
-  if (wait !== undefined) return `${Number(wait)} ms pass`;
-  if (write !== undefined) {
-    const { count, reach, via } = parseWriteStep(write);
+  if (waitMs !== undefined) return `${waitMs} ms pass`;
+  if (write) {
+    const { count, reach, via } = write;
     if (via !== undefined) return `${writes(count)} via S${via}`;
     if (!reach || leader === undefined) return writes(count);
     if (reach.every((sid) => sid === leader)) return `only S${leader} gets ${writes(count)}`;
     return `${shortServers([leader, ...reach])} get ${writes(count)}`;
   }
-  return Array.isArray(partition) ? "the network splits" : "a step";
+  return partition ? "the network splits" : "a step";
 }
 
 export const texts = {

@@ -1,4 +1,5 @@
 import type { StepAction } from "../trace/format/events.ts";
+import { parseStep } from "../trace/parse-step.ts";
 import type { ElectionTableMessages, LostWriteCounts, PassedOverReason } from "./election-table.en.ts";
 import { formatSpan } from "./format-numbers.ts";
 import { serverLabel } from "./format-server-lists.ts";
@@ -14,7 +15,7 @@ import {
 import { linksText, networkText } from "./links.zh-CN.ts";
 import { texts as service } from "./outages.zh-CN.ts";
 import { describeStuck, describeWeights } from "./quorum.zh-CN.ts";
-import { extractNumbers, formatCrashPoint, parseLinkNames, parseWriteStep } from "./scenario-steps.ts";
+import { formatCrashPoint, toLinkNames } from "./scenario-steps.ts";
 import { type CandidateCount, isOneVoteEach, selectCounts } from "./vote-counts.ts";
 
 const inElection = (epoch: number | undefined) => (epoch === undefined ? "" : `，选举轮次 ${epoch}`);
@@ -27,24 +28,25 @@ const moments = {
 };
 
 function stepText(action: StepAction, leader: number | undefined): string {
-  const { start, fail, at, restart, pause, resume, wipe, partition, cut, heal, wait, write } = action;
-  if (action.failed) return `${servers(extractNumbers(action.failed))} 宕机`;
-  if (start) return `${servers(extractNumbers(start))} 启动`;
-  if (fail) return `${servers(extractNumbers(fail))} ${formatCrashPoint(at, moments)}宕机`;
-  if (restart) return `${servers(extractNumbers(restart))} 重启`;
-  if (pause) return `${servers(extractNumbers(pause))} 暂停`;
-  if (resume) return `${servers(extractNumbers(resume))} 继续运行`;
-  if (wipe) return `${servers(extractNumbers(wipe))} 换上空磁盘`;
-  if (cut) return `${linksText(parseLinkNames(cut))}的消息中断`;
+  const { failed, start, fail, at, restart, pause, resume, wipe, partition, cut, heal, waitMs, write } =
+    parseStep(action);
+  if (failed) return `${servers(failed)} 宕机`;
+  if (start) return `${servers(start)} 启动`;
+  if (fail) return `${servers(fail)} ${formatCrashPoint(at, moments)}宕机`;
+  if (restart) return `${servers(restart)} 重启`;
+  if (pause) return `${servers(pause)} 暂停`;
+  if (resume) return `${servers(resume)} 继续运行`;
+  if (wipe) return `${servers(wipe)} 换上空磁盘`;
+  if (cut) return `${linksText(toLinkNames(cut))}的消息中断`;
   if (heal) return "网络恢复";
-  if (wait !== undefined) return `等待 ${Number(wait)} ms`;
-  if (write !== undefined) {
-    const { count, reach, via } = parseWriteStep(write);
+  if (waitMs !== undefined) return `等待 ${waitMs} ms`;
+  if (write) {
+    const { count, reach, via } = write;
     if (via !== undefined) return `${count} 次写入（经 S${via}）`;
     if (!reach || leader === undefined) return `${count} 次写入`;
     return `${count} 次写入，仅 ${servers([leader, ...reach])} 有`;
   }
-  return Array.isArray(partition) ? "网络分区" : "一个步骤";
+  return partition ? "网络分区" : "一个步骤";
 }
 
 function failedChoiceText({

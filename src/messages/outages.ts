@@ -1,6 +1,6 @@
+import { parseStep } from "../trace/parse-step.ts";
 import type { Outage } from "../trace/trackers/outages.ts";
 import { formatThousands } from "./format-numbers.ts";
-import { extractNumbers } from "./scenario-steps.ts";
 
 /** The timeout after which followers abandon a silent leader: syncLimit ticks of tickTime ms. */
 export interface SyncTimeout {
@@ -38,7 +38,10 @@ function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | u
   const all = outages.flatMap(({ revival }) => revival ?? []);
   const [first, second] = all;
   if (!first) return undefined;
-  const broughtBack = all.map(({ action: { start, restart, resume } }) => extractNumbers(start ?? restart ?? resume));
+  const broughtBack = all.map(({ action }) => {
+    const { start, restart, resume } = parseStep(action);
+    return start ?? restart ?? resume ?? [];
+  });
   return {
     sids: second ? [] : broughtBack.flat(),
     endedByServers: broughtBack.every((sids) => sids.length > 0),

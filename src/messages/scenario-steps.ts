@@ -1,32 +1,18 @@
-/** These accept any value, because steps read from a trace are not validated. */
 import type { CrashPoint } from "../scenario/model/cluster.ts";
 import type { StepAction } from "../trace/format/events.ts";
+import { type Link, objectsIn, parseLinks, parseStep } from "../trace/parse-step.ts";
 
 export type CrashPointMessages = Readonly<Record<CrashPoint, string>>;
 
 /** `at` is the field of a scenario step. Returns "" for an unknown value. */
-export function formatCrashPoint(at: unknown, messages: CrashPointMessages): string {
-  return typeof at === "string" && Object.hasOwn(messages, at) ? messages[at as CrashPoint] : "";
-}
-
-export function extractNumbers(value: unknown): number[] {
-  return Array.isArray(value) ? value.filter((item) => typeof item === "number") : [];
-}
-
-/** If `reach` is set, only those followers receive the writes before the next step. */
-export function parseWriteStep(write: unknown): { count: number; reach?: number[]; via?: number } {
-  if (typeof write !== "object" || write === null) return { count: Number(write) };
-  const { n, reach, via } = write as { n?: unknown; reach?: unknown; via?: unknown };
-  return {
-    count: Number(n),
-    ...(reach !== undefined && { reach: extractNumbers(reach) }),
-    ...(typeof via === "number" && { via }),
-  };
+export function formatCrashPoint(at: string | undefined, messages: CrashPointMessages): string {
+  return at !== undefined && Object.hasOwn(messages, at) ? messages[at as CrashPoint] : "";
 }
 
 /** A write with `via` can fail although there is a leader. */
 export function isWriteToLeader(action: StepAction | undefined): boolean {
-  return action?.["write"] !== undefined && parseWriteStep(action["write"]).via === undefined;
+  const { write } = parseStep(action);
+  return write !== undefined && write.via === undefined;
 }
 
 export function formatStepCommand(command: unknown): string {
@@ -50,12 +36,10 @@ export interface SlowLinks {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Skips invalid links. The links 1→2 and 2→1 become one link with `both` set. */
-export function parseLinkNames(value: unknown): LinkName[] {
+/** The links 1→2 and 2→1 become one link with `both` set. */
+export function toLinkNames(links: readonly Link[]): LinkName[] {
   const names: LinkName[] = [];
-  for (const { from, to } of objectsIn(value)) {
-    const name = { ...(typeof from === "number" && { from }), ...(typeof to === "number" && { to }) };
-    if (name.from === undefined && name.to === undefined) continue;
+  for (const name of links) {
     const reverseIndex = names.findIndex((one) => !one.both && one.from === name.to && one.to === name.from);
     if (reverseIndex === -1) names.push(name);
     else names[reverseIndex] = { ...names[reverseIndex], both: true };
@@ -79,15 +63,22 @@ export function parseNetworkLinks(network: unknown): {
       const [min, max = min] = [links[0]?.["latency"]].flat();
       const loss = links[0]?.["loss"];
       return {
-        links: parseLinkNames(links),
+        links: toLinkNames(parseLinks(links)),
         ...(typeof min === "number" && typeof max === "number" && { latency: [min, max] as const }),
         ...(typeof loss === "number" && { loss }),
       };
     }),
-    cut: parseLinkNames(cut),
+    cut: toLinkNames(parseLinks(cut)),
   };
 }
 
-function objectsIn(value: unknown): Fields[] {
-  return Array.isArray(value) ? value.filter((item) => typeof item === "object" && item !== null) : [];
+interface StepMessages {
+  sides(sides: readonly (readonly number[])[]): string;
+  step(action: StepAction, leader: undefined): string;
+}
+
+/** Unlike `messages.step`, names the sides of a partition. */
+export function describeStepWithSides(action: StepAction, messages: StepMessages): string {
+  const { partition } = parseStep(action);
+  return partition ? messages.sides(partition) : messages.step(action, undefined);
 }

@@ -1,5 +1,6 @@
 import type { Support } from "../trace/cluster/quorum.ts";
 import type { ServerState, StateReason, StepAction } from "../trace/format/events.ts";
+import { parseStep, type WriteStep } from "../trace/parse-step.ts";
 import type { Span } from "./format-numbers.ts";
 import { formatServerRanges } from "./format-server-lists.ts";
 import {
@@ -15,14 +16,7 @@ import {
 } from "./grammar.en.ts";
 import { formatLinks } from "./links.en.ts";
 import { describeStuck, describeWeights } from "./quorum.en.ts";
-import {
-  type CrashPointMessages,
-  extractNumbers,
-  formatCrashPoint,
-  formatStepCommand,
-  parseLinkNames,
-  parseWriteStep,
-} from "./scenario-steps.ts";
+import { type CrashPointMessages, formatCrashPoint, formatStepCommand, toLinkNames } from "./scenario-steps.ts";
 
 export type ServersByState = readonly { readonly state: ServerState; readonly sids: readonly number[] }[];
 
@@ -43,9 +37,8 @@ const nameVote = ({ pair, sid }: NamedVote) => (sid === null ? "the empty vote" 
 
 const are = (sids: readonly number[], verb: string) => `${servers(sids)} ${pluralForm(sids, "is", "are")} ${verb}`;
 
-function does(sids: unknown, verb: string): string {
-  const those = extractNumbers(sids);
-  return `${servers(those)} ${verb}${pluralForm(those, "s", "")}`;
+function does(sids: readonly number[], verb: string): string {
+  return `${servers(sids)} ${verb}${pluralForm(sids, "s", "")}`;
 }
 
 function votedText(voted: Support, { need }: Support): string {
@@ -65,27 +58,27 @@ function crashPointMessages(sids: readonly number[]): CrashPointMessages {
 }
 
 function stepText(action: StepAction): string {
-  if (action.failed) return does(action.failed, "fail");
-  if (action.start) return does(action.start, "start");
-  if (action.fail)
-    return `${does(action.fail, "fail")}${formatCrashPoint(action.at, crashPointMessages(extractNumbers(action.fail)))}`;
-  if (action.restart) return does(action.restart, "restart");
-  if (action.pause) return does(action.pause, "pause");
-  if (action.resume) return does(action.resume, "resume");
-  if (action.wipe) return `${does(action.wipe, "get")} an empty disk`;
-  if (action.cut) return `messages ${formatLinks(parseLinkNames(action.cut))} stop`;
-  if (action.heal) return "the network recovers";
-  if (action.write !== undefined) return writeText(action.write);
-  if (action.wait !== undefined) return `${Number(action.wait)} ms pass`;
-  if (Array.isArray(action.partition)) {
-    return `the network splits: ${action.partition.map((group) => formatServerRanges(extractNumbers(group), " to ").join(", ")).join(" | ")}`;
+  const { failed, start, fail, at, restart, pause, resume, wipe, partition, cut, heal, waitMs, write, command } =
+    parseStep(action);
+  if (failed) return does(failed, "fail");
+  if (start) return does(start, "start");
+  if (fail) return `${does(fail, "fail")}${formatCrashPoint(at, crashPointMessages(fail))}`;
+  if (restart) return does(restart, "restart");
+  if (pause) return does(pause, "pause");
+  if (resume) return does(resume, "resume");
+  if (wipe) return `${does(wipe, "get")} an empty disk`;
+  if (cut) return `messages ${formatLinks(toLinkNames(cut))} stop`;
+  if (heal) return "the network recovers";
+  if (write) return writeText(write);
+  if (waitMs !== undefined) return `${waitMs} ms pass`;
+  if (partition) {
+    return `the network splits: ${partition.map((group) => formatServerRanges(group, " to ").join(", ")).join(" | ")}`;
   }
-  if (action.command) return `the scenario runs the command ${formatStepCommand(action.command)}`;
+  if (command) return `the scenario runs the command ${formatStepCommand(command)}`;
   return "a step";
 }
 
-function writeText(write: unknown): string {
-  const { count, reach } = parseWriteStep(write);
+function writeText({ count, reach }: WriteStep): string {
   const text = `${plural(count, "transaction is", "transactions are")} written`;
   if (!reach) return text;
   const them = count === 1 ? "it" : "them";

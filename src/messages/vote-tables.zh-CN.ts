@@ -1,16 +1,11 @@
 import type { Support } from "../trace/cluster/quorum.ts";
 import type { ServerState, StateReason, StepAction } from "../trace/format/events.ts";
+import { parseStep, type WriteStep } from "../trace/parse-step.ts";
 import { formatSpan } from "./format-numbers.ts";
 import { formatNeededSupport, formatSupport, servers } from "./grammar.zh-CN.ts";
 import { linksText } from "./links.zh-CN.ts";
 import { describeStuck, describeWeights } from "./quorum.zh-CN.ts";
-import {
-  extractNumbers,
-  formatCrashPoint,
-  formatStepCommand,
-  parseLinkNames,
-  parseWriteStep,
-} from "./scenario-steps.ts";
+import { formatCrashPoint, formatStepCommand, toLinkNames } from "./scenario-steps.ts";
 import type { NamedVote, TableCatalog } from "./vote-tables.en.ts";
 
 function votedText(voted: Support, { need }: Support): string {
@@ -29,27 +24,27 @@ const crashPointMessages = {
 };
 
 function stepText(action: StepAction): string {
-  if (action.failed) return `${servers(extractNumbers(action.failed))} 宕机`;
-  if (action.start) return `${servers(extractNumbers(action.start))} 启动`;
-  if (action.fail)
-    return `${servers(extractNumbers(action.fail))} ${formatCrashPoint(action.at, crashPointMessages)}宕机`;
-  if (action.restart) return `${servers(extractNumbers(action.restart))} 重新启动`;
-  if (action.pause) return `${servers(extractNumbers(action.pause))} 暂停`;
-  if (action.resume) return `${servers(extractNumbers(action.resume))} 继续运行`;
-  if (action.wipe) return `${servers(extractNumbers(action.wipe))} 换上空磁盘`;
-  if (action.cut) return `${linksText(parseLinkNames(action.cut))}的消息中断`;
-  if (action.heal) return "网络恢复";
-  if (action.write !== undefined) return writeText(action.write);
-  if (action.wait !== undefined) return `等待 ${Number(action.wait)} ms`;
-  if (Array.isArray(action.partition)) {
-    return `网络分区：${action.partition.map((group) => servers(extractNumbers(group))).join(" | ")}`;
+  const { failed, start, fail, at, restart, pause, resume, wipe, partition, cut, heal, waitMs, write, command } =
+    parseStep(action);
+  if (failed) return `${servers(failed)} 宕机`;
+  if (start) return `${servers(start)} 启动`;
+  if (fail) return `${servers(fail)} ${formatCrashPoint(at, crashPointMessages)}宕机`;
+  if (restart) return `${servers(restart)} 重新启动`;
+  if (pause) return `${servers(pause)} 暂停`;
+  if (resume) return `${servers(resume)} 继续运行`;
+  if (wipe) return `${servers(wipe)} 换上空磁盘`;
+  if (cut) return `${linksText(toLinkNames(cut))}的消息中断`;
+  if (heal) return "网络恢复";
+  if (write) return writeText(write);
+  if (waitMs !== undefined) return `等待 ${waitMs} ms`;
+  if (partition) {
+    return `网络分区：${partition.map((group) => servers(group)).join(" | ")}`;
   }
-  if (action.command) return `执行命令 ${formatStepCommand(action.command)}`;
+  if (command) return `执行命令 ${formatStepCommand(command)}`;
   return "一个步骤";
 }
 
-function writeText(write: unknown): string {
-  const { count, reach } = parseWriteStep(write);
+function writeText({ count, reach }: WriteStep): string {
   const text = `写入 ${count} 个事务`;
   if (!reach) return text;
   return reach.length === 0

@@ -10,8 +10,8 @@ import { sanitize } from "../text/strip-control-characters.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../trace/format/protocol-events.ts";
 import type { Span } from "../trace/leaderships.ts";
 import { firstTimeTest, sidsOf } from "../trace/lists.ts";
+import { parseStep } from "../trace/parse-step.ts";
 import { lineOf, viewOf } from "../trace/trace-view.ts";
-import { parseSidList } from "../trace/trackers/leadership-tracker.ts";
 import type { ElectionTableOptions, Fact, Part, ShortFactMessages } from "./presenter.ts";
 import {
   buildStepRows,
@@ -168,7 +168,7 @@ function describeStepForHeadline<E extends OwnEvent>(
   const steps = chapters.filter(({ segment }) => segment.step);
   const [only] = steps;
   if (!only || steps.length > 1) return undefined;
-  const failed = parseSidList(only.segment.step?.action["fail"]);
+  const failed = parseStep(only.segment.step?.action).fail ?? [];
   const leaders = view.leadersAt(only.segment.from).map(({ sid }) => sid);
   const leader = failed.find((sid) => leaders.includes(sid));
   if (leader === undefined) return words.subject(only.label);

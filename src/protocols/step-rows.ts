@@ -4,8 +4,8 @@ import type { CellShape, ElectionTableCell, ElectionTableRow } from "../render/e
 import type { StepAction } from "../trace/format/events.ts";
 import type { AnyEvent, OwnEvent, ProtocolEvent } from "../trace/format/protocol-events.ts";
 import { sidsOf } from "../trace/lists.ts";
+import { parseStep } from "../trace/parse-step.ts";
 import type { Segment, TraceView } from "../trace/trace-view.ts";
-import { parseSidList } from "../trace/trackers/leadership-tracker.ts";
 import type { ServerStatus } from "../trace/trackers/server-status.ts";
 import type { ProtocolElectionTableMessages } from "./election-table.en.ts";
 
@@ -128,10 +128,8 @@ function stepLabel<E extends OwnEvent>(
   if (!step) return words.first;
   const text = extension.step?.(step.action);
   if (text !== undefined) return text;
-  const { partition } = step.action;
-  return Array.isArray(partition)
-    ? protocolWords.split(partition.map(parseSidList))
-    : words.step(step.action, view.leadersAt(from)[0]?.sid);
+  const { partition } = parseStep(step.action);
+  return partition ? protocolWords.split(partition) : words.step(step.action, view.leadersAt(from)[0]?.sid);
 }
 
 /** Shows the state just before the event at `index`. */

@@ -13,7 +13,7 @@ import {
   electionOption,
   optionValueError,
   parseSids,
-  parseStep,
+  parseStepNumber,
   roundsParser,
   type TextOptions,
 } from "../options/output-options.ts";
@@ -51,7 +51,7 @@ function addExplainOptions(command: Command): Command {
     .addOption(new Option("--server <sids>").argParser(parseSids))
     .addOption(new Option("--round <n-m>").argParser(roundsParser("round")))
     .option("--full")
-    .addOption(new Option("--step <number>").argParser(parseStep))
+    .addOption(new Option("--step <number>").argParser(parseStepNumber))
     .option("--brief")
     .option("--source");
   return addTextOptions(own, explainFormats);

@@ -43,7 +43,7 @@ export function addTraceOutputOptions(
     .on("option:json", () => command.setOptionValue("format", json))
     .addOption(new Option("-f, --format <format>").choices(formats).argParser(formatParser(formats)).default(byDefault))
     .option("--messages")
-    .addOption(new Option("--step <number>").argParser(parseStep))
+    .addOption(new Option("--step <number>").argParser(parseStepNumber))
     .option("--full")
     .addOption(new Option("--rounds <n-m>").argParser(roundsParser("rounds")))
     .addOption(new Option("--server <sids>").argParser(parseSids))
@@ -113,7 +113,7 @@ export function roundsParser(option: string): (text: string) => { from: number; 
   };
 }
 
-export function parseStep(text: string): number {
+export function parseStepNumber(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
   throw optionValueError("step", ["integer", 1, 999_999_999], text);
 }

@@ -1,6 +1,7 @@
 import type { Summary } from "../../compare/results.ts";
 import { measureTimeWithoutService } from "../../compare/time-without-service.ts";
 import { sortUnique } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import { oncePerTrace, viewOf } from "../../trace/trace-view.ts";
 import type { Part, ProtocolExplanation } from "../presenter.ts";
 import {
@@ -86,7 +87,7 @@ function stepParts(trace: ZenTrace): Part<ZenFact>[] {
     const sides = mastersWithFollowersAt(trace, step.to);
     const lines = [step.lineOf(step.events.length - 1)];
     const aware = statements.some(({ fact }) => fact.kind === "another-master");
-    const unaware = action["heal"] === true && sides.length > 1 && !aware;
+    const unaware = parseStep(action).heal && sides.length > 1 && !aware;
     const masters = sides.map(({ master }) => master);
     return {
       heading: { kind: "step", number: step.number, of: steps.length, action },

@@ -1,8 +1,8 @@
 import { texts as shared } from "../../messages/election-table.en.ts";
 import { serverCell } from "../../messages/format-server-lists.ts";
 import { duration, list, plural, pluralForm, sentence, serverList, shortServers } from "../../messages/grammar.en.ts";
+import { describeStepWithSides } from "../../messages/scenario-steps.ts";
 import { texts as steps } from "../../messages/vote-tables.en.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { FactMessages, ShortFactMessages } from "../presenter.ts";
 import type { ZenEvent } from "./events.ts";
 import type { RoundFact, Side, ZenFact } from "./facts.ts";
@@ -276,12 +276,7 @@ const short: ShortFactMessages<ZenFact> = {
     if (need === 1) return "There is no master: no master-eligible node is up.";
     return `There is no master. An election needs ${need} of the ${eligible} master-eligible nodes, but no node sees more than ${most}, including itself.`;
   },
-  step: ({ action }) =>
-    sentence(
-      Array.isArray(action["partition"])
-        ? shared.sides(action["partition"].map(parseSidList))
-        : shared.step(action, undefined),
-    ),
+  step: ({ action }) => sentence(describeStepWithSides(action, shared)),
   started: () => undefined,
   removed: () => undefined,
   elected: ({ sid, have }) =>

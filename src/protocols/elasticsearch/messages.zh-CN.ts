@@ -1,8 +1,8 @@
 import { texts as shared } from "../../messages/election-table.zh-CN.ts";
 import { serverCell } from "../../messages/format-server-lists.ts";
 import { duration, servers } from "../../messages/grammar.zh-CN.ts";
+import { describeStepWithSides } from "../../messages/scenario-steps.ts";
 import { texts as steps } from "../../messages/vote-tables.zh-CN.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { FactMessages, ShortFactMessages } from "../presenter.ts";
 import type { Side, ZenFact } from "./facts.ts";
 import type { Messages } from "./messages.en.ts";
@@ -256,8 +256,7 @@ const short: ShortFactMessages<ZenFact> = {
     if (need === 1) return "没有 master：没有在线的、有 master 资格的节点。";
     return `没有 master：${eligible} 个有 master 资格的节点中，需要 ${need} 个互相可见，而最多只有 ${most} 个。`;
   },
-  step: ({ action }) =>
-    `${Array.isArray(action["partition"]) ? shared.sides(action["partition"].map(parseSidList)) : shared.step(action, undefined)}。`,
+  step: ({ action }) => `${describeStepWithSides(action, shared)}。`,
   started: () => undefined,
   removed: () => undefined,
   elected: ({ sid, have }) =>

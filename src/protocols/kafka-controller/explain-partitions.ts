@@ -1,6 +1,6 @@
 import { sortUnique } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import { lineOf, type Range, viewOf } from "../../trace/trace-view.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import {
   type AnyEvent,
   groupByKey,
@@ -102,8 +102,9 @@ function notRunningAt(
       else down.delete(event.sid);
       if (event.to === "DOWN") paused.delete(event.sid);
     } else if (event.type === "step") {
-      for (const sid of parseSidList(event.action["pause"])) paused.add(sid);
-      for (const sid of parseSidList(event.action["resume"])) paused.delete(sid);
+      const { pause = [], resume = [] } = parseStep(event.action);
+      for (const sid of pause) paused.add(sid);
+      for (const sid of resume) paused.delete(sid);
     } else if (lines.has(lineOf(at))) found.set(lineOf(at), new Set([...down, ...paused]));
   });
   return found;

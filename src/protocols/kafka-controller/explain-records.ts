@@ -1,3 +1,4 @@
+import { parseStep } from "../../trace/parse-step.ts";
 import { lineOf, type Range, viewOf } from "../../trace/trace-view.ts";
 import {
   groupByKey,
@@ -32,7 +33,7 @@ function rejectedWriteFacts(
   records: readonly IndexedEvent<"records">[],
 ): KafkaStatement[] {
   const begin = events[from];
-  if (begin?.type !== "step" || begin.action.write === undefined) return [];
+  if (begin?.type !== "step" || parseStep(begin.action).write === undefined) return [];
   const isTaken = records.some(({ event }) => event.change === "appended");
   return isTaken ? [] : [{ fact: { kind: "notWritten" }, lines: [lineOf(from)] }];
 }

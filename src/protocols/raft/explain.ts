@@ -2,6 +2,7 @@ import * as v from "valibot";
 import type { StepAction } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import type { Part, ProtocolExplanation, Statement } from "../presenter.ts";
 import { type End, endOf, isUpToDate } from "./log.ts";
 import { buildLogFacts, type LogFact } from "./log-facts.ts";
@@ -478,15 +479,11 @@ function areOnSameSide(one: number, other: number, until: Step, run: RaftRun): b
   const paused = new Set<unknown>();
   let groups: readonly (readonly unknown[])[] = [];
   for (const action of actions) {
-    const { pause, resume, partition, heal } = action;
-    for (const sid of listIn(pause)) paused.add(sid);
-    for (const sid of listIn(resume)) paused.delete(sid);
-    if (partition || heal) groups = listIn(partition).map(listIn);
+    const { pause = [], resume = [], partition, heal } = parseStep(action);
+    for (const sid of pause) paused.add(sid);
+    for (const sid of resume) paused.delete(sid);
+    if (partition || heal) groups = partition ?? [];
   }
   const together = groups.some((group) => group.includes(one) && group.includes(other));
   return together && !paused.has(one) && !paused.has(other);
-}
-
-function listIn(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
 }

@@ -1,5 +1,5 @@
 import { groupBy, sortUnique } from "../../trace/lists.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import type { Statement } from "../presenter.ts";
 import { commonPrefixLength, type End, endOf, entriesAfter, isUpToDate, type Log, lengthOf, termAt } from "./log.ts";
 import { eventsOfType, type RaftRun, type Step } from "./run.ts";
@@ -65,7 +65,7 @@ export function buildLogFacts(step: Step, run: RaftRun): Statement<LogFact>[] {
 
 function rejectedWriteFacts(step: Step): Statement<LogFact>[] {
   const [begin] = step.events;
-  if (begin?.event.type !== "step" || begin.event.action.write === undefined) return [];
+  if (begin?.event.type !== "step" || parseStep(begin.event.action).write === undefined) return [];
   const isAccepted = eventsOfType(step, "append").some(({ event }) => event.sid === event.leader && !event.noop);
   return isAccepted ? [] : [{ fact: { kind: "not-written" }, lines: [begin.line] }];
 }
@@ -149,7 +149,7 @@ function discardFacts(step: Step, run: RaftRun): Statement<LogFact>[] {
 
 function wipedBefore(step: Step, { steps }: RaftRun): number[] {
   const earlier = steps.slice(0, steps.indexOf(step)).flatMap(({ events }) => events);
-  const wiped = earlier.flatMap(({ event }) => (event.type === "step" ? parseSidList(event.action["wipe"]) : []));
+  const wiped = earlier.flatMap(({ event }) => (event.type === "step" ? (parseStep(event.action).wipe ?? []) : []));
   return sortUnique(wiped);
 }
 

@@ -1,7 +1,7 @@
 import { texts as shared } from "../../messages/election-table.en.ts";
 import { plural, pluralForm, sentence, shortServers } from "../../messages/grammar.en.ts";
+import { describeStepWithSides } from "../../messages/scenario-steps.ts";
 import { texts as steps } from "../../messages/vote-tables.en.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { FactMessages, ShortFactMessages } from "../presenter.ts";
 import type { RaftFact } from "./explain.ts";
 import type { End } from "./log.ts";
@@ -413,12 +413,7 @@ const short: ShortFactMessages<RaftFact> = {
   "still-leads": ({ leader, term }) => `S${leader} still leads, in term ${term}: no other server won an election.`,
   "too-few": ({ up, of: total, need }) =>
     `There is no leader: ${need} of ${total} votes are needed, but ${up === 0 ? "no voter is" : `only ${up} ${pluralForm(up, "voter is", "voters are")}`} up.`,
-  step: ({ action }) =>
-    sentence(
-      Array.isArray(action["partition"])
-        ? shared.sides(action["partition"].map(parseSidList))
-        : shared.step(action, undefined),
-    ),
+  step: ({ action }) => sentence(describeStepWithSides(action, shared)),
   "leader-gone": ({ alone }, isNew) =>
     alone || !isNew("gone")
       ? undefined

@@ -1,7 +1,7 @@
 import { texts as shared } from "../../messages/election-table.zh-CN.ts";
 import { servers } from "../../messages/grammar.zh-CN.ts";
+import { describeStepWithSides } from "../../messages/scenario-steps.ts";
 import { texts as steps } from "../../messages/vote-tables.zh-CN.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { FactMessages, ShortFactMessages } from "../presenter.ts";
 import type { RaftFact } from "./explain.ts";
 import type { End } from "./log.ts";
@@ -321,8 +321,7 @@ const short: ShortFactMessages<RaftFact> = {
   "still-leads": ({ leader, term }) => `Leader 仍是 S${leader}，term ${term}：没有其他服务器当选。`,
   "too-few": ({ up, of, need }) =>
     `没有 Leader：需要 ${of} 票中的 ${need} 票，而有投票权的服务器${up === 0 ? "一台都不在线" : `只有 ${up} 台在线`}。`,
-  step: ({ action }) =>
-    `${Array.isArray(action["partition"]) ? shared.sides(action["partition"].map(parseSidList)) : shared.step(action, undefined)}。`,
+  step: ({ action }) => `${describeStepWithSides(action, shared)}。`,
   "leader-gone": ({ alone }, isNew) =>
     alone || !isNew("gone") ? undefined : "跟随者不会收到通知，只能各自等待随机的选举超时到期。",
   likewise: () => undefined,

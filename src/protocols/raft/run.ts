@@ -2,8 +2,8 @@ import type { ServerState } from "../../trace/format/events.ts";
 import type { AnyEvent, ProtocolEvent, ProtocolTrace, RoleEvent } from "../../trace/format/protocol-events.ts";
 import type { Leadership, Occurrence, Overlap } from "../../trace/leaderships.ts";
 import { groupBy, maxOf, minOf, sortUnique } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import { oncePerTrace, viewOf } from "../../trace/trace-view.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import type { RaftEvent } from "./events.ts";
 import { createInitialServers, initialCommitIndex, initialTerm } from "./initial-state.ts";
 import { append, commonPrefixLength, type End, emptyLog, entriesUpTo, type Log } from "./log.ts";
@@ -115,7 +115,9 @@ export function firstTerm(events: readonly Event[], term: number, up: readonly n
   const first = events.find((event) => {
     const revealsTerm =
       event.type === "append" || event.type === "commit" || (event.type === "candidate" && !event.pre);
-    return (revealsTerm && up.includes(event.sid)) || (event.type === "step" && event.action["wipe"] !== undefined);
+    return (
+      (revealsTerm && up.includes(event.sid)) || (event.type === "step" && parseStep(event.action).wipe !== undefined)
+    );
   });
   if (first?.type === "candidate") return Math.min(term, first.term - 1);
   return first?.type === "append" || first?.type === "commit" ? Math.min(term, first.term) : term;
@@ -148,7 +150,7 @@ function recordCandidacyEvent({ index, line, event }: Occurrence<Event>, all: Ca
 }
 
 export function wipeLogs(event: Event, members: Map<number, Member>): void {
-  for (const sid of event.type === "step" ? parseSidList(event.action["wipe"]) : []) {
+  for (const sid of event.type === "step" ? (parseStep(event.action).wipe ?? []) : []) {
     const member = members.get(sid);
     if (member) members.set(sid, { ...member, term: 0, log: emptyLog, commit: 0 });
   }

@@ -1,6 +1,7 @@
 import type { Summary } from "../../compare/results.ts";
 import { measureTimeWithoutService, type ServiceRequirements } from "../../compare/time-without-service.ts";
 import { majorityOf } from "../../trace/cluster/quorum.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import { initialCommitIndex, initialTerm } from "./initial-state.ts";
 import { commonPrefixLength, emptyLog, entriesUpTo, type Log, lengthOf } from "./log.ts";
 import {
@@ -116,7 +117,7 @@ function isWrite(event: TimedRaftEvent): event is RaftEventOf<"append"> {
 }
 
 function isWipe(event: RaftTrace["events"][number]): boolean {
-  return event.type === "step" && event.action["wipe"] !== undefined;
+  return event.type === "step" && parseStep(event.action).wipe !== undefined;
 }
 
 /** `rest` holds the entries that have been neither committed nor overwritten yet. */

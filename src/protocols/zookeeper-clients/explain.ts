@@ -3,8 +3,9 @@ import type { StepAction } from "../../trace/format/events.ts";
 import type { AnyEvent, ProtocolEvent, ProtocolTrace } from "../../trace/format/protocol-events.ts";
 import type { Leadership } from "../../trace/leaderships.ts";
 import { groupBy } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import { type Range, type Step, type TraceView, viewOf, type WholeTrace } from "../../trace/trace-view.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
+import { findZooKeeperSide } from "../../trace/trackers/reachability.ts";
 import type { ServerGroupFact, Statement } from "../presenter.ts";
 import type { ZnodeEvent } from "./model.ts";
 
@@ -61,7 +62,7 @@ export function sessionExpiryFacts(trace: ProtocolTrace, step: Step, timeout: nu
     const crash = findCrash(view, sid, session, index);
     const znodes = view.ofType("znode", step).filter(({ event }) => event.session === session && event.t === t).length;
     const since = t - (crash?.event.t ?? step.start);
-    const resumed = !crash && parseSidList(step.step.action["resume"]).includes(sid);
+    const resumed = !crash && parseStep(step.step.action).resume?.includes(sid);
     return {
       fact: { kind: "expired", sid, crashed: crash !== undefined, since, timeout, znodes, ...(resumed && { resumed }) },
       lines: crash ? [crash.line, line] : [line],
@@ -170,11 +171,9 @@ export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, i
 
 /** In a network partition, only the largest group can. On a tie, the group that is listed first wins. */
 function reachesZooKeeper<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): boolean {
-  const change = view.steps.findLast(({ from, step: { action } }) => from < index && (action.partition || action.heal));
-  const sides = change?.step.action.partition;
-  if (!Array.isArray(sides)) return true;
-  const groups = sides.map(parseSidList);
-  return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []).includes(sid);
+  const steps = view.steps.filter(({ from }) => from < index).map(({ step }) => parseStep(step.action));
+  const sides = steps.findLast(({ partition, heal }) => partition || heal)?.partition;
+  return !sides || findZooKeeperSide(sides).includes(sid);
 }
 
 /** Groups the other servers by why they lost. `whyNot` is for those that were able to take part. */

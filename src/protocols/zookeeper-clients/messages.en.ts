@@ -4,7 +4,7 @@ import { orderedLabel } from "../../messages/format-server-lists.ts";
 import { pluralForm, sentence, servers } from "../../messages/grammar.en.ts";
 import { texts as tables } from "../../messages/vote-tables.en.ts";
 import type { StepAction } from "../../trace/format/events.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import type { FactMessages, ShortFactMessages } from "../presenter.ts";
 import type { Absence, SessionFact } from "./explain.ts";
 
@@ -51,8 +51,9 @@ export interface SessionShortMessages {
 }
 
 /** Returns undefined if the step does not split the network. */
-export function describePartition({ partition }: StepAction, words: ElectionTableMessages): string | undefined {
-  return Array.isArray(partition) ? words.sides(partition.map(parseSidList)) : undefined;
+export function describePartition(action: StepAction, words: ElectionTableMessages): string | undefined {
+  const { partition } = parseStep(action);
+  return partition && words.sides(partition);
 }
 
 export const shortSessions: SessionShortMessages = {

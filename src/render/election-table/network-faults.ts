@@ -1,5 +1,6 @@
 import type { AnyEvent } from "../../trace/format/protocol-events.ts";
 import { sidsOf } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import type { TraceView } from "../../trace/trace-view.ts";
 import { NetworkSplit } from "../../trace/trackers/reachability.ts";
 import type { CutLink, ElectionTable, ElectionTableCell, NetworkState } from "./table.ts";
@@ -17,7 +18,10 @@ export function trackNetwork<E extends AnyEvent>(view: TraceView<E>, hasZooKeepe
     const before = split;
     split = split.after(step.action);
     if (split === before) continue;
-    states.push({ line: view.lineOf(from), network: describeNetwork(split, sids, hasZooKeeper, !step.action["heal"]) });
+    states.push({
+      line: view.lineOf(from),
+      network: describeNetwork(split, sids, hasZooKeeper, !parseStep(step.action).heal),
+    });
   }
   return (cells) => {
     const shown = cells.reduce((last, { line = 0 }) => Math.max(last, line), 0);

@@ -1,5 +1,6 @@
 import type { StepEvent } from "../format/events.ts";
 import type { AnyEvent } from "../format/protocol-events.ts";
+import { parseStep } from "../parse-step.ts";
 
 /**
  * Measures time without the simulation's idle time. After each step, the simulation runs on to confirm that the cluster
@@ -21,8 +22,8 @@ export class ActiveTimeClock {
     const elapsed = this.advanceTo(type === "settled" ? Math.min(t, this.#waitUntil) : t);
     if (type === "settled") this.#lastTimestamp = t;
     if (type === "step") {
-      const { wait } = (event as StepEvent).action;
-      this.#waitUntil = t + (typeof wait === "number" ? wait : 0);
+      const { waitMs } = parseStep((event as StepEvent).action);
+      this.#waitUntil = t + (waitMs || 0);
     }
     return elapsed;
   }

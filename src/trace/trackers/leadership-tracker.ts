@@ -1,5 +1,6 @@
 import type { StepEvent } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
+import { parseStep } from "../parse-step.ts";
 
 /**
  * A server counts as a leader while it is LEADING and not paused. So a leader that was replaced during a pause counts
@@ -45,12 +46,13 @@ export class LeadershipTracker {
   }
 
   #handleStep({ action }: StepEvent): void {
-    if (action["start"]) this.#hasStarted = true;
-    for (const sid of parseSidList(action["pause"])) {
+    const { start, pause = [], resume = [] } = parseStep(action);
+    if (start) this.#hasStarted = true;
+    for (const sid of pause) {
       this.#paused.add(sid);
       this.#updateLeaders(sid);
     }
-    for (const sid of parseSidList(action["resume"])) {
+    for (const sid of resume) {
       this.#paused.delete(sid);
       this.#updateLeaders(sid);
     }
@@ -60,8 +62,4 @@ export class LeadershipTracker {
     if (this.#inLeadingState.has(sid) && !this.#paused.has(sid)) this.#leaders.add(sid);
     else this.#leaders.delete(sid);
   }
-}
-
-export function parseSidList(value: unknown): readonly number[] {
-  return Array.isArray(value) ? value.filter((sid) => typeof sid === "number") : [];
 }

@@ -10,6 +10,7 @@ import type {
   TraceCluster,
   TraceEvent,
 } from "../format/events.ts";
+import { parseStep } from "../parse-step.ts";
 import { ActiveTimeClock } from "./active-time.ts";
 import { Reachability } from "./reachability.ts";
 
@@ -130,7 +131,7 @@ export class OutageTracker {
     if (type === "step") {
       const { index, action } = event;
       this.#step = { number: index + 1, action, at: this.#clock.now };
-      if (this.isInOutage && action["wait"] !== undefined) this.#hadWaitStep = true;
+      if (this.isInOutage && parseStep(action).waitMs !== undefined) this.#hadWaitStep = true;
     } else if (type === "settled") this.#needsScenarioStep = this.isInOutage;
     if (this.#reachability.add(event)) this.#reachChanged = true;
     switch (type) {

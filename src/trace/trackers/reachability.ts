@@ -1,21 +1,7 @@
 import type { ServerState, StepAction, StepEvent, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 import { sortUnique } from "../lists.ts";
-import { parseSidList } from "./leadership-tracker.ts";
-
-/** One direction. An omitted end stands for any server. */
-export interface Link {
-  readonly from?: number;
-  readonly to?: number;
-}
-
-/** Invalid items are skipped. */
-function parseLinks(value: unknown): Link[] {
-  return objectsIn(value).flatMap(({ from, to }) => {
-    const link = { ...(typeof from === "number" && { from }), ...(typeof to === "number" && { to }) };
-    return "from" in link || "to" in link ? [link] : [];
-  });
-}
+import { type Link, objectsIn, parseLinks, parseStep } from "../parse-step.ts";
 
 /** Those in `network.cut`, and those with 100% loss in `network.slow`. */
 function initiallyCutLinks(cluster: TraceCluster): Link[] {
@@ -60,10 +46,6 @@ function networkOf({ network }: TraceCluster): Readonly<Record<string, unknown>>
   return objectsIn([network])[0] ?? {};
 }
 
-function objectsIn(value: unknown): Readonly<Record<string, unknown>>[] {
-  return Array.isArray(value) ? value.filter((item) => typeof item === "object" && item !== null) : [];
-}
-
 /** The side of a partition that can reach the ZooKeeper service: the largest, or the first on a tie. */
 export function findZooKeeperSide(groups: readonly (readonly number[])[]): readonly number[] {
   return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []);
@@ -88,11 +70,11 @@ export class NetworkSplit {
   }
 
   /** Returns this same object if the step does not affect the network. */
-  after({ partition, heal, cut }: StepAction): NetworkSplit {
+  after(action: StepAction): NetworkSplit {
+    const { partition, heal, cut = [] } = parseStep(action);
     if (heal) return NetworkSplit.atFirst(this.#cluster);
-    if (Array.isArray(partition)) return new NetworkSplit(this.#cluster, partition.map(parseSidList), this.#cut);
-    const links = parseLinks(cut);
-    return links.length === 0 ? this : new NetworkSplit(this.#cluster, this.#groups, [...this.#cut, ...links]);
+    if (partition) return new NetworkSplit(this.#cluster, partition, this.#cut);
+    return cut.length === 0 ? this : new NetworkSplit(this.#cluster, this.#groups, [...this.#cut, ...cut]);
   }
 
   get isWhole(): boolean {
@@ -185,9 +167,9 @@ export class Reachability {
   }
 
   #handleStep({ action }: StepEvent): boolean {
-    const { pause, resume } = action;
-    for (const sid of parseSidList(pause)) this.#paused.add(sid);
-    for (const sid of parseSidList(resume)) this.#paused.delete(sid);
+    const { pause, resume } = parseStep(action);
+    for (const sid of pause ?? []) this.#paused.add(sid);
+    for (const sid of resume ?? []) this.#paused.delete(sid);
     const before = this.#split;
     this.#split = before.after(action);
     return this.#split !== before || pause !== undefined || resume !== undefined;

@@ -3,7 +3,7 @@ import { isQuorum, supportOf } from "../cluster/quorum.ts";
 import { initialServerStates } from "../cluster/servers.ts";
 import type { Header, ServerState, StepEvent, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
-import { parseSidList } from "./leadership-tracker.ts";
+import { parseStep } from "../parse-step.ts";
 import { NetworkSplit } from "./reachability.ts";
 import { findSilentServers } from "./silent-servers.ts";
 
@@ -61,12 +61,10 @@ export function trackServerStatuses(
       updateStatus(change.sid, index, (before) => afterState(before, change));
     } else if (event.type === "step") {
       const { action } = event as StepEvent;
-      for (const sid of parseSidList(action["failed"]))
-        updateStatus(sid, index, (before) => ({ ...before, presence: "failed" }));
-      for (const sid of parseSidList(action["pause"]))
-        updateStatus(sid, index, (before) => ({ ...before, presence: "paused" }));
-      for (const sid of parseSidList(action["resume"]))
-        updateStatus(sid, index, (before) => ({ ...before, presence: "up" }));
+      const { failed = [], pause = [], resume = [] } = parseStep(action);
+      for (const sid of failed) updateStatus(sid, index, (before) => ({ ...before, presence: "failed" }));
+      for (const sid of pause) updateStatus(sid, index, (before) => ({ ...before, presence: "paused" }));
+      for (const sid of resume) updateStatus(sid, index, (before) => ({ ...before, presence: "up" }));
       const before = split;
       split = split.after(action);
       if (split === before) return;

@@ -1,7 +1,7 @@
 import { type GroupSupport, groupSupportOf, isQuorum, type Support, supportOf } from "../cluster/quorum.ts";
 import type { Header, ServerState, StateEvent, StepAction } from "../format/events.ts";
 import { groupBy, sidsOf } from "../lists.ts";
-import { parseSidList } from "./leadership-tracker.ts";
+import { parseStep } from "../parse-step.ts";
 import { NetworkSplit } from "./reachability.ts";
 
 /** The reason why a server stays LOOKING. */
@@ -80,7 +80,10 @@ export function findServersAhead(changes: readonly StateEvent[]): number[] {
 }
 
 export function isPaused(sid: number, actions: readonly StepAction[]): boolean {
-  const names = (value: unknown) => parseSidList(value).includes(sid);
-  const last = actions.findLast(({ pause, resume, fail, restart }) => [pause, resume, fail, restart].some(names));
-  return names(last?.["pause"]);
+  const names = (sids: readonly number[] | undefined) => sids?.includes(sid) === true;
+  const last = actions.findLast((action) => {
+    const { pause, resume, fail, restart } = parseStep(action);
+    return [pause, resume, fail, restart].some(names);
+  });
+  return names(parseStep(last).pause);
 }

@@ -1,6 +1,7 @@
 import { type Animation, type Scene, splitIntoCaptions } from "../../render/animation.ts";
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
 import { labelWithCount } from "../../render/election-table/table.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import type { AnimationMessages } from "../views/animation/messages.en.ts";
 import { holdPicture } from "../views/animation/scene.ts";
@@ -42,7 +43,8 @@ export function buildResizeAnimation(view: ZooKeeperView, options: Options): Ani
     ];
     if (!narrator) return plain;
     // A write or a wipe is drawn at once. Synchronization comes after the election that the story tells.
-    const isDataStep = segment?.step?.action["write"] !== undefined || segment?.step?.action["wipe"] !== undefined;
+    const { write, wipe } = parseStep(segment?.step?.action);
+    const isDataStep = write !== undefined || wipe !== undefined;
     const drawnAt = isDataStep ? 0 : plain.length - 1;
     return plain.flatMap((one, at) => narrator.narrate(one, at === drawnAt ? (segment?.to ?? 0) : 0, at === 0));
   });

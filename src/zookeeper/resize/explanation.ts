@@ -2,6 +2,7 @@ import type { Block } from "../../render/document.ts";
 import { buildFailedExpectationBlocks } from "../../render/headings.ts";
 import { isQuorum } from "../../trace/cluster/quorum.ts";
 import { groupBy, sidsOf } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 import { timelineOf } from "../timeline/timeline.ts";
 import { formatList, type MemberLists } from "./lists.ts";
@@ -53,7 +54,7 @@ export function describeStepResult(
   const timeline = timelineOf(view);
   const states = view.ofType("state", segment);
   const started = states
-    .filter(({ event }) => event.members && !segment.step?.action["members"])
+    .filter(({ event }) => event.members && !parseStep(segment.step?.action).members)
     .map(({ event }) => event);
   const leadership = states.flatMap(({ event, index }) => {
     const { sid, from, to: state } = event;

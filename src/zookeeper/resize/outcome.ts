@@ -1,7 +1,7 @@
 import type { ResultEvent } from "../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
 import { timelineOf } from "../timeline/timeline.ts";
 import { containsZxid, emptyLog, lastZxidOf, subtractLog, type TransactionLog } from "../zab/transaction-log.ts";
 import { intersectLogs, Ledger, type Origin, uniteLogs, type Writes } from "./ledger.ts";
@@ -57,7 +57,7 @@ export function findOutcome(view: ZooKeeperView): ResizeOutcome {
 
   for (const { step, number, from, to, events, settled } of view.segments) {
     const before = sids.map((sid) => ledger.writesOf(sid));
-    for (const sid of parseSidList(step?.action["wipe"])) ledger.wipe(sid);
+    for (const sid of parseStep(step?.action).wipe ?? []) ledger.wipe(sid);
     for (const [at, event] of events.entries()) {
       ledger.add(event);
       if (event.type === "commit")

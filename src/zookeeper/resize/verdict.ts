@@ -1,8 +1,8 @@
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
-import { extractNumbers } from "../../messages/scenario-steps.ts";
 import type { Symbols } from "../../render/style.ts";
 import type { StepAction } from "../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
 import { pairZxid } from "../../zxid.ts";
 import { rangeOf } from "../rounds/zxid-set.ts";
@@ -66,8 +66,9 @@ export function explainOutcome({ split, missing, leaders, risk }: ResizeOutcome,
 
 export function describeStep(action: StepAction, { words, texts }: Wording): string {
   const text = words.step(action, undefined);
-  if (action["members"]) return texts.withList(text, formatList(extractNumbers(action["members"])));
-  if (Array.isArray(action["partition"])) return words.sides(action["partition"].map(extractNumbers));
+  const { members, partition } = parseStep(action);
+  if (members) return texts.withList(text, formatList(members));
+  if (partition) return words.sides(partition);
   return text;
 }
 
@@ -89,7 +90,8 @@ function describeCommitsAndDrops(segment: ZooKeeperSegment, { drops }: ResizeOut
 /** What a step does to the writes, and whether it never ends. */
 export function describeEffects(segment: ZooKeeperSegment, outcome: ResizeOutcome, wording: Wording): string[] {
   const { texts, drawsWrites } = wording;
-  const isUncommitted = segment.step?.action["write"] && !segment.events.some(({ type }) => type === "commit");
+  const { write } = parseStep(segment.step?.action);
+  const isUncommitted = write && write.count !== 0 && !segment.events.some(({ type }) => type === "commit");
   const { repeats, replying } = segment.settled?.event ?? {};
   return [
     ...(isUncommitted ? [texts.notCommitted] : []),

@@ -7,7 +7,7 @@ import type {
   TraceEvent,
   ZxidRange,
 } from "../../trace/format/events.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import { epochOf } from "../../zxid.ts";
 import { buildInitialHistories } from "../simulation/initial-history.ts";
 import type { EventAtLine } from "../timeline/election-tracker.ts";
@@ -109,7 +109,7 @@ export class WriteLedger {
   add(event: TraceEvent, line: number): void {
     switch (event.type) {
       case "step":
-        for (const sid of parseSidList(event.action["wipe"])) this.#wipe(sid, line);
+        for (const sid of parseStep(event.action).wipe ?? []) this.#wipe(sid, line);
         break;
       case "decide":
         this.#decisions.set(event.sid, { event, line });

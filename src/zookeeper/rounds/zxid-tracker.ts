@@ -11,7 +11,7 @@ import type {
   ZxidRange,
 } from "../../trace/format/events.ts";
 import { sortUnique } from "../../trace/lists.ts";
-import { parseSidList } from "../../trace/trackers/leadership-tracker.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import { epochOf, firstOfEpoch } from "../../zxid.ts";
 import type { Batch } from "./batches.ts";
 import { Batches, type BatchFilter } from "./batches.ts";
@@ -73,7 +73,7 @@ export class HistoryTracker {
   add(event: TraceEvent): void {
     switch (event.type) {
       case "step":
-        for (const sid of parseSidList(event.action["wipe"])) this.#wipe(sid);
+        for (const sid of parseStep(event.action).wipe ?? []) this.#wipe(sid);
         break;
       case "state":
         this.#cancelSync(event);

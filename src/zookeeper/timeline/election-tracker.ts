@@ -12,6 +12,7 @@ import type {
   Vote,
   VoteEvent,
 } from "../../trace/format/events.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import { NetworkSplit } from "../../trace/trackers/reachability.ts";
 import { hasGuessedState, wasAlreadyRunning } from "./unknown-periods.ts";
 
@@ -194,14 +195,14 @@ export class ElectionTracker {
 }
 
 function reachAfter(reach: NetworkReach, action: StepAction, line: number): NetworkReach {
-  const { partition, heal, cut, pause, resume, fail } = action;
+  const { partition, heal, cut, pause = [], resume = [], fail = [] } = parseStep(action);
   const links = reach.links.after(action);
-  if (heal === true) return { ...reach, groups: null, links, linksCut: 0 };
+  if (heal) return { ...reach, groups: null, links, linksCut: 0 };
   if (cut) return { ...reach, links, linksCut: line };
-  if (Array.isArray(partition)) return { ...reach, groups: partition.filter(Array.isArray), partitioned: line };
+  if (partition) return { ...reach, groups: partition, partitioned: line };
   const paused = new Map(reach.paused);
-  for (const sid of Array.isArray(pause) ? pause : []) paused.set(Number(sid), line);
-  for (const list of [resume, fail]) for (const sid of Array.isArray(list) ? list : []) paused.delete(Number(sid));
+  for (const sid of pause) paused.set(sid, line);
+  for (const sid of [...resume, ...fail]) paused.delete(sid);
   return { ...reach, paused };
 }
 

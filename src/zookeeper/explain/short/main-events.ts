@@ -4,8 +4,8 @@ import { condenseThreshold } from "../../../trace/cluster/servers.ts";
 import type { DecideEvent, StateEvent, TallyEvent, TraceEvent, VoteEvent } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/leaderships.ts";
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
+import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
-import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { votersOf } from "../../timeline/history.ts";
 import { hasEndedBy, type LeaderOverlap, type LeaderTerm, type Timeline } from "../../timeline/timeline.ts";
 import { describeElection, findElectingDecision, findWait, hadBetterVote } from "./how-elected.ts";
@@ -195,7 +195,7 @@ class StepNarrator {
         this.#addOrMergeItem({ kind: "looking", sids, from, reason, leader, votes: [], silent }, occurrence),
       );
     } else if (to === "DOWN") {
-      const isStep = t === segment.start && parseSidList(segment.step?.action["fail"]).includes(sid);
+      const isStep = t === segment.start && parseStep(segment.step?.action).fail?.includes(sid);
       if (!isStep) this.#addOrMergeItem({ kind: "down", sids, reason, wasLeading: from === "LEADING" }, occurrence);
     } else if (to === "LEADING") this.#lead(occurrence);
     else if (
@@ -326,7 +326,7 @@ class StepNarrator {
     const outage = this.#timeline.service.outages[this.#outagesListed];
     if (!outage || index === 0 || !hasEnded(outage.ended)) return;
     this.#outagesListed++;
-    const isResumed = outage.decided === undefined && parseSidList(step?.action["resume"]).includes(outage.leader);
+    const isResumed = outage.decided === undefined && parseStep(step?.action).resume?.includes(outage.leader) === true;
     const last = this.#view.occurrence(index - 1);
     const { events } = this.#view.trace;
     while ((events[this.#outageStart]?.t ?? outage.began) < outage.began) this.#outageStart++;

@@ -1,8 +1,10 @@
 /** The effect of a run on the servers' data. */
+
 import type { LostWriteCounts } from "../../../messages/election-table.en.ts";
 import type { PhaseEvent, TraceCluster } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/leaderships.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
+import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { epochOf, isEpochStart } from "../../../zxid.ts";
 import type { WriteOutcome } from "../../rounds/write-outcomes.ts";
@@ -81,7 +83,7 @@ function findSnapshotZxids({ facts }: TransactionReport, view: ZooKeeperView): W
 }
 
 function findFates({ fates, outcomes }: TransactionReport, view: ZooKeeperView): WriteStatement[] {
-  const hasWrites = view.steps.some(({ step }) => step.action["write"] !== undefined);
+  const hasWrites = view.steps.some(({ step }) => parseStep(step.action).write !== undefined);
   return fates.flatMap((fate): WriteStatement[] => {
     const { kind, range, left, inTree, events } = fate;
     const when = place(view, kind === "open" ? [view.trace.events.length - 1] : events.slice(-1), events);

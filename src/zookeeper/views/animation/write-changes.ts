@@ -1,7 +1,8 @@
 /** Lists what happens to the servers' logs in a simulation. Writes are the ids of the `WriteLedger`. */
+
 import type { PhaseEvent, TraceEvent, ZxidRange } from "../../../trace/format/events.ts";
+import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
-import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { WriteLedger } from "../../rounds/write-ledger.ts";
 import { ZxidSet } from "../../rounds/zxid-set.ts";
 
@@ -58,7 +59,7 @@ class LedgerWatcher {
     const at = { index, t: event.t, step: this.#step };
     switch (event.type) {
       case "step":
-        return parseSidList(event.action["wipe"]).flatMap((sid) => this.#compareLog("wipe", sid, sid, at));
+        return (parseStep(event.action).wipe ?? []).flatMap((sid) => this.#compareLog("wipe", sid, sid, at));
       case "propose":
         return [...this.#compareLog("propose", event.sid, event.sid, at), ...this.#compareOmitted(at)];
       case "logged":

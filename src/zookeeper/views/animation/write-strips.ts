@@ -1,5 +1,6 @@
 import type { StripCell, StripSlot, Strips } from "../../../render/animation.ts";
 import type { ZxidRange } from "../../../trace/format/events.ts";
+import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { compareZxids, counterOf, epochOf } from "../../../zxid.ts";
 import { findPossibleConfirmation, findServersWithRange } from "../../rounds/initial-zxids.ts";
@@ -39,7 +40,7 @@ export class StripBoard {
     this.#view = view;
     this.#atFirst = atFirst;
     this.#committed = committed;
-    this.#hasWipe = view.steps.some(({ step }) => step.action["wipe"] !== undefined);
+    this.#hasWipe = view.steps.some(({ step }) => parseStep(step.action).wipe !== undefined);
     for (const { sid, zxid } of cluster.servers) {
       this.#logs.set(sid, { writes: new ZxidSet(atFirst.get(sid)?.ranges), deleted: new ZxidSet(), lastZxid: zxid });
     }

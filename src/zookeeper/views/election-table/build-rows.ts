@@ -3,6 +3,7 @@
 import type { CandidateCount } from "../../../messages/vote-counts.ts";
 import type { StateReason, StepAction, Vote } from "../../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
+import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
 import { leadsQuorum } from "../../timeline/detours.ts";
 import { votersOf } from "../../timeline/history.ts";
@@ -324,7 +325,7 @@ function isJoin({ decisions }: EventGroup): boolean {
 function sharesStepRow(group: EventGroup | undefined, { step, start }: ZooKeeperSegment): boolean {
   if (!group || group.first.t - start > maxReactionMs) return false;
   // The row of a partition has no cells, so it cannot show a join.
-  return group.kind === "begin" || (isJoin(group) && !step?.action["partition"]);
+  return group.kind === "begin" || (isJoin(group) && !parseStep(step?.action).partition);
 }
 
 /** A row is "round N" only if its changes are of that round of the trace, and it shows the votes after that round. */

@@ -3,8 +3,8 @@ import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
+import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
-import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import { counterOf, epochOf, hexZxid } from "../../../zxid.ts";
 import { countAcknowledgedLosses } from "../../explain/short/writes.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
@@ -59,7 +59,7 @@ function describeStep(view: ZooKeeperView, { segment }: Chapter, words: Election
   if (!segment.step) return undefined;
   const { action } = segment.step;
   const leaders = view.leadersAt(segment.from).map(({ sid }) => sid);
-  const failed = parseSidList(action["fail"]);
+  const failed = parseStep(action).fail ?? [];
   const leader = failed.find((sid) => leaders.includes(sid));
   if (leader === undefined) return words.subject(words.step(action, leaders[0]));
   return words.failsWithLeader(

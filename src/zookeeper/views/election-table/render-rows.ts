@@ -10,6 +10,7 @@ import type {
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
+import { parseStep } from "../../../trace/parse-step.ts";
 import type { Wording } from "../notation.ts";
 import { type ElectionTableNotation, formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
 import type { Frame, FrameCause, VoteChange } from "./build-rows.ts";
@@ -245,8 +246,9 @@ export function countLeaders(cellStates: ReadonlyMap<number, CellState>): number
 function buildLabelOnlyRow({ cause, counts }: Frame, { words, isSlide }: RowContext): ElectionTableRow | undefined {
   if (cause.kind === "left-out" && isSlide) return { label: words.omittedSteps(cause.from, cause.to), cells: [] };
   if (cause.kind === "left-out") return { label: formatRowLabel(cause, words), cells: [] };
-  if (cause.kind !== "step" || !Array.isArray(cause.action["partition"]) || counts.length > 0) return undefined;
-  const sides = cause.action["partition"].map((side) => (Array.isArray(side) ? side.map(Number) : []));
+  if (cause.kind !== "step" || counts.length > 0) return undefined;
+  const sides = parseStep(cause.action).partition;
+  if (!sides) return undefined;
   return { label: withStepNumber(words.sides(sides), cause), cells: [] };
 }
 

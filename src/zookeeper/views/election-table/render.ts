@@ -6,6 +6,7 @@ import { addNetwork, trackNetwork } from "../../../render/election-table/network
 import { buildElectionTableHeading, buildFailedExpectationBlocks } from "../../../render/headings.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { excerptStep } from "../../../trace/excerpt.ts";
+import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { withoutDetours } from "../../timeline/detours.ts";
 import { trackLastWrites } from "../../timeline/history.ts";
@@ -103,7 +104,7 @@ export function createHeaderJoiner(words: ElectionTableMessages): HeaderJoiner {
 /** Saves room on a slide. The new zxids still appear in later votes. */
 function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
   const isWrite = ({ segment, elections }: Chapter) =>
-    segment.step?.action["write"] !== undefined && elections.length === 0;
+    parseStep(segment.step?.action).write !== undefined && elections.length === 0;
   const rest = chapters.filter((chapter, at) => at === 0 || !isWrite(chapter));
   return rest.length < 2 ? [...chapters] : rest;
 }

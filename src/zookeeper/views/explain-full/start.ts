@@ -1,6 +1,7 @@
 import { sanitize } from "../../../text/strip-control-characters.ts";
 import type { StateReason } from "../../../trace/format/events.ts";
 import { groupBy, minOf, sidsOf } from "../../../trace/lists.ts";
+import { parseStep } from "../../../trace/parse-step.ts";
 import { isPaused } from "../../../trace/trackers/stuck-servers.ts";
 import type { CrashedFact, Fact, LookingFact, Part } from "../../explain/explanation.ts";
 import { spanOf } from "../decisions.ts";
@@ -86,7 +87,7 @@ function describeRejectedFollowers(
 
 function stepTexts({ step, facts }: Part, { explanation, messages, words }: ExplainContext): string[] {
   if (!step || explanation.parts.length > 1) return [];
-  const { start, failed } = step.action;
+  const { start, failed } = parseStep(step.action);
   const shown = facts.some(({ kind }) => kind === "crashed") || (start !== undefined && !failed);
   return shown ? [] : [words.sentence(sanitize(messages.step(1, 1, step.action)))];
 }

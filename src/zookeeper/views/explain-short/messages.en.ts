@@ -12,8 +12,8 @@ import {
 import { texts as frame } from "../../../messages/headings.en.ts";
 import { texts as service } from "../../../messages/outages.en.ts";
 import type { SyncTimeout } from "../../../messages/outages.ts";
-import { parseWriteStep } from "../../../messages/scenario-steps.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
+import type { WriteStep } from "../../../trace/parse-step.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { StepClaim, VoteRule } from "../../explain/short/statements.ts";
 import type { AnswerClaim } from "../../explain/short/who-leads.ts";
@@ -136,8 +136,7 @@ export const texts = {
   showAll: (canSelect: boolean) => `${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
   shortened: "The earlier scenario steps are shortened. Use --step N to see their votes.",
   step: (text: string) => `${capitalize(text)}.`,
-  writes: (write: unknown, leader: number | undefined) => {
-    const { count, reach, via } = parseWriteStep(write);
+  writes: ({ count, reach, via }: WriteStep, leader: number | undefined) => {
     const [writes, them] = [plural(count, "write"), pluralForm(count, "it", "them")];
     if (via !== undefined) return `Clients send ${writes} to S${via}.`;
     if (leader === undefined) return `Clients send ${writes}, but there is no leader, so nothing is written.`;

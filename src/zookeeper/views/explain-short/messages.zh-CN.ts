@@ -10,7 +10,6 @@ import {
 } from "../../../messages/grammar.zh-CN.ts";
 import { texts as frame } from "../../../messages/headings.zh-CN.ts";
 import { texts as service } from "../../../messages/outages.zh-CN.ts";
-import { parseWriteStep } from "../../../messages/scenario-steps.ts";
 import { describeLoss } from "../losses.zh-CN.ts";
 import { formatLabelledPairs, votedFor } from "../votes.zh-CN.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
@@ -106,8 +105,7 @@ export const texts: ShortExplanationMessages = {
   showAll: (canSelect) => `${canSelect ? "用 --step N 查看某一步，" : ""}用 --full 查看全部。`,
   shortened: "较早的步骤已简写；用 --step N 查看其中的选票。",
   step: (text) => `${text}。`,
-  writes: (write, leader) => {
-    const { count, reach, via } = parseWriteStep(write);
+  writes: ({ count, reach, via }, leader) => {
     if (via !== undefined) return `客户端向 S${via} 发来 ${count} 次写入。`;
     if (leader === undefined) return `客户端发来 ${count} 次写入，但没有 Leader，什么也没有写入。`;
     if (!reach) return `客户端向 Leader S${leader} 发来 ${count} 次写入。`;

@@ -1,7 +1,7 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
+import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
-import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
 import type { StepStatement, Time } from "../../explain/short/statements.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
 import { describeWrite } from "../election-table/writes.ts";
@@ -109,8 +109,10 @@ function continues(statement: StepStatement, before: StepStatement): boolean {
 
 /** If so, "S1 starts and becomes LOOKING" would add nothing. */
 function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepStatement | undefined): boolean {
-  if (before?.kind !== "step" || before.action["failed"] || from !== "DOWN" || t !== before.t) return false;
-  const started = parseSidList(before.action["start"] ?? before.action["restart"]);
+  if (before?.kind !== "step" || from !== "DOWN" || t !== before.t) return false;
+  const { failed, start, restart } = parseStep(before.action);
+  if (failed) return false;
+  const started = start ?? restart ?? [];
   return started.length === sids.length;
 }
 
@@ -225,11 +227,9 @@ class StepRenderer {
 
   #renderStep(action: StepAction, leader: number | undefined): string {
     const { words, electionTable } = this.#context;
-    const { write, partition, fail } = action;
-    if (write !== undefined) return words.writes(write, leader);
-    if (Array.isArray(partition))
-      return words.step(electionTable.subject(electionTable.sides(partition.map(parseSidList))));
-    const failed = parseSidList(fail);
+    const { write, partition, fail: failed = [] } = parseStep(action);
+    if (write) return words.writes(write, leader);
+    if (partition) return words.step(electionTable.subject(electionTable.sides(partition)));
     if (leader === undefined || !failed.includes(leader))
       return words.step(electionTable.subject(electionTable.step(action, leader)));
     return words.step(

@@ -8,7 +8,7 @@ import { supportOf } from "../../../trace/cluster/quorum.ts";
 import { condenseThreshold, expectedLeader, initialServerStates } from "../../../trace/cluster/servers.ts";
 import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
-import { parseSidList } from "../../../trace/trackers/leadership-tracker.ts";
+import { parseStep } from "../../../trace/parse-step.ts";
 import type { Round, RoundLog, Row, Section } from "../../rounds/round-log.ts";
 import { mergeRows } from "../../rounds/rows.ts";
 import { findLeaderAttempts } from "../../rounds/zab-progress.ts";
@@ -69,7 +69,7 @@ export function renderMessageTables(
     return newLegends.length === 0 ? [] : [{ kind: "line", text: messages.sentences(newLegends), tone: "quiet" }];
   };
   sections.forEach((section, index) => {
-    for (const sid of [...startedIn(section), ...parseSidList(section.step?.action["failed"])]) started.add(sid);
+    for (const sid of [...startedIn(section), ...(parseStep(section.step?.action).failed ?? [])]) started.add(sid);
     const number = sections.slice(0, index + 1).filter((other) => other.step).length;
     if (!isWholeRun && number !== selection.step) return;
     const context = { cluster: section.cluster, notation: chooseSectionNotation(section), messages, zab, signs };

@@ -1,0 +1,108 @@
+import type { StepAction } from "./format/events.ts";
+
+/**
+ * A trace's step with typed fields. The steps of a stored trace are not validated, so a step can have several of these
+ * fields or none, and its lists leave out invalid items.
+ */
+export interface ParsedStep {
+  readonly start: readonly number[] | undefined;
+  /** The servers that failed before the scenario's first election. */
+  readonly failed: readonly number[] | undefined;
+  readonly fail: readonly number[] | undefined;
+  /** The crash point of `fail`. */
+  readonly at: string | undefined;
+  readonly restart: readonly number[] | undefined;
+  /** The member list of the servers in `start` or `restart`. */
+  readonly members: readonly number[] | undefined;
+  readonly wipe: readonly number[] | undefined;
+  readonly pause: readonly number[] | undefined;
+  readonly resume: readonly number[] | undefined;
+  readonly partition: readonly (readonly number[])[] | undefined;
+  readonly cut: readonly Link[] | undefined;
+  readonly heal: boolean;
+  readonly write: WriteStep | undefined;
+  /** NaN if the trace has no number here. */
+  readonly waitMs: number | undefined;
+  /** Each protocol reads its own commands. */
+  readonly command: unknown;
+}
+
+export interface WriteStep {
+  readonly count: number;
+  /** If set, only these followers receive the writes before the next step. */
+  readonly reach?: readonly number[];
+  readonly via?: number;
+}
+
+/** One direction. An omitted end stands for any server. */
+export interface Link {
+  readonly from?: number;
+  readonly to?: number;
+}
+
+const parsedSteps = new WeakMap<StepAction, ParsedStep>();
+const noAction: StepAction = {};
+
+/** Real logs have no steps. Without an action, no field is set. */
+export function parseStep(action: StepAction = noAction): ParsedStep {
+  let step = parsedSteps.get(action);
+  if (!step) {
+    step = parseFields(action);
+    parsedSteps.set(action, step);
+  }
+  return step;
+}
+
+function parseFields(action: StepAction): ParsedStep {
+  const { at, partition, cut, heal, write, wait, command } = action;
+  const sidsIn = (field: string) => (action[field] ? numbersIn(action[field]) : undefined);
+  return {
+    start: sidsIn("start"),
+    failed: sidsIn("failed"),
+    fail: sidsIn("fail"),
+    at: typeof at === "string" ? at : undefined,
+    restart: sidsIn("restart"),
+    members: sidsIn("members"),
+    wipe: sidsIn("wipe"),
+    pause: sidsIn("pause"),
+    resume: sidsIn("resume"),
+    partition: Array.isArray(partition) ? partition.map(numbersIn) : undefined,
+    cut: cut ? parseLinks(cut) : undefined,
+    heal: Boolean(heal),
+    write: write === undefined ? undefined : parseWrite(write),
+    waitMs: wait === undefined ? undefined : toNumber(wait),
+    command,
+  };
+}
+
+function parseWrite(write: unknown): WriteStep {
+  const [fields] = objectsIn([write]);
+  if (!fields) return { count: toNumber(write) };
+  const { n, reach, via } = fields;
+  return {
+    count: toNumber(n),
+    ...(reach !== undefined && { reach: numbersIn(reach) }),
+    ...(typeof via === "number" && { via }),
+  };
+}
+
+/** Invalid items are skipped. */
+export function parseLinks(value: unknown): Link[] {
+  return objectsIn(value).flatMap(({ from, to }) => {
+    const link = { ...(typeof from === "number" && { from }), ...(typeof to === "number" && { to }) };
+    return "from" in link || "to" in link ? [link] : [];
+  });
+}
+
+export function objectsIn(value: unknown): Readonly<Record<string, unknown>>[] {
+  return Array.isArray(value) ? value.filter((item) => typeof item === "object" && item !== null) : [];
+}
+
+function numbersIn(value: unknown): number[] {
+  return Array.isArray(value) ? value.filter((item) => typeof item === "number") : [];
+}
+
+/** `Number` throws for an object such as `{ "toString": 1 }`. */
+function toNumber(value: unknown): number {
+  return typeof value === "object" && value !== null ? Number.NaN : Number(value);
+}
