@@ -60,7 +60,8 @@ const monthNames = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 
 function translateMonth(text: string): string {
   return text.replace(chineseMonth, (shown, digits?: string, ones?: string, overTen?: string) => {
-    const month = digits ? Number(digits) : ones ? chineseDigitValue(ones) : 10 + chineseDigitValue(overTen ?? "");
+    const spelled = ones ? chineseDigitValue(ones) : 10 + chineseDigitValue(overTen ?? "");
+    const month = digits ? Number(digits) : spelled;
     return monthNames[month - 1] ? `${monthNames[month - 1]} ` : shown;
   });
 }

@@ -29,8 +29,9 @@ export function findPeerTypeMismatches(facts: Facts): Finding[] {
 /** The number of servers in a Helm values file of Bitnami's or Confluent's chart. */
 function findReplicaCount({ lines }: ConfigFile): ConfigLine | undefined {
   const has = (key: string) => lines.some((line) => line.key === key);
-  const key = has("cp-zookeeper") ? "servers" : has("tickTime") || has("fourlwCommandsWhitelist") ? "replicaCount" : "";
-  return lines.find((line) => line.key === key && /^\d{1,3}$/.test(line.value));
+  const findCount = (key: string) => lines.find((line) => line.key === key && /^\d{1,3}$/.test(line.value));
+  if (has("cp-zookeeper")) return findCount("servers");
+  return has("tickTime") || has("fourlwCommandsWhitelist") ? findCount("replicaCount") : undefined;
 }
 
 export function checkEnsembleSize(config: ConfigFile, sids: readonly number[]): Finding[] {

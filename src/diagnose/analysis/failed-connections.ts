@@ -139,15 +139,7 @@ function isWorthReporting(
   const mayBeBack = log.lastUnknownSenderMs > (seen.last.ms ?? 0);
   const absenceMs = mayBeBack ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
-  const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
-  // The user probably picked the lines of a short excerpt because they show the problem.
-  const isChosenExcerpt = mayBeRefused(cause)
-    ? facts.logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs)) &&
-      !(log.looking?.timeouts && mayBeStarting(log))
-    : isFragment(log);
-  // In an excerpt, one failure is enough. If the peer's log is there too, both must be excerpts with a network error.
-  const trustsExcerpt =
-    isChosenExcerpt && !facts.logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
+  const trustsExcerpt = isShownByExcerpt({ log, peer, cause }, facts);
   if (cause === "unresolved") return trustsExcerpt || seen.count >= 3 || missing.has(peer);
   const peerIsRunning = isPeerRunning(log, peer, facts);
   // The `no-quorum` finding already lists the stopped peer as missing.
@@ -158,6 +150,20 @@ function isWorthReporting(
   // The user probably cut the log there to show that error.
   const endsWithError = cause === "no-route" && log.last.line === seen.last.line && log.length !== undefined;
   return trustsExcerpt || endsWithError || lasted >= graceMs || absenceMs >= minAbsenceMs;
+}
+
+/** In an excerpt, one failure is enough: the user probably picked its lines because they show the problem. */
+function isShownByExcerpt(
+  { log, peer, cause }: Pick<FailedConnection, "log" | "peer" | "cause">,
+  { logs }: Facts,
+): boolean {
+  const isChosenExcerpt = mayBeRefused(cause)
+    ? logs.every((one) => isFragment(one) && !Number.isFinite(one.leaderFoundMs)) &&
+      !(log.looking?.timeouts && mayBeStarting(log))
+    : isFragment(log);
+  // If the peer's log is there too, both must be excerpts with a network error.
+  const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
+  return isChosenExcerpt && !logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
 }
 
 /** Whether the server ran after `ms`, and has not exited since. */

@@ -76,9 +76,13 @@ function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
 }
 
 function mistakeType(what: Mistake["what"]): string {
-  if (what.kind === "misread-value") return what.comment ? "comment" : /^["'“]/.test(what.read) ? "quotes" : what.want;
+  if (what.kind === "misread-value") {
+    if (what.comment) return "comment";
+    return /^["'“]/.test(what.read) ? "quotes" : what.want;
+  }
+  if (what.kind !== "misread-key") return what.kind;
   // "case" is wrong letter case or a typo. "unseen" is an invisible or other non-ASCII character.
-  return what.kind === "misread-key" ? (/^[\x21-\x7e]+$/.test(what.read) ? "case" : "unseen") : "";
+  return /^[\x21-\x7e]+$/.test(what.read) ? "case" : "unseen";
 }
 
 function findMistake(line: ConfigLine, { settings }: ConfigFile): Mistake | undefined {

@@ -4,6 +4,7 @@ import type { ProcessEnd, ProcessTracker } from "../evidence/server-log/process-
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
 import type { Detail, Evidence, Finding } from "../model/finding.ts";
 import { unknownSid } from "../model/member.ts";
+import type { Occurrence } from "../model/occurrence.ts";
 import {
   classifyBindError,
   classifyDiskError,
@@ -115,29 +116,17 @@ function classifyExit(server: Server, end: ProcessEnd, facts: Facts): Finding {
   }
   if (keyStoreError.test(`${said} ${cause}`)) return report({ kind: "key-store", reason });
 
-  const isPortDenied = isPortError(cause) && classifyBindError(cause) === "denied";
-  if (/AdminServer/.test(said) || bindError.test(cause) || isPortDenied)
-    return report(describeBindError(server, said, cause, facts));
+  if (isBindFailure(said, cause)) return report(describeBindError(server, said, cause, facts));
 
-  const missingFile = exitedBy("script-failed", "invalid-config") && missingConfig.exec(cause)?.[1];
-  if (missingFile)
-    return report({ kind: "invalid-config", reason: `${missingFile} file is missing`, problem: "no-file" });
-  if (exitedBy("invalid-config"))
-    return report({ kind: "invalid-config", reason, problem: classifySettingError(reason) });
+  const configError = describeConfigError(signature, cause);
+  if (configError) return report(configError);
 
   // A standalone server that cannot load its data logs only the exception (ZooKeeperServer.loadData).
   // A follower that cannot truncate its log exits with a packet error.
   if (exitedBy("aborted", "packet-error") && isDataError(`${said} ${cause}`))
     return toDatabaseFinding(server, seen, { said: `${said} ${cause}`, reason: cause }, facts);
 
-  if (exitedBy("aborted", "no-jvm", "script-failed")) {
-    const problem = classifyAbort(cause);
-    const unfit =
-      problem === "sources" && facts.unfitImages.find(({ file }) => seen.some((one) => one.first.file === file));
-    const program = otherProgramWithPid(cause, facts);
-    const hints = { ...(unfit && { unfit: { image: unfit.image, path: unfit.path } }), ...(program && { program }) };
-    return report({ kind: "aborted", reason, problem, ...hints });
-  }
+  if (exitedBy("aborted", "no-jvm", "script-failed")) return report(describeAbort(cause, seen, facts));
   return report({
     kind: "ended",
     code: end.code,
@@ -155,8 +144,36 @@ function lastErrorOf({ stream }: Server, { errorLine, reason, signature, seen }:
   return { errorLine, reason: reason ?? (isReasonBelow ? findDetachedDiskError(seen, facts) : null) };
 }
 
+function findFailedPort(said: string): "admin" | "metrics" | "client" {
+  if (/AdminServer/.test(said)) return "admin";
+  return /MetricsProvider/.test(said) ? "metrics" : "client";
+}
+
+function describeConfigError(signature: string, cause: string): Detail | undefined {
+  if (signature !== "script-failed" && signature !== "invalid-config") return undefined;
+  const missingFile = missingConfig.exec(cause)?.[1];
+  if (missingFile) return { kind: "invalid-config", reason: `${missingFile} file is missing`, problem: "no-file" };
+  if (signature === "script-failed") return undefined;
+  const reason = exceptionMessageOf(cause);
+  return { kind: "invalid-config", reason, problem: classifySettingError(reason) };
+}
+
+function describeAbort(cause: string, seen: readonly Occurrence[], facts: Facts): Detail {
+  const problem = classifyAbort(cause);
+  const unfit =
+    problem === "sources" && facts.unfitImages.find(({ file }) => seen.some((one) => one.first.file === file));
+  const program = otherProgramWithPid(cause, facts);
+  const hints = { ...(unfit && { unfit: { image: unfit.image, path: unfit.path } }), ...(program && { program }) };
+  return { kind: "aborted", reason: exceptionMessageOf(cause), problem, ...hints };
+}
+
+function isBindFailure(said: string, cause: string): boolean {
+  const isPortDenied = isPortError(cause) && classifyBindError(cause) === "denied";
+  return /AdminServer/.test(said) || bindError.test(cause) || isPortDenied;
+}
+
 function describeBindError({ stream }: Server, said: string, cause: string, { tallies }: Facts): Detail {
-  const port = /AdminServer/.test(said) ? "admin" : /MetricsProvider/.test(said) ? "metrics" : "client";
+  const port = findFailedPort(said);
   const text = `${cause} ${said}`;
   const why = classifyBindError(text);
   const named =

@@ -211,7 +211,9 @@ function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly S
   if (logs.some((log) => log.sid === sid && log.exit)) return "exited";
   const isMute = looking.some(({ looking: own }) => own?.droppedConnections.has(sid));
   const [cause] = looking.flatMap(({ unreachable }) => unreachable.get(sid)?.cause ?? []);
-  return cause ?? (isMute ? "mute" : hearsLookingServers(sid, looking, logs) ? "unheard" : "silent");
+  if (cause) return cause;
+  if (isMute) return "mute";
+  return hearsLookingServers(sid, looking, logs) ? "unheard" : "silent";
 }
 
 /** Votes reach server `sid`, but its replies seem to get lost: the sender is still LOOKING `graceMs` later. */

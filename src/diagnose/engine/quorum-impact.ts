@@ -34,9 +34,7 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
     // The pods of a scaled-down StatefulSet no longer exist, so they cannot have a quorum of their own.
     if (finding.kind === "scaled-down") return { ...finding, standing: { ...withoutAbsent, elsewhere: [] } };
     if (!("standing" in finding) || finding.standing.without.length === 0) return finding;
-    return {
-      ...finding,
-      standing: isIsolated(finding) ? onlyServing : finding.sids.every(serves) ? withoutGone : withoutAbsent,
-    };
+    if (isIsolated(finding)) return { ...finding, standing: onlyServing };
+    return { ...finding, standing: finding.sids.every(serves) ? withoutGone : withoutAbsent };
   });
 }

@@ -11,7 +11,8 @@ const depths: Readonly<Record<Rank, number>> = { host: 0, first: 1, urgent: 1, s
 export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: Finding, b: Finding) => number {
   const urgency = (finding: Finding) => {
     const rank = finding.severity === "error" ? rules.rank(finding) : undefined;
-    return rank === "first" ? 0 : rank === "urgent" ? 1 : 2;
+    if (rank === "first") return 0;
+    return rank === "urgent" ? 1 : 2;
   };
   // A refused `reconfig` may be why a server is not in the member list. It is then listed among the errors.
   const hasOutsider = findings.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree");

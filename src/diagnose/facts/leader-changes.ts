@@ -1,5 +1,5 @@
 import { countLeading } from "../../binary-search.ts";
-import type { ElectionSummary, LogPoint } from "../../logs/election-summary.ts";
+import type { ElectionSummary } from "../../logs/election-summary.ts";
 import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { LeaderChange } from "../model/diagnosis.ts";
@@ -22,41 +22,46 @@ export function findLeaderChanges(
 ): LeaderChange[] {
   const changes: LeaderChange[] = [];
   let before: number | null = null;
-  let outageStart: LogPoint | undefined;
-  let wasLost = false;
-  let wasSilent = false;
+  /** The elections since a leader last had a quorum. */
+  let attempts: ElectionSummary[] = [];
   const outages = incidents.filter(({ kind, to }) => kind === "outage" && to !== null);
-  // Without the log of a voter, the outage is measured until the new leader has a quorum.
-  let isVoterLogMissing = false;
   for (const election of elections) {
-    const { number, start, outcome, established, withoutServiceMs } = election;
+    const { number, outcome, established } = election;
+    if (outcome.kind === "none" || outcome.kind === "unknown") continue;
     // A server that only joins the leader is no change, but the join can end an outage.
-    if (outcome.kind === "none" || outcome.kind === "unknown" || (outcome.kind === "joined" && !outageStart)) continue;
-    outageStart ??= start;
-    wasLost ||= isReelection(election);
-    wasSilent ||= election.looking.some(({ reason }) => reason === "leader-silent");
-    isVoterLogMissing ||=
-      sidsWithLog.size > 0 && outcome.kind === "elected" && outcome.supporters.some((sid) => !sidsWithLog.has(sid));
+    if (outcome.kind === "joined" && attempts.length === 0) continue;
+    attempts.push(election);
     const { leader } = outcome;
     const hasLeaderLog = sidsWithLog.size === 0 || sidsWithLog.has(leader);
     if (!established && hasLeaderLog) continue;
     // Without the new leader's log, a change counts only if the old leader is known to be another server.
-    if (wasLost && (hasLeaderLog || (before !== null && before !== leader))) {
-      const outageMs = isVoterLogMissing ? undefined : withoutServiceMs;
-      const outage = established && findOutage(outages, established.ms);
-      const recoveryMs = established ? (outage?.ms ?? outageMs ?? established.ms - outageStart.ms) : null;
-      // Elections alone do not show how long the followers had waited for their leader.
-      const isLowerBound = outage ? outage.isLowerBound : wasSilent && recoveryMs !== null;
-      const change = { election: number, at: outageStart.at, leader, before, recoveryMs };
-      changes.push(isLowerBound ? { ...change, isLowerBound } : change);
+    if (attempts.some(isReelection) && (hasLeaderLog || (before !== null && before !== leader))) {
+      const { at } = (attempts[0] ?? election).start;
+      changes.push({ election: number, at, leader, before, ...measureRecovery(attempts, sidsWithLog, outages) });
     }
     before = leader;
-    outageStart = undefined;
-    wasLost = false;
-    wasSilent = false;
-    isVoterLogMissing = false;
+    attempts = [];
   }
   return changes;
+}
+
+function measureRecovery(
+  attempts: readonly ElectionSummary[],
+  sidsWithLog: ReadonlySet<number>,
+  outages: readonly Incident[],
+): Pick<LeaderChange, "recoveryMs" | "isLowerBound"> {
+  const [first] = attempts;
+  const { established, withoutServiceMs } = attempts.at(-1) ?? {};
+  if (!first || !established) return { recoveryMs: null };
+  const outage = findOutage(outages, established.ms);
+  if (outage) return { recoveryMs: outage.ms, ...(outage.isLowerBound && { isLowerBound: true }) };
+  // Without the log of a voter, the outage is measured until the new leader has a quorum.
+  const lacksVoterLog = ({ outcome }: ElectionSummary) =>
+    sidsWithLog.size > 0 && outcome.kind === "elected" && outcome.supporters.some((sid) => !sidsWithLog.has(sid));
+  const recoveryMs = (attempts.some(lacksVoterLog) ? undefined : withoutServiceMs) ?? established.ms - first.start.ms;
+  // Elections alone do not show how long the followers had waited for their leader.
+  const wasSilent = attempts.some(({ looking }) => looking.some(({ reason }) => reason === "leader-silent"));
+  return wasSilent ? { recoveryMs, isLowerBound: true } : { recoveryMs };
 }
 
 /** The outage that ended when a leader got its quorum. Its followers serve a little later. */

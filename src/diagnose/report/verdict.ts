@@ -27,18 +27,8 @@ export function decideVerdict(
   if (logs.length === 0 && (hasClientProblem || (facts.clients.length > 0 && answers.length === 0)))
     return undecided({ why: "client" });
   const hasNoServerOutput = logs.length + answers.length + logsWithoutElections.length + facts.lives.length === 0;
-  const [supervised] = facts.supervised;
-  if (hasNoServerOutput && supervised) {
-    const serves = facts.supervised.some(({ event }) => event === "serves");
-    return undecided({ why: "supervisor", by: supervised.by, serves });
-  }
-  const hasOnlyUnitsAndConfigs = facts.configs.length > 0 && hasOnlyServiceUnits(facts.machines);
-  const hostOutputCount = hasOnlyUnitsAndConfigs ? 0 : sourceFilesOf(facts.machines).size;
-  if (hasNoServerOutput && (hostOutputCount + facts.kills.length > 0 || hasNoServerEvidence(facts)))
-    return undecided({ why: "machines", leader: findLeaderByOpenPort(facts) });
-  const hasData =
-    facts.epochs.length + facts.dataFiles.length > 0 || (facts.configs.length === 0 && facts.myids.length > 0);
-  if (hasNoServerOutput && hasData) return undecided({ why: "data" });
+  const indirect = hasNoServerOutput ? doubtWithoutServerOutput(facts) : undefined;
+  if (indirect) return undecided(indirect);
   const isStandalone = tallies.of("stand-alone").length > 0 || answers.some(({ mode }) => mode === "standalone");
   if (findings.some(({ kind }) => kind === "other-times")) return undecided({ why: "times" });
   const hasCurrentResponses = logs.length > 0 && currentResponses(facts).length > 0;
@@ -60,6 +50,22 @@ export function decideVerdict(
   if (logsWithoutElections.length + facts.lives.length > 0 && logs.length === 0)
     return undecided(doubtWithoutElections(logsWithoutElections));
   return undecided(doubtOf(facts, service));
+}
+
+/** Undefined if the input has only configurations. */
+function doubtWithoutServerOutput(facts: Facts): Doubt | undefined {
+  const [supervised] = facts.supervised;
+  if (supervised) {
+    const serves = facts.supervised.some(({ event }) => event === "serves");
+    return { why: "supervisor", by: supervised.by, serves };
+  }
+  const hasOnlyUnitsAndConfigs = facts.configs.length > 0 && hasOnlyServiceUnits(facts.machines);
+  const hostOutputCount = hasOnlyUnitsAndConfigs ? 0 : sourceFilesOf(facts.machines).size;
+  if (hostOutputCount + facts.kills.length > 0 || hasNoServerEvidence(facts))
+    return { why: "machines", leader: findLeaderByOpenPort(facts) };
+  const hasData =
+    facts.epochs.length + facts.dataFiles.length > 0 || (facts.configs.length === 0 && facts.myids.length > 0);
+  return hasData ? { why: "data" } : undefined;
 }
 
 function undecided(doubt: Doubt): Verdict {

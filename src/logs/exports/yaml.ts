@@ -46,13 +46,10 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
     const name = single ?? double ?? bare ?? "";
     path.push({ indent, name });
     if (value === "" && key.test(lines[at] ?? "")) continue;
-    const from = at;
-    const more: string[] = [];
-    while (at < lines.length && (/^\s*$/.test(lines[at] ?? "") || indentOf(lines[at] ?? "") > indent)) {
-      more.push(lines[at++] ?? "");
-    }
-    while (more.length > 0 && more.at(-1) === "") more.pop();
-    if (textKey.test(line)) messageLine = from;
+    const more = readContinuation(lines, at, indent);
+    if (textKey.test(line)) messageLine = at;
+    at += more.length;
+    while (more.at(-1) === "") more.pop();
     fields[path.map((one) => one.name).join(".")] = parseScalar(value, more);
   }
   finish();
@@ -89,4 +86,11 @@ function joinFoldedLines(lines: readonly string[]): string {
     else text += text.endsWith("\n") ? line : ` ${line}`;
   }
   return text;
+}
+
+/** The lines from index `from` that are blank, or indented further than their key. */
+function readContinuation(lines: readonly string[], from: number, indent: number): string[] {
+  let to = from;
+  while (to < lines.length && (/^\s*$/.test(lines[to] ?? "") || indentOf(lines[to] ?? "") > indent)) to++;
+  return lines.slice(from, to);
 }

@@ -144,7 +144,7 @@ function parsePrefixes(text: string): { at: number; prefix: string; isPod: boole
     }
     if (prefix !== "") return { at, prefix, isPod, stamp };
     const forwarded = matchAt(syslog, text, at);
-    const named = forwarded ?? matchAt(pod, text, at) ?? (at === 0 ? matchAt(compose, text, at) : undefined);
+    const named = forwarded ?? matchContainerName(text, at);
     if (!named) return { at, prefix, isPod, stamp };
     at += named[0].length;
     if (forwarded) {
@@ -327,4 +327,8 @@ function stampAt(text: string, from: number): Line["stamp"] {
   // Join two short slices. In V8, a slice of over 12 characters would keep the whole line in memory.
   const at = day.date + text.slice(from + 11, from + timeLength);
   return { at, local: ms, offset: undefined, yearless: undefined, tickMs: 1 };
+}
+
+function matchContainerName(text: string, at: number): ReturnType<typeof matchAt> | undefined {
+  return matchAt(pod, text, at) ?? (at === 0 ? matchAt(compose, text, at) : undefined);
 }

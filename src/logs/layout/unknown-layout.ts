@@ -50,20 +50,24 @@ export class MessageFinder {
    */
   find(text: string, patterns: readonly Pattern[], thread?: string): FoundMessage | undefined {
     // Skip a pasted command such as `grep LOOKING`, which looks like a message but is not one.
-    if (thread === undefined ? searchCommand.test(text) : patterns.length === 0) return undefined;
+    const isSkipped = thread === undefined ? searchCommand.test(text) : patterns.length === 0;
+    return isSkipped ? undefined : this.#findLongest(text, patterns, thread);
+  }
+
+  #findLongest(text: string, patterns: readonly Pattern[], thread: string | undefined): FoundMessage | undefined {
     let first = Number.POSITIVE_INFINITY;
-    let [longest, longestEnd]: [FoundMessage | undefined, number] = [undefined, 0];
+    let longest: FoundMessage | undefined;
+    let longestEnd = 0;
     for (const { at, pattern } of this.#hits(text, patterns)) {
       if (thread === undefined && printCommand.test(text.slice(0, at))) continue;
       if (!pattern) return thread === undefined ? parseIdOnlyLine(text, at) : undefined;
-      for (const from of thread === undefined ? startsBefore(text, at) : [0]) {
+      for (const from of possibleStarts(text, at, thread)) {
         const { end = 0, ...found } = messageFrom(text, from, pattern, thread) ?? {};
         // One message can be a prefix of another, so the longest match wins.
         if (!("entry" in found) || end <= longestEnd) continue;
-        // "LOOKING" and `server.N=` also occur inside other messages. They count only directly after the header.
-        const { kind } = found.entry;
-        if ((kind === "state" || kind === "member") && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
-        [longest, longestEnd] = [found, end];
+        if (needsHeader(found.entry) && (first < at || !endsLikeHeader(text.slice(0, from)))) continue;
+        longest = found;
+        longestEnd = end;
         break;
       }
       if (longestEnd === text.length) return longest;
@@ -272,4 +276,14 @@ export function findException(text: string): string | undefined {
     ?.replace(/\s*at (?:[\w$/@-]+\.)+[\w$<>]+\(.*$/, "")
     .trim();
   return exception === undefined ? undefined : translateGlibcMessages(exception);
+}
+
+/** With a known thread, `text` is only the message. */
+function possibleStarts(text: string, at: number, thread: string | undefined): Iterable<number> {
+  return thread === undefined ? startsBefore(text, at) : [0];
+}
+
+/** "LOOKING" and `server.N=` also occur inside other messages. They count only directly after the header. */
+function needsHeader(entry: FoundMessage["entry"]): boolean {
+  return entry?.kind === "state" || entry?.kind === "member";
 }

@@ -1,6 +1,6 @@
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { TraceServer } from "../../trace/format/events.ts";
-import type { LoggedVote, LogRecord } from "../records.ts";
+import type { Entry, LoggedVote, LogRecord } from "../records.ts";
 
 export type Member = Pick<TraceServer, "sid" | "role" | "weight" | "group" | "member"> & {
   /** True if the membership was inferred from logs that may not mention every member. */
@@ -59,6 +59,10 @@ export class Members {
     this.#mentionsAllMembers ||= ms - (this.#started.get(sid) ?? ms) > connectMs;
     if (memberOnlyKinds.has(entry.kind)) this.#provenMembers.add(sid);
     if (stateRevealingKinds.has(entry.kind)) this.#withLoggedState.add(sid);
+    this.#addMentioned(sid, entry, cause);
+  }
+
+  #addMentioned(sid: number, entry: Entry, cause: string): void {
     switch (entry.kind) {
       case "notification":
         this.#provenMembers.add(entry.from);
@@ -155,23 +159,38 @@ export function findZeroWeightServers(records: Iterable<LogRecord>): Set<number>
       ruledOut.add(Number(entry.args["leader"] ?? entry.args["from"]));
     } else if (entry.kind === "notification" && entry.state === "LOOKING" && entry.myState === "LOOKING") {
       const { from, vote } = entry;
-      const { leader, electionEpoch } = vote;
-      const known = ballots.get(sid);
-      const now = known?.electionEpoch === electionEpoch ? known : { electionEpoch, own: undefined, heard: new Map() };
-      if (leader === null || electionEpoch < (known?.electionEpoch ?? 0)) continue;
-      ballots.set(sid, now);
-      if (from === sid) now.own = vote;
-      else if (!now.heard.has(leader)) now.heard.set(leader, { vote, ms });
-      if (from !== leader) ruledOut.add(leader);
+      if (addBallot(ballots, sid, entry, ms) && vote.leader !== null && from !== vote.leader) ruledOut.add(vote.leader);
     } else if (entry.kind === "state" && entry.state !== "LOOKING") {
       if (entry.state === "LEADING") ruledOut.add(sid);
-      const { own, heard = new Map<number, never>() } = ballots.get(sid) ?? {};
+      const ignored = tickMs > 1 ? [] : findIgnoredCandidates(ballots.get(sid), ms);
+      for (const leader of ignored) ignoredCandidates.add(leader);
       ballots.delete(sid);
-      if (!own || tickMs > 1) continue;
-      for (const [leader, { vote, ms: heardMs }] of heard as Ballots["heard"])
-        if (isBetterVote(vote, own) && ms - heardMs > lateMs) ignoredCandidates.add(leader);
     }
   }
   for (const sid of ruledOut) ignoredCandidates.delete(sid);
   return ignoredCandidates;
+}
+
+/** Returns false for a vote that does not count: one without a candidate, or from an earlier election. */
+function addBallot(
+  ballots: Map<number, Ballots>,
+  sid: number,
+  { from, vote }: Extract<Entry, { kind: "notification" }>,
+  ms: number,
+): boolean {
+  const { leader, electionEpoch } = vote;
+  const known = ballots.get(sid);
+  if (leader === null || electionEpoch < (known?.electionEpoch ?? 0)) return false;
+  const now = known?.electionEpoch === electionEpoch ? known : { electionEpoch, own: undefined, heard: new Map() };
+  ballots.set(sid, now);
+  if (from === sid) now.own = vote;
+  else if (!now.heard.has(leader)) now.heard.set(leader, { vote, ms });
+  return true;
+}
+
+/** The candidates that were better than the server's own vote, and known in time for its decision at `ms`. */
+function findIgnoredCandidates(ballots: Ballots | undefined, ms: number): number[] {
+  if (!ballots?.own) return [];
+  const { own, heard } = ballots;
+  return [...heard].filter(([, one]) => isBetterVote(one.vote, own) && ms - one.ms > lateMs).map(([leader]) => leader);
 }

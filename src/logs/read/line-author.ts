@@ -225,10 +225,8 @@ export class ServerAttribution {
       const isPod = pods.has(serverLabelFromName(name) ?? "");
       const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || arePrefixesZeroBased));
       // A server does not connect to itself. If "zk-1" fails to connect to sid 1, the names probably count from 0.
-      const isOffByOne =
-        shown !== undefined && current.unreachableSids.has(shown) && !current.unreachableSids.has(shown + 1);
-      const isPeerSid = shown !== undefined && current.unreachableSids.has(shown);
-      const sid = isOffByOne ? shown + 1 : isPeerSid ? undefined : shown;
+      const candidates = shown === undefined ? [] : [shown, shown + 1];
+      const sid = candidates.find((one) => !current.unreachableSids.has(one));
       const isFree = !servers.some((server) => server.sid === sid);
       current.sid = isFree ? (sid ?? fallbackSid) : fallbackSid;
       resolved.push({ name, sid: isFree ? sid : undefined });

@@ -135,34 +135,35 @@ export class LineReader {
 
   /** Returns the exception below a line, or its "Caused by" if it has no message. Skips lines with another `prefix`. */
   causeBelow(prefix: string, isGuessed: boolean, below: LineLookahead): string | undefined {
+    const cache = isGuessed ? undefined : this.#exceptionCache;
     let first: string | undefined;
     for (let count = 1; count <= maxLookaheadLines; count++) {
       const text = below(count);
       if (text === undefined) return first;
-      if (first !== undefined && text.includes("\tat ") && !/Exception|Error/.test(text)) continue;
-      const known = isGuessed ? undefined : this.#exceptionCache.get(text);
+      if (first !== undefined && isPlainFrame(text)) continue;
+      const known = cache?.get(text);
       if (known?.prefix === prefix) return known.cause;
       // Skip empty lines, and lines that have only a symbol or a log viewer's line number.
       if (/^\W*(?:\w|\d+)?\W*$/.test(text)) continue;
       // Docker Compose mixes the lines of all containers. Reading only the name is much faster than parsing the line.
       const name = isGuessed ? undefined : composePrefixOf(text);
-      if (name !== undefined && name !== prefix) continue;
-      const mayBeException = first !== undefined || /Exception|Error/.test(text);
-      if (!mayBeException && (prefix === "" || name !== undefined)) return undefined;
+      if (isOtherContainer(name, prefix)) continue;
+      if (first === undefined && isOwnOtherLine(text, prefix, name)) return undefined;
       const message = this.#messageOf(sanitizeLine(text), prefix, isGuessed);
       if (message === undefined) continue;
       const match = exception.exec(message);
-      if (match?.[2]) {
-        const cause = translateGlibcMessages(match[1] as string);
-        if (this.#exceptionCache.size === maxCachedExceptions) this.#exceptionCache.clear();
-        if (!isGuessed && text.length <= maxCachedLineLength) this.#exceptionCache.set(text, { prefix, cause });
-        return cause;
-      }
-      if (!match && !frame.test(message)) return first;
-      if (!match && first === undefined) return undefined;
+      if (match?.[2]) return this.#rememberCause(text, prefix, isGuessed, match[1] as string);
+      if (!match && !isFrameBelow(first, message)) return first;
       first ??= match?.[1];
     }
     return first;
+  }
+
+  #rememberCause(text: string, prefix: string, isGuessed: boolean, logged: string): string {
+    const cause = translateGlibcMessages(logged);
+    if (this.#exceptionCache.size === maxCachedExceptions) this.#exceptionCache.clear();
+    if (!isGuessed && text.length <= maxCachedLineLength) this.#exceptionCache.set(text, { prefix, cause });
+    return cause;
   }
 
   /** Returns undefined if another server wrote the line. */
@@ -242,4 +243,21 @@ export function addJoinProgress(entry: Entry, below: LineLookahead | undefined):
       return isFirstRead(Number(line)) ? { ...entry, args: { ...entry.args, unnamed: "yes" } } : entry;
   }
   return entry;
+}
+
+function isOtherContainer(name: string | undefined, prefix: string): boolean {
+  return name !== undefined && name !== prefix;
+}
+
+function isFrameBelow(exceptionLine: string | undefined, message: string): boolean {
+  return exceptionLine !== undefined && frame.test(message);
+}
+
+function isPlainFrame(text: string): boolean {
+  return text.includes("\tat ") && !/Exception|Error/.test(text);
+}
+
+/** Whether the line is surely from the same server, and is no exception. `name` is the line's Compose prefix. */
+function isOwnOtherLine(text: string, prefix: string, name: string | undefined): boolean {
+  return (prefix === "" || name !== undefined) && !/Exception|Error/.test(text);
 }

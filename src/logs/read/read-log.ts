@@ -221,8 +221,7 @@ class LogReader {
     const { text, ended } = found;
     const isScriptError = entry?.kind === "failure" && entry.signature === "script-failed";
     if (isScriptError && isShellErrorReply(found.before(), text())) return;
-    if (isGuessed && !this.firstUnknownLayout && !isStackTraceLine(text()) && (entry || line.stamp))
-      this.firstUnknownLayout = { number, at: line.stamp?.at ? [line.stamp.at] : [] };
+    if (isGuessed && (entry || line.stamp)) this.noteUnknownLayout(line, number, text);
     const isDetachedException = !line.stamp && isInSortedExceptions(text(), found.after(1));
     const { server, time } = isDetachedException
       ? this.placeholderServerAndTime(line)
@@ -232,10 +231,7 @@ class LogReader {
     else if (entry) {
       this.found++;
       if (isTruncatedEntry(entry)) this.warnings.count("half-line", number);
-      const lines =
-        kindsWithException.has(entry.kind) && !isDetachedException
-          ? (below ?? (found.mayHaveException(line.prefix) ? found.after : undefined))
-          : undefined;
+      const lines = isDetachedException ? undefined : findStackTrace(entry, line, below, found);
       const exceptionBelow = lines && this.lines.causeBelow(below ? "" : line.prefix, isGuessed, lines);
       this.held.push({
         server,
@@ -247,11 +243,20 @@ class LogReader {
     } else if (/\bNotification: /.test(line.message)) {
       this.warnings.count(isMessagePrefix(line.message) ? "half-line" : "unknown-notification", number);
     }
-    for (let count = 1; below && count <= maxLookaheadLines; count++) {
-      // An embedded stack trace may have known messages, such as "Caused by".
-      const { entry: nestedEntry } = this.lines.read(sanitizeLine(below(count) ?? ""));
-      if (nestedEntry) this.held.push({ server, line: number, time, entry: nestedEntry, cause: undefined });
+    if (below) this.noteEmbedded(below, { server, line: number, time });
+  }
+
+  /** An embedded stack trace may have known messages, such as "Caused by". */
+  private noteEmbedded(below: RawLine["after"], { server, line, time }: Omit<PendingRecord, "entry" | "cause">): void {
+    for (let count = 1; count <= maxLookaheadLines; count++) {
+      const { entry } = this.lines.read(sanitizeLine(below(count) ?? ""));
+      if (entry) this.held.push({ server, line, time, entry, cause: undefined });
     }
+  }
+
+  private noteUnknownLayout({ stamp }: Line, number: number, text: () => string): void {
+    if (this.firstUnknownLayout || isStackTraceLine(text())) return;
+    this.firstUnknownLayout = { number, at: stamp?.at ? [stamp.at] : [] };
   }
 
   private findServerAndTime(line: Line, number: number, text: () => string): Pick<PendingRecord, "server" | "time"> {
@@ -305,6 +310,16 @@ class LogReader {
 
   /** Guesses the servers from file and container names. Drops records whose server or time stays unknown. */
   private resolve(): void {
+    this.guessServers();
+    this.guessTimes();
+    const known = this.held.filter(
+      ({ server, time }) => resolveMergedServer(server).sid !== undefined && time !== undefined,
+    );
+    this.dropped += this.held.length - known.length;
+    this.held = known;
+  }
+
+  private guessServers(): void {
     this.attribution.assignUnidentifiedLines();
     const pendingServers = new Set(this.held.map(({ server }) => resolveMergedServer(server)));
     for (const { name, sid } of this.attribution.guessMissingSids(
@@ -327,6 +342,9 @@ class LogReader {
         isGeneratedHeadingName(name) && !this.file.endsWith(name) ? [] : [name.replace(/^pod\/(.*)\.log$/, "$1")];
       if (sid !== undefined) this.warnings.add("assumed-server", undefined, sid, ...shown);
     }
+  }
+
+  private guessTimes(): void {
     // A record without a time, such as early script output, gets the time of its server's next record.
     const next = new Map<LoggingServer, LineTime>();
     for (const held of this.held.toReversed()) {
@@ -342,12 +360,12 @@ class LogReader {
       if (held.entry.kind !== "failure" || !untimedSignatures.has(held.entry.signature))
         this.warnings.addOnce("no-time", held.line);
     }
-    const known = this.held.filter(
-      ({ server, time }) => resolveMergedServer(server).sid !== undefined && time !== undefined,
-    );
-    this.dropped += this.held.length - known.length;
-    this.held = known;
   }
+}
+
+function findStackTrace(entry: Entry, line: Line, embedded: ParsedLine["below"], found: RawLine): ParsedLine["below"] {
+  if (!kindsWithException.has(entry.kind)) return undefined;
+  return embedded ?? (found.mayHaveException(line.prefix) ? found.after : undefined);
 }
 
 function timeIn(stamp: Timestamp, { clock }: LoggingServer): LineTime {

@@ -1,5 +1,5 @@
 import { isBeforeStart } from "../patterns/startup-errors.ts";
-import type { LogRecord, LogWarning } from "../records.ts";
+import type { Entry, LogRecord, LogWarning } from "../records.ts";
 import { CausalOrder } from "./causal-order.ts";
 import { ConnectionWatch, isRefused } from "./connections.ts";
 import { MonotonicClock, outOfOrderMs, type TimedRecord } from "./timed-record.ts";
@@ -323,7 +323,7 @@ export class MergeQueue {
     for (const record of records.slice(at, at + maxAhead)) {
       const { entry } = record;
       if (entry.kind === "start") break;
-      const sid = entry.kind === "notification" ? entry.from : "to" in entry ? entry.to : undefined;
+      const sid = peerOf(entry);
       if (sid !== undefined && !first.has(sid)) first.set(sid, isRefused(record));
     }
     return [...first].flatMap(([sid, isGone]) => (isGone ? [sid] : []));
@@ -346,6 +346,11 @@ export class MergeQueue {
     }
     return false;
   }
+}
+
+function peerOf(entry: Entry): number | undefined {
+  if (entry.kind === "notification") return entry.from;
+  return "to" in entry ? entry.to : undefined;
 }
 
 function isTimed(stream: Stream): boolean {

@@ -271,7 +271,8 @@ class StateInference {
     const [topCandidate, count] = this.#topCandidate();
     const leader = this.#majority() ?? (isSure && count > 1 ? topCandidate : undefined);
     if (leader === undefined) return [];
-    return [this.#inferState(leader === this.#sid ? "LEADING" : this.#vote ? "FOLLOWING" : "OBSERVING", next)];
+    if (leader === this.#sid) return [this.#inferState("LEADING", next)];
+    return [this.#inferState(this.#vote ? "FOLLOWING" : "OBSERVING", next)];
   }
 
   #majority(): number | undefined {

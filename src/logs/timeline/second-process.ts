@@ -11,25 +11,26 @@ export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>)
   const starting = new Map<number, LogRecord[]>();
   /** The logs in which a second process has just failed. Its exit record comes next, and is dropped too. */
   const failedStreams = new Set<number>();
+  const pass = (record: LogRecord, all: LogRecord[]) => {
+    const { entry, stream } = record;
+    const held = starting.get(stream);
+    if (held && isAborted(entry)) {
+      starting.delete(stream);
+      if (isAbortedByTakenPort(record)) failedStreams.add(stream);
+      else all.push(...held, record);
+    } else if (entry.kind === "start") {
+      all.push(...(held ?? []));
+      starting.set(stream, [record]);
+    } else if (held && !isAfterStartup(entry)) held.push(record);
+    else {
+      all.push(...(held ?? []));
+      starting.delete(stream);
+      if (!(failedStreams.delete(stream) && entry.kind === "exit")) all.push(record);
+    }
+  };
   for await (const records of batches) {
     const all: LogRecord[] = [];
-    for (const record of records) {
-      const { entry, stream } = record;
-      const held = starting.get(stream);
-      if (held && isAborted(entry)) {
-        starting.delete(stream);
-        if (isAbortedByTakenPort(record)) failedStreams.add(stream);
-        else all.push(...held, record);
-      } else if (entry.kind === "start") {
-        all.push(...(held ?? []));
-        starting.set(stream, [record]);
-      } else if (held && !isAfterStartup(entry)) held.push(record);
-      else {
-        all.push(...(held ?? []));
-        starting.delete(stream);
-        if (!(failedStreams.delete(stream) && entry.kind === "exit")) all.push(record);
-      }
-    }
+    for (const record of records) pass(record, all);
     const isPaused = records.length === 0;
     if (isPaused) all.push(...drain(starting));
     if (all.length > 0) yield all;
