@@ -19,25 +19,38 @@ duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
   Error, 5 times from 09:57:27 to 09:57:30
   Effect: If several servers have the same id, only one of them can take part in
   elections.
-  Fix:
+  Fix: Caution: the ensemble has no voting server to spare. A step that stops
+  one of S1 and S2 ends the quorum, and no client is served until that server is
+  back.
     1. Correct the myid files (ZOO_MY_ID in containers), so that each id is used
        once.
     2. Restart the servers that had a wrong id, one at a time. If the ensemble
        has a leader, wait for each server to rejoin before you restart the next.
 
-1 problem found in 3 logs of 2 servers and 3 configurations (1 election). These
-logs do not show a leader with a quorum. There is no log of S3.
+1 problem found in 3 logs of 2 servers and 3 configurations (1 election). At the
+end of the logs, S2 leads and S1 follows. There is no log of S3.
 `);
   });
 
-  test("reports a healthy ensemble", async () => {
+  test("reports an ensemble that works, with its outage and its missing server", async () => {
     expect(await runIn(folder, ["diagnose", "leader-crash/zookeeper-*.log", "leader-crash"])).toEqual({
       code: 0,
-      out: `No problem found in 5 logs of 5 servers and 5 configurations (4 elections). At
-the end of the logs, S5 leads and S1, S2 and S4 follow. S3 has been missing
-since 09:53:45.
+      out: `The ensemble works at the end of the logs: S5 leads, and S1, S2 and S4 follow.
+S3 is missing. Before that, it had 1 outage.
 
-  09:53:45  the leader changed to S5; service was back after 546 ms.
+Since 09:53:45: S3 serves no clients. This lasts until the end of the logs.
+  Cause: S3 stopped.
+  09:53:45  Leader S3 stops. (leader-crash/zookeeper-1.log:420)
+  No known error comes before the stop, so something outside ZooKeeper probably
+  caused it. Check systemd, Kubernetes or the kernel's log at 09:53:45.
+
+09:53:45 to 09:53:45: No client could write for 545 ms.
+  Cause: S3 stopped.
+  09:53:45  Leader S3 stops. (leader-crash/zookeeper-1.log:420)
+  09:53:45  S5 is the elected leader, and serves clients.
+            (leader-crash/zookeeper-5.log:249)
+
+Checked 5 logs of 5 servers and 5 configurations (4 elections).
 `,
       err: "",
     });
