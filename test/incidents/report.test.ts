@@ -53,6 +53,12 @@ test("a server that is gone is reported at once, although the logs end there", a
   expect(text).toContain("Since 20:03:45: S1 serves no clients.");
 });
 
+test("a follower that keeps failing to synchronize is missing, and its earlier stop is not the cause", async () => {
+  const { text } = await runOn("2013-slow-snapshot", "diagnose");
+  expect(text).toContain("Cause: S2 could not copy the leader's data within initLimit.");
+  expect(text).toContain("S3 leads and S1 follows. S2 is missing.");
+});
+
 test("--since leaves out the incidents that ended earlier", async () => {
   const { text } = await runOn("77-blocked-election-port", "diagnose", "--since", "2026-12-26 19:21:40");
   expect(text).toContain("it had 1 outage. 19:21:42 to 19:22:25");

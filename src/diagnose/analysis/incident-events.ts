@@ -35,7 +35,9 @@ export function listSteps(span: TimeSpan, sids: readonly number[], facts: Facts)
     return kind ? [{ kind, change: { ...change, isLeader }, sids: [change.sid] }] : [];
   });
   const all = [...steps, ...findSyncTimeouts(span, sids, states), ...findStall(span, sids, facts)];
-  return all.sort((a, b) => a.change.ms - b.change.ms);
+  // Followers can begin to look a moment before a peer logs the stop of their leader.
+  const orderMs = ({ kind, change }: Step) => (kind === "stalled" ? change.ms + togetherMs : change.ms);
+  return all.sort((a, b) => orderMs(a) - orderMs(b));
 }
 
 function kindOf({ state, bound }: StateChange, before: StateChange | undefined): Step["kind"] | undefined {
@@ -85,7 +87,8 @@ function findStall(span: TimeSpan, logged: readonly number[], { states, members 
 export function findCause({ from, to }: TimeSpan, steps: readonly Step[], states: ServerStates): Incident["cause"] {
   const syncTimeouts = steps.filter(({ kind }) => kind === "sync-timeout");
   const lastStartMs = steps.findLast(({ kind }) => kind === "started")?.change.ms ?? from;
-  if (syncTimeouts.length > 0 && to - lastStartMs > lastStartMs - from) return "slow-sync";
+  const isMainReason = to - lastStartMs > lastStartMs - from || steps.at(-1)?.kind === "sync-timeout";
+  if (syncTimeouts.length > 0 && isMainReason) return "slow-sync";
   // A server that was already out only made the incident possible.
   const triggers = steps.filter(({ change }) => Math.abs(change.ms - from) <= sameTimeoutMs);
   const silences = triggers.filter(({ kind }) => kind === "silent" || kind === "cut-off");
