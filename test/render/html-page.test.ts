@@ -73,8 +73,8 @@ test("each server lists the votes that it received, and the leader's list has an
 
 test("the lessons page has the same questions as learn in every language", async () => {
   const { out } = await run(["learn", "2", "-f", "html"]);
-  const { lessons = {}, lesson } = readPageData(out);
-  expect([lesson, Object.keys(lessons)]).toEqual([2, ["en", "zh-CN", "zh-TW"]]);
+  const { lessons = {}, first } = readPageData(out);
+  expect([first, Object.keys(lessons)]).toEqual(["2", ["en", "zh-CN", "zh-TW"]]);
   for (const [language, all] of Object.entries(lessons)) {
     expect(all).toHaveLength(16);
     for (const { choices, text } of all.flatMap(({ questions }) => questions)) {
