@@ -104,5 +104,9 @@ function numbersIn(value: unknown): number[] {
 
 /** `Number` throws for an object such as `{ "toString": 1 }`. */
 function toNumber(value: unknown): number {
-  return typeof value === "object" && value !== null ? Number.NaN : Number(value);
+  try {
+    return Number(value);
+  } catch {
+    return Number.NaN;
+  }
 }
