@@ -127,7 +127,7 @@ function shortenList(items: readonly StepItem[], { words, view }: SentenceContex
   // A label such as "+2 ms" counts from an earlier item, which must stay too.
   let origin: StepItem | undefined;
   for (const item of items) {
-    if (!item.label.startsWith("+")) origin = item;
+    if (!item.isOffset) origin = item;
     else if (origin && kept.has(item)) kept.add(origin);
   }
   const entries: Entry[] = [];

@@ -35,6 +35,8 @@ export function formatFieldComparison(
 
 export interface StepItem {
   readonly label: string;
+  /** The label counts from an earlier item, as in "+2 ms". */
+  readonly isOffset: boolean;
   readonly text: string;
   readonly isMajor: boolean;
   readonly isElection: boolean;
@@ -83,7 +85,7 @@ export function renderStepItems(statements: readonly StepStatement[], context: S
   const labelOf = createLabeller(context);
   return items.map(({ first, until, sentences, isMajor }) => {
     const isElection = first.kind === "elected" || first.kind === "waited";
-    return { label: labelOf(first, until), text: context.words.sentences(sentences), isMajor, isElection };
+    return { ...labelOf(first, until), text: context.words.sentences(sentences), isMajor, isElection };
   });
 }
 
@@ -116,21 +118,25 @@ function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepSt
   return started.length === sids.length;
 }
 
+type Label = Pick<StepItem, "label" | "isOffset">;
+
 /**
  * A label is a step number, a time of day, or an offset from the last one. So call the result on the items in order.
  */
-function createLabeller({ words, view: { steps } }: SentenceContext): (first: StepStatement, until: Time) => string {
+function createLabeller({ words, view: { steps } }: SentenceContext): (first: StepStatement, until: Time) => Label {
   let logStart: number | undefined;
   return ({ kind, step, t, at }, until) => {
     const time = timeOfDay(at) || undefined;
     if (time !== undefined && (logStart === undefined || t - logStart > maxRelativeMs)) {
       logStart = t;
-      return until.t - t < 1000 ? time : formatRange(time, timeOfDay(until.at) || time);
+      const label = until.t - t < 1000 ? time : formatRange(time, timeOfDay(until.at) || time);
+      return { label, isOffset: false };
     }
     const start = logStart ?? steps[step - 1]?.start ?? 0;
     const since = formatRange(words.duration(t - start), words.duration(until.t - start));
-    if (logStart === undefined && steps.length <= 1) return since;
-    return kind === "step" ? words.stepLabel(step) : `+${since}`;
+    if (logStart === undefined && steps.length <= 1) return { label: since, isOffset: false };
+    if (kind === "step") return { label: words.stepLabel(step), isOffset: false };
+    return { label: `+${since}`, isOffset: true };
   };
 }
 
