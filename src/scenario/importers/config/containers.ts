@@ -228,11 +228,14 @@ function hostsOf({ name, settings }: ConfiguredContainer): string[] {
   return [name, ...named.filter((host) => host !== "0.0.0.0")];
 }
 
-/** By sid: "observer", or "" for a voter. */
-function rolesIn({ settings }: ConfiguredContainer): Map<number, string> {
+/** By sid. */
+function rolesIn({ settings }: ConfiguredContainer): Map<number, "observer" | "voter"> {
   const lines = settings.filter(({ key }) => key.startsWith("server."));
   return new Map(
-    lines.map(({ key, value }) => [Number(key.slice("server.".length)), /:observer\b/.test(value) ? "observer" : ""]),
+    lines.map(({ key, value }) => [
+      Number(key.slice("server.".length)),
+      /:observer\b/.test(value) ? "observer" : "voter",
+    ]),
   );
 }
 

@@ -170,7 +170,7 @@ function findTrigger({ from, to, looking }: Election, view: ZooKeeperView): Trig
     return { kind: isFirst ? "start" : "restart", sids: sortUnique(looking.keys()) };
   }
   const until = view.ofType("decide", { from, to })[0]?.index ?? to;
-  const last = view.leaderships.findLast((one) => (one.began?.index ?? -1) < from);
+  const last = view.leaderships.findLast(({ began }) => !began || began.index < from);
   if (!last) return undefined;
   const { sid: leader, ended } = last;
   const endedBy = ended && view.occurrence(ended.index).event;

@@ -296,7 +296,9 @@ function buildVoteChangeArrows(
   notation: ElectionTableNotation,
 ): readonly AdoptedVote[] {
   const compared = changes.flatMap((change) => {
-    const [from, to] = [columns.get(change.vote.leader ?? -1), columns.get(change.sid)];
+    if (change.vote.leader === null) return [];
+    const from = columns.get(change.vote.leader);
+    const to = columns.get(change.sid);
     const rule = decidingRuleOf(change);
     return from === undefined || to === undefined || from === to || rule === "restart"
       ? []

@@ -34,10 +34,10 @@ export function voteKeyOf(vote: Vote, { notation, messages }: Pick<ExplainContex
 export function formatComparison(
   comparison: Comparison | undefined,
   context: Pick<ExplainContext, "notation" | "messages">,
-): string {
-  if (!comparison) return "";
+): string | undefined {
+  if (!comparison) return undefined;
   const { rule } = comparison;
-  if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return "";
+  if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return undefined;
   return `${context.messages.rule[rule]} ${formatComparedNumbers(comparison, context)}`;
 }
 

@@ -21,11 +21,11 @@ import { describeLoss } from "../losses.en.ts";
 import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText, votesOf } from "../votes.en.ts";
 import { zab } from "./zab.en.ts";
 
-/** `sign` is the deciding comparison, such as "zxid 8 > 7", or "" if it is unknown. */
+/** `sign` is the deciding comparison, such as "zxid 8 > 7", if it is known. */
 export interface ComparedVote {
   readonly vote: VoteText;
   readonly by: Rule | undefined;
-  readonly sign: string;
+  readonly sign: string | undefined;
   /** The vote that it loses to, if the sentence names it. */
   readonly to?: VoteText | undefined;
 }
@@ -64,7 +64,7 @@ const whyNoQuorumIsSeen = "The trace may be incomplete, or the servers may use a
 function describeLosingVote({ vote, by, sign, to }: ComparedVote): string {
   const loses = `The vote for ${formatCandidate(vote)} loses${to ? ` to ${formatCandidate(to)}` : ""}`;
   if (by === "weight") return `${loses}, because it proposes a server with weight 0`;
-  return sign === "" ? loses : `${loses}, because ${sign}`;
+  return sign === undefined ? loses : `${loses}, because ${sign}`;
 }
 
 function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {

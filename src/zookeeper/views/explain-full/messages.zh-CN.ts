@@ -30,7 +30,7 @@ function missing(support: Support): string {
 function judged({ vote, by, sign, to }: ComparedVote): string {
   const loses = to ? `${formatCandidate(vote)}输给 ${formatCandidate(to)}` : `${formatCandidate(vote)}落败`;
   if (by === "weight") return `${loses}，因为 S${vote.sid} 的权重为 0`;
-  return sign === "" ? loses : `${loses}，因为 ${sign}`;
+  return sign === undefined ? loses : `${loses}，因为 ${sign}`;
 }
 
 function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {

@@ -168,19 +168,19 @@ function notificationPathBlocks({ headings, way, sentence }: ExplainMessages): B
 
 /** In real logs, a server may join and leave the same leader for hours. */
 function groupRepeatedParts(parts: readonly Part[]): (readonly [Part, ...Part[]])[] {
-  const runs: { readonly key: string; readonly parts: [Part, ...Part[]] }[] = [];
+  const runs: { readonly key: string | undefined; readonly parts: [Part, ...Part[]] }[] = [];
   for (const part of parts) {
     const key = keyOf(part);
     const last = runs.at(-1);
-    if (key !== "" && last?.key === key) last.parts.push(part);
+    if (key !== undefined && last?.key === key) last.parts.push(part);
     else runs.push({ key, parts: [part] });
   }
   return runs.map((run) => run.parts);
 }
 
-/** Equal for logged elections that differ only in their times and election numbers. It is "" for a simulation. */
-function keyOf({ step, at, facts, down }: Part): string {
-  if (step || at === undefined) return "";
+/** Equal for logged elections that differ only in their times and election numbers. Undefined for a simulation. */
+function keyOf({ step, at, facts, down }: Part): string | undefined {
+  if (step || at === undefined) return undefined;
   return JSON.stringify([down, facts.map(withoutTimes).sort()]);
 }
 

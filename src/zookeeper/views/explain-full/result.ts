@@ -67,6 +67,6 @@ export function describeLoss(
   const text = words.loss(statement, numbers);
   if (statement.better && criterion === "late") return words.lossTimes(text, loss);
   const sign = formatComparison(comparison, { notation, messages });
-  const isUnheard = criterion === "cut-off" && own && winner && sign !== "";
+  const isUnheard = criterion === "cut-off" && own && winner && sign !== undefined;
   return isUnheard ? words.lossAnyway(text, isBetterVote(own, winner), sign) : text;
 }

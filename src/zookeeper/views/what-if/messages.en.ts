@@ -14,7 +14,7 @@ export interface ChangeText {
 
 export type ActionText =
   | { readonly kind: "votes"; readonly vote: VoteText }
-  | { readonly kind: "changes"; readonly vote: VoteText; readonly sign: string }
+  | { readonly kind: "changes"; readonly vote: VoteText; readonly sign: string | undefined }
   | { readonly kind: "election"; readonly epoch: number; readonly vote: VoteText }
   | { readonly kind: "decides" | "joins" | "keeps"; readonly leader: number }
   /** "silent": the server cast no vote. "undecided": it chose no leader. */
@@ -76,7 +76,7 @@ function actionText(sid: number, action: ActionText): string {
     case "votes":
       return `votes ${firstVoteText(sid, action.vote)}`;
     case "changes":
-      return `changes its vote to ${formatCandidate(action.vote, [sid])}${action.sign === "" ? "" : `, because ${action.sign}`}`;
+      return `changes its vote to ${formatCandidate(action.vote, [sid])}${action.sign === undefined ? "" : `, because ${action.sign}`}`;
     case "election":
       return `joins a newer election (election epoch ${action.epoch}) and votes for ${formatCandidate(action.vote, [sid])}`;
     case "decides":

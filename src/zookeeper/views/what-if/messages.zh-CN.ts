@@ -67,7 +67,7 @@ function actionText(sid: number, deed: ActionText): string {
     case "votes":
       return firstVoteText(sid, deed.vote);
     case "changes":
-      return `改投${votedFor(deed.vote, [sid])}${deed.sign === "" ? "" : `，因为 ${deed.sign}`}`;
+      return `改投${votedFor(deed.vote, [sid])}${deed.sign === undefined ? "" : `，因为 ${deed.sign}`}`;
     case "election":
       return `加入选举轮次 ${deed.epoch}，并投${votedFor(deed.vote, [sid])}`;
     case "decides":
