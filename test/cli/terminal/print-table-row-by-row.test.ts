@@ -54,5 +54,5 @@ test("--play prints everything at once without an interactive terminal", async (
 test("--play shows all lines of a row together", async () => {
   const argv = "simulate --servers 7 --leader 7 --fail 1,3,7 --restart 1,3,7 --play".split(" ");
   const frame = (await screensOf(argv, () => "")).find((screen) => screen.includes("\n 2. "));
-  for (const part of ["are back", "(7,0)", "others: 1"]) expect(frame).toContain(part);
+  for (const part of ["are back", "(7,0)", "rest 1 each"]) expect(frame).toContain(part);
 });
