@@ -4,6 +4,7 @@ import { readScenario, simulate } from "../../src/index.ts";
 import { planLab } from "../../src/lab/plan.ts";
 import { applyChange, clusterToYaml, toCluster } from "../../src/page/edit-scenario.ts";
 import { run } from "../cli/fake-io.ts";
+import { readPageData } from "../page/page-data.ts";
 
 const data = "--servers 5 --zxid 8,8,8,7,7 --epoch 1";
 const article = `${data} --fail 3,5`;
@@ -80,13 +81,17 @@ test.each([
   ["simulate --messages", /down: S3 and S5/],
   ["simulate --lang zh-CN", /^S3、S5 宕机/],
   ["simulate --protocol raft", /S3 and S5 fail +waits +waits +down/],
-  ["simulate -f html", /S3 and S5 fail: S2 becomes the leader/],
   ["check", /only S2 can win/],
   ["compare", /S3 and S5 fail.*zookeeper +│ S2/s],
   ["quiz", /round 1 +\(1, 8\) +\(2, 8\) +down +\(4, 7\)/],
 ])("%s keeps the zxids", async (line, expected) => {
   const { out, code } = await command(line.replace(/^\w+/, `$& ${article}`));
   expect([code, out]).toEqual([0, expect.stringMatching(expected)]);
+});
+
+test("simulate -f html keeps the zxids", async () => {
+  const { out } = await command(`simulate ${article} -f html`);
+  expect(JSON.stringify(readPageData(out))).toContain("S3 and S5 fail: S2 becomes the leader");
 });
 
 test("the library and the lab's plan keep the zxids", async () => {

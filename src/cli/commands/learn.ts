@@ -64,7 +64,10 @@ function formatOverview(options: Options, context: CommandContext): string {
   const { language } = context;
   const { title, headings, lessons, next } = loadLessonMessages(language);
   if (options.format === "json") {
-    const data = lessonIds.map((id, at) => ({ number: at + 1, id, ...lessons[id] }));
+    const data = lessonIds.map((id, at) => {
+      const { legend, ...lesson } = lessons[id];
+      return { number: at + 1, id, ...lesson };
+    });
     const document: LessonsDocument = { type: "lessons", version: 1, language, lessons: data };
     return `${JSON.stringify(document, undefined, 2)}\n`;
   }

@@ -29,7 +29,7 @@ export const texts = {
     service: {
       question: "When is the service available?",
       answer:
-        "ZooKeeper works while a leader has a majority. A failed leader is replaced, and a failed follower changes nothing. But if half or more of the servers are down, clients can neither read nor write. So 3 servers survive one failure, and 5 survive two.",
+        "ZooKeeper works while a leader has a majority. A failed leader is replaced, and a failed follower changes nothing. But if half or more of the servers are down, no client is served. So 3 servers survive one failure, and 5 survive two.",
     },
     winner: {
       question: "Why this leader, and not another?",

@@ -61,13 +61,16 @@ describe("an archive is read like a directory", () => {
       [name]: bytes,
       ...Object.fromEntries(Object.entries(fiveServerFiles).map(([at, text]) => [`b/${at}`, text])),
     });
-    const wanted = await runIn(cwd, ["diagnose", "b"]);
+    // The report cites each log by its path, whose first folders differ.
+    const diagnose = async (args: string[], stdin?: Uint8Array) => {
+      const result = await runIn(cwd, ["diagnose", ...args], stdin);
+      return { ...result, out: result.out.replace(/\s+\(\S*?(?=zk\d\/)/g, " (") };
+    };
+    const wanted = await diagnose(["b"]);
     expect(wanted).toMatchObject({ code: 0, err: "" });
-    for (const named of [[name], [`*${name.slice(4)}`], [`./${name}/`]]) {
-      expect(await runIn(cwd, ["diagnose", ...named])).toEqual(wanted);
-    }
-    expect(await runIn(cwd, ["diagnose", "-"], bytes)).toEqual(wanted);
-    expect(await runIn(cwd, ["diagnose"], bytes)).toEqual(wanted);
+    for (const named of [[name], [`*${name.slice(4)}`], [`./${name}/`]]) expect(await diagnose(named)).toEqual(wanted);
+    expect(await diagnose(["-"], bytes)).toEqual(wanted);
+    expect(await diagnose([], bytes)).toEqual(wanted);
     const { out } = await runIn(cwd, ["trace", "b", "--list"]);
     expect((await runIn(cwd, ["trace", name, "--list"])).out).toBe(out);
     expect((await runIn(cwd, ["trace", "-", "--list"], bytes)).out).toBe(out);
@@ -95,7 +98,7 @@ describe("an archive is read like a directory", () => {
         [1, 2, 3, 4, 5].map((sid) => [`zk${sid}.tgz`, gzipSync(tarOf({ "zookeeper.log": log(sid) }))]),
       ),
     );
-    expect((await runIn(cwd, ["diagnose", "."])).out).toContain("in 5 logs of 5 servers");
+    expect((await runIn(cwd, ["diagnose", "."])).out).toContain("5 logs of 5 servers");
   });
 
   test("per-server archives can be nested in another archive", async () => {
@@ -106,7 +109,7 @@ describe("an archive is read like a directory", () => {
     for (const name of ["a.tar", "a.tgz", "a.zip"]) {
       const { code, out, err } = await runIn(cwd, ["diagnose", name]);
       expect({ code, err }).toEqual({ code: 0, err: "" });
-      expect(out).toContain("in 5 logs of 5 servers");
+      expect(out).toContain("5 logs of 5 servers");
       expect((await runIn(cwd, ["diagnose", `${name}/all/zk4.zip`])).out).toContain("Checked 1 log of 1 server");
     }
   });

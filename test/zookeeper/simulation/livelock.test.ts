@@ -34,7 +34,7 @@ test("a livelock is reported after a few cycles, and the expectation decides the
   const files = { "c.yaml": `${partial}expect: { leader: null }` };
   expect(await run(["simulate", "c.yaml"], { files })).toMatchObject({ code: 0 });
   expect((await run(["explain", "c.yaml"], { files })).out.replace(/\s+/g, " ")).toMatch(
-    /S2 sees a quorum of votes for S3 .* these events repeat forever, every 604 ms/,
+    /S2 has seen a quorum of votes for S3 .* these events repeat forever, every 604 ms/,
   );
   for (const argv of [
     ["explain", "--full"],
