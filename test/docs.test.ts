@@ -32,7 +32,7 @@ const documents = [
   ...readdirSync(join(root, "docs")).flatMap((name) => (name.endsWith(".md") ? [`docs/${name}`] : [])),
 ];
 /** A new user copies commands from these pages, so all their commands are run, even those without a sample output. */
-const firstPages = ["README.md", "README.zh-CN.md", "docs/guide.md"];
+const firstPages = ["README.md", "README.zh-CN.md", "docs/guide.md", "docs/guide.zh-CN.md"];
 const block = /^```(\w+)\n([\s\S]*?)^```$/gm;
 
 /** The working directory of the current page. Like a fresh clone, it has the fixtures but no files from other pages. */
