@@ -199,7 +199,8 @@ function statisticsTable(rows: readonly WithRuns[], { columns, ...words }: Compa
 }
 
 function medianAndWorstCell({ median, worst }: Runs, of: (numbers: Numbers) => string): Cell {
-  const [middle, most] = [of(median), of(worst)];
+  const middle = of(median);
+  const most = of(worst);
   return textCell(middle === most ? middle : `${middle} / ${most}`);
 }
 

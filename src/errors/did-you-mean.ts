@@ -8,7 +8,10 @@ export function findClosestWord(word: string, known: readonly string[]): string 
   let fewest = Math.max(1, Math.floor(typed.length / 3)) + 1;
   for (const candidate of known) {
     const edits = editDistance(typed, candidate.toLowerCase());
-    if (edits < fewest) [best, fewest] = [candidate, edits];
+    if (edits < fewest) {
+      best = candidate;
+      fewest = edits;
+    }
   }
   return best;
 }
@@ -103,7 +106,8 @@ function editDistance(a: string, b: string): number {
       const swapped = a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1];
       current[column] = swapped ? Math.min(edited, at(before, column - 2) + 1) : edited;
     }
-    [before, above] = [above, current];
+    before = above;
+    above = current;
   }
   return at(above, b.length);
 }

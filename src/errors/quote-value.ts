@@ -42,7 +42,8 @@ function shorten(written: string): string {
 
 /** `sids` must be sorted. */
 export function summarizeSids(sids: readonly number[]): SidSummary {
-  const [first, last] = [sids[0], sids.at(-1)];
+  const first = sids[0];
+  const last = sids.at(-1);
   if (first !== undefined && last !== undefined && sids.length > 2 && last - first === sids.length - 1) {
     return { from: first, to: last };
   }

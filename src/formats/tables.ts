@@ -115,7 +115,8 @@ const entities: Readonly<Record<string, string>> = {
 export function htmlTablesToText(text: string): string | undefined {
   if (!/<t[dh]\b/i.test(text) || !/^\s*</.test(text)) return undefined;
   const lines: string[] = [];
-  let [read, line] = [0, 0];
+  let read = 0;
+  let line = 0;
   for (const { 1: row = "", index } of text.matchAll(rowPattern)) {
     line += text.slice(read, index).split("\n").length - 1;
     read = index;

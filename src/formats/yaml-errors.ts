@@ -11,8 +11,20 @@ export interface YamlProblem {
 
 const freeTextFields = /^(?:title|source|en|zh-CN|zh-TW)$/;
 const asciiEquivalents: Readonly<Record<string, string>> = {
-  ...{ "：": ": ", "，": ",", "、": ",", "；": ",", "［": "[", "］": "]", "【": "[", "】": "]" },
-  ...{ "｛": "{", "｝": "}", "“": '"', "”": '"', "－": "-", "—": "-" },
+  "：": ": ",
+  "，": ",",
+  "、": ",",
+  "；": ",",
+  "［": "[",
+  "］": "]",
+  "【": "[",
+  "】": "]",
+  "｛": "{",
+  "｝": "}",
+  "“": '"',
+  "”": '"',
+  "－": "-",
+  "—": "-",
 };
 const fullWidth = new RegExp(`[${Object.keys(asciiEquivalents).join("")}]`);
 

@@ -43,7 +43,8 @@ function measureBlockList(text: string, start: number): Extent | undefined {
 function measureFlowList(text: string, start: number): Extent | undefined {
   const token = /"[^"\\\n]*"|,\s*\]|[[\]{},"'#]/g;
   token.lastIndex = start;
-  let [count, depth] = [1, 0];
+  let count = 1;
+  let depth = 0;
   for (let found = token.exec(text)?.[0]; found !== undefined; found = token.exec(text)?.[0]) {
     // Commas in a comment, or in a string that `token` cannot skip, would make the count wrong.
     if (found === '"' || found === "'" || found === "#") return undefined;

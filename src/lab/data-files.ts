@@ -28,7 +28,8 @@ const openAcl = -1;
 
 /** Follows FileSnap.serialize. */
 function buildEmptySnapshot(): Uint8Array {
-  const [sessions, acls] = [int32(0), int32(0)];
+  const sessions = int32(0);
+  const acls = int32(0);
   const nodes = ["", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"].map((path) =>
     concat(withLength(path), withLength(""), int64(openAcl), new Uint8Array(statBytes)),
   );
@@ -43,7 +44,10 @@ const endOfRecord = utf8("B");
 
 /** Follows FileTxnLog.append. Every transaction writes to the root znode, which always exists. */
 function buildTransactionLog(zxids: readonly bigint[]): Uint8Array {
-  const [session, cxid, time, version] = [int64(1), int32(0), int64(0), int32(0)];
+  const session = int64(1);
+  const cxid = int32(0);
+  const time = int64(0);
+  const version = int32(0);
   const entries = zxids.map((zxid) => {
     const header = concat(session, cxid, int64(zxid), time, int32(setDataType));
     const record = concat(header, withLength("/"), withLength(""), version);

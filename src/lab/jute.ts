@@ -39,11 +39,17 @@ export function viewOf(bytes: Uint8Array): DataView {
 
 /** ZooDefs.OpCode */
 export const setDataType = 5;
-const [createType, getChildrenType, syncType] = [1, 8, 9];
+const createType = 1;
+const getChildrenType = 8;
+const syncType = 9;
 
 export function buildConnectRequest(): Uint8Array {
-  const [version, lastZxid, timeoutMs, session] = [int32(0), int64(0), int32(30_000), int64(0)];
-  const [password, isReadOnly] = [withLength(new Uint8Array(16)), new Uint8Array(1)];
+  const version = int32(0);
+  const lastZxid = int64(0);
+  const timeoutMs = int32(30_000);
+  const session = int64(0);
+  const password = withLength(new Uint8Array(16));
+  const isReadOnly = new Uint8Array(1);
   return withLength(concat(version, lastZxid, timeoutMs, session, password, isReadOnly));
 }
 

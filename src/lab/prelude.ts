@@ -84,7 +84,8 @@ export function planPrelude(cluster: Cluster, leader: Server): { prelude: Prelud
   const servers = cluster.servers.map((server): Server => {
     const hasLeadersData = server.zxid !== 0n && epochOf(server.zxid) === epochOf(leader.zxid) && !server.log;
     if (!running.includes(server) && !hasLeadersData) return server;
-    const [current, accepted] = [Math.max(server.epoch, epoch), Math.max(server.acceptedEpoch, epoch)];
+    const current = Math.max(server.epoch, epoch);
+    const accepted = Math.max(server.acceptedEpoch, epoch);
     return { ...server, zxid: makeZxid(epoch, counterFor(server)), epoch: current, acceptedEpoch: accepted };
   });
 

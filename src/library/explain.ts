@@ -53,7 +53,9 @@ export async function table(subject: Subject, options: TableOptions = {}): Promi
   const { rounds, server, step } = options;
   const wanted = {
     format: format === "text" ? ("table" as const) : format,
-    ...{ rounds, server, step },
+    rounds,
+    server,
+    step,
     messages: flag(options.messages),
     full: flag(options.full),
     phases: flag(options.phases),
@@ -74,7 +76,10 @@ export async function explain(subject: Subject, options: ExplainOptions = {}): P
   const style = createStyle(options);
   const { whyNot, whatIf, server, round, step } = options;
   const wanted = {
-    ...{ format, whyNot, whatIf, step },
+    format,
+    whyNot,
+    whatIf,
+    step,
     server: typeof server === "number" ? [server] : server,
     round: typeof round === "number" ? { from: round, to: round } : round,
     brief: flag(options.brief),

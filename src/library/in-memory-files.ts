@@ -68,7 +68,8 @@ async function* gunzip(
 ): AsyncGenerator<Uint8Array> {
   const { readable, writable } = new DecompressionStream("gzip");
   const writer = writable.getWriter();
-  let [packed, unpacked] = [0, 0];
+  let packed = 0;
+  let unpacked = 0;
   const write = async (chunk: Uint8Array) => {
     for (let at = 0; at < chunk.length; at += gunzipChunkBytes) {
       const step = new Uint8Array(chunk.subarray(at, at + gunzipChunkBytes));

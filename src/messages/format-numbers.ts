@@ -33,6 +33,7 @@ export function formatZoneDifference(ms: number): string | undefined {
   const quarters = Math.round(Math.abs(ms) / quarterMs);
   if (quarters === 0 || quarters > maxQuarters || Math.abs(Math.abs(ms) - quarters * quarterMs) > maxDriftMs)
     return undefined;
-  const [hours, minutes] = [Math.floor(quarters / 4), (quarters % 4) * 15];
+  const hours = Math.floor(quarters / 4);
+  const minutes = (quarters % 4) * 15;
   return [...(hours > 0 ? [`${hours} h`] : []), ...(minutes > 0 ? [`${minutes} min`] : [])].join(" ");
 }

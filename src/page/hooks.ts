@@ -77,7 +77,8 @@ export function useSize() {
     if (!element) return;
     const measure = () => {
       const unit = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
-      const [width, height] = [Math.floor(element.clientWidth / unit), Math.floor(element.clientHeight / unit)];
+      const width = Math.floor(element.clientWidth / unit);
+      const height = Math.floor(element.clientHeight / unit);
       setSize((old) => (old?.width === width && old.height === height ? old : { width, height }));
     };
     measure();

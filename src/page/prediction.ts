@@ -28,7 +28,8 @@ export function createSceneQuestion(
       ? { text: messages.askLeader, choices: voters.filter((one) => choices.includes(one)), answer: name }
       : undefined;
   }
-  const [own, answer] = [scene.cells[column]?.text, next.cells[column]?.text];
+  const own = scene.cells[column]?.text;
+  const answer = next.cells[column]?.text;
   if (own === undefined || answer === undefined) return undefined;
   const choices = [...new Set([own, vote, answer])].sort();
   const text = messages.askVote.replace("{name}", name).replace("{own}", own).replace("{vote}", vote);

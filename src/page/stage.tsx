@@ -91,7 +91,10 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
     return () => clearTimeout(timer);
   }, [isPlaying, scene, isQuiz]);
   useKeys({
-    ...{ ArrowRight: forward, PageDown: forward, ArrowLeft: back, PageUp: back },
+    ArrowRight: forward,
+    PageDown: forward,
+    ArrowLeft: back,
+    PageUp: back,
     Home: () => goTo(0),
     End: () => goTo(last),
     " ": togglePlaying,

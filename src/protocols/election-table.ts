@@ -212,7 +212,8 @@ function endsIn<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
   { view }: ElectionTableContext<E>,
 ): (span: Span) => boolean {
-  const [from, to] = [chapters[0]?.segment.from ?? 0, chapters.at(-1)?.segment.to ?? 0];
+  const from = chapters[0]?.segment.from ?? 0;
+  const to = chapters.at(-1)?.segment.to ?? 0;
   return ({ ended }) => (ended ? ended.index >= from && ended.index < to : to === view.trace.events.length);
 }
 

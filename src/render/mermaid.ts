@@ -94,7 +94,8 @@ function messagesOfRow(
 /** Skips duplicates, and messages between servers that share a column. */
 function toArrows(messages: readonly DiagramMessage[], laneOf: ReadonlyMap<Party | undefined, number>): Arrow[] {
   const arrows = messages.flatMap(({ line: _, ...message }): Arrow[] => {
-    const [from, to] = [laneOf.get(message.from), laneOf.get(message.to)];
+    const from = laneOf.get(message.from);
+    const to = laneOf.get(message.to);
     return from === undefined || to === undefined || from === to ? [] : [{ ...message, from, to }];
   });
   return groupBy(arrows, renderArrow).map(([first]) => first);

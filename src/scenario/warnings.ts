@@ -95,7 +95,8 @@ function findMissingServers({ isTable }: Description, { servers, leader, steps }
   const startsAllServers =
     first?.action.kind === "start" && first.action.sids.length === sids.length && others.length === 0;
   if (!isTable || leader !== null || !startsAllServers || sids.length < 2) return undefined;
-  const [lowestSid = 0, highestSid = 0] = [sids[0], sids.at(-1)];
+  const lowestSid = sids[0] ?? 0;
+  const highestSid = sids.at(-1) ?? 0;
   const of = highestSid % 2 === 0 ? highestSid + 1 : highestSid;
   // The guess assumes that sids start at 1, and is trusted only if the listed servers are a majority.
   return lowestSid > 0 && of > sids.length && sids.length * 2 > of ? { sids, of } : undefined;

@@ -7,7 +7,8 @@ import type { ServerReport } from "./query-servers.ts";
 /** Returns one target for each server behind a name. An IPv4 and an IPv6 address are the same server. */
 export function expandTarget(target: Target, found: readonly string[]): Target[] {
   const ips = [...new Set(found)].sort();
-  const [ipv4, ipv6] = [ips.filter((ip) => !ip.includes(":")), ips.filter((ip) => ip.includes(":"))];
+  const ipv4 = ips.filter((ip) => !ip.includes(":"));
+  const ipv6 = ips.filter((ip) => ip.includes(":"));
   const family = ipv6.length > ipv4.length ? ipv6 : ipv4;
   // A `server.N` line names one server, which may have several network interfaces.
   if (family.length < 2 || target.sid !== undefined) return [{ ...target, ips }];
@@ -42,7 +43,8 @@ function isSameMachine(a: Target, b: Target): boolean {
 
 function isSameMember(a: ServerReport, b: ServerReport, reports: readonly ServerReport[]): boolean {
   if (a.sid === undefined || a.sid !== b.sid || a.state !== b.state) return false;
-  const [one, other] = [a.membership, b.membership];
+  const one = a.membership;
+  const other = b.membership;
   if (one && other && !areSameLists({ sid: a.sid, membership: one }, { sid: b.sid, membership: other })) return false;
   if (Boolean(a.target.admin) !== Boolean(b.target.admin) && isSameMachine(a.target, b.target)) return true;
   // If a voter is missing, one of the two may be that voter with a wrong myid.

@@ -22,19 +22,24 @@ export class ChangeTracker {
     const changes = previous ? [...findStateChanges(previous, poll), ...this.#findLeaderChange(previous, poll)] : [];
     this.#previous = poll;
     if (listLeaders(poll).length === 0) this.#firstWithoutLeader ??= poll;
-    else [this.#lastWithLeader, this.#firstWithoutLeader] = [poll, undefined];
+    else {
+      this.#lastWithLeader = poll;
+      this.#firstWithoutLeader = undefined;
+    }
     return changes;
   }
 
   #findLeaderChange(previous: Poll, poll: Poll): StatusChange[] {
-    const [before, now] = [listLeaders(previous), listLeaders(poll)];
+    const before = listLeaders(previous);
+    const now = listLeaders(poll);
     if (before.join() === now.join()) return [];
     if (now.length !== 1) return [{ kind: now.length === 0 ? "no-leader" : "several-leaders" }];
     return [{ kind: "leader", gap: before.length > 1 ? null : this.#measureGap(previous, poll) }];
   }
 
   #measureGap(previous: Poll, poll: Poll): LeaderGap {
-    const [first, last] = [this.#firstWithoutLeader, this.#lastWithLeader];
+    const first = this.#firstWithoutLeader;
+    const last = this.#lastWithLeader;
     return {
       minMs: first ? Math.max(0, Math.floor(previous.startMs - first.endMs)) : 0,
       maxMs: last ? Math.ceil(poll.endMs - last.startMs) : null,

@@ -15,7 +15,8 @@ export function findDifferingLines(a: OwnedList, b: OwnedList): number[] {
 }
 
 function isSameLine(sid: number, a: OwnedList, b: OwnedList): boolean {
-  const [one, other] = [findMember(a, sid), findMember(b, sid)];
+  const one = findMember(a, sid);
+  const other = findMember(b, sid);
   // The AdminServer omits observers, and may show an IP address where `conf` shows a name.
   const areAlike = a.membership.votersOnly === b.membership.votersOnly;
   if (!one || !other) return !areAlike && (one ?? other)?.role === "observer";

@@ -62,7 +62,8 @@ export function parseConfMembership(text: string): Membership | undefined {
   const members = Array.from(servers, ([sid, address]): Member => {
     const endpoints = parseServerAddress(address.replace(/;.*/, ""))?.endpoints;
     if (/:observer(?:;|$)/.test(address)) return { sid, role: "observer", endpoints };
-    const [group, weight] = [groups.get(sid), Number(weights.get(sid) ?? 1)];
+    const group = groups.get(sid);
+    const weight = Number(weights.get(sid) ?? 1);
     return { sid, role: "participant", endpoints, ...(group !== undefined && { group, weight }) };
   });
   const [tickTime, initLimit, syncLimit] = ["tickTime", "initLimit", "syncLimit"].map((name) =>

@@ -43,7 +43,8 @@ function stripLinePrefixes(coloured: string): string {
     ? mapLinesKeepingLength(coloured, (line) => line.replace(colour, ""))
     : coloured;
   const lines = text.split("\n").filter((line) => /\S/.test(line));
-  const [first = "", last = ""] = [lines[0]?.trimEnd(), lines.at(-1)?.trimEnd()];
+  const first = lines[0]?.trimEnd() ?? "";
+  const last = lines.at(-1)?.trimEnd() ?? "";
   if (prompt.test(first) || prompt.test(last)) {
     const rest = mapLinesKeepingLength(text, (line) => (prompt.test(line.trimEnd()) ? "" : line));
     return /\S/.test(rest) ? stripLinePrefixes(rest) : text;
@@ -63,7 +64,8 @@ function stripLinePrefixes(coloured: string): string {
 export function extractJsonLines(text: string): string {
   if (!nonJsonStart.test(text)) return text;
   return mapLinesKeepingLength(text, (line) => {
-    const [begin, end] = [line.search(/\{\s*"/), line.lastIndexOf("}")];
+    const begin = line.search(/\{\s*"/);
+    const end = line.lastIndexOf("}");
     // The closing brace may have been cut off.
     return begin === -1 ? "" : line.slice(begin, end > begin ? end + 1 : undefined);
   });

@@ -57,9 +57,12 @@ export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefi
 }
 
 export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | undefined {
-  let [pairs, gbk, big5] = [0, 0, 0];
+  let pairs = 0;
+  let gbk = 0;
+  let big5 = 0;
   for (let at = 0; at + 1 < bytes.length && pairs < headLength; at++) {
-    const [lead = 0, trail = 0] = [bytes[at], bytes[at + 1]];
+    const lead = bytes[at] ?? 0;
+    const trail = bytes[at + 1] ?? 0;
     if (lead < 0x81) continue;
     at++;
     pairs++;

@@ -183,7 +183,10 @@ export class TraceView<E extends AnyEvent = AnyEvent> {
       if (isStep) number++;
       const settled = this.ofType("settled", { from, to }).at(-1);
       return {
-        ...{ from, to, events: events.slice(from, to), lineOf: (own) => this.lineOf(from + own) },
+        from,
+        to,
+        events: events.slice(from, to),
+        lineOf: (own) => this.lineOf(from + own),
         step: isStep ? (first as unknown as StepEvent) : undefined,
         number: isStep ? number : 0,
         start: first?.t ?? 0,

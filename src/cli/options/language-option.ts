@@ -8,8 +8,18 @@ import { type Language, languageOfLocale, languages, parseLanguageName } from ".
 
 /** Informal language names that `--lang` accepts, in addition to locale names. */
 const informalNames: Readonly<Record<string, string>> = {
-  ...{ cn: "zh-CN", chinese: "zh-CN", 中文: "zh-CN", 简体: "zh-CN", 简体中文: "zh-CN", tw: "zh-TW", hk: "zh-TW" },
-  ...{ 繁體: "zh-TW", 繁體中文: "zh-TW", 正體中文: "zh-TW", english: "en", 英文: "en" },
+  cn: "zh-CN",
+  chinese: "zh-CN",
+  中文: "zh-CN",
+  简体: "zh-CN",
+  简体中文: "zh-CN",
+  tw: "zh-TW",
+  hk: "zh-TW",
+  繁體: "zh-TW",
+  繁體中文: "zh-TW",
+  正體中文: "zh-TW",
+  english: "en",
+  英文: "en",
 };
 
 /** Every command has `--lang`, because every command can print errors. */

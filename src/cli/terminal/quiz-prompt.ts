@@ -29,7 +29,8 @@ export async function askQuestions(
   session: PromptSession,
 ): Promise<Score> {
   const { screen, style, texts } = session;
-  let [right, asked] = [0, 0];
+  let right = 0;
+  let asked = 0;
   for (const question of questions) {
     const text = blocksToText(texts.question(question, asked + 1, total, right), style);
     await screen.print(screen.isEmpty ? text : `\n${text}`);

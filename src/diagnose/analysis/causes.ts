@@ -147,7 +147,8 @@ const voteThreads = /Worker(?:Receiver|Sender)|Listener|Thread\[(?:[\w.-]*\w)?\/
 
 /** Findings from command output or a manifest do not count, because those may be older or newer than the logs. */
 export function findServersReportedAbsent({ all, absent }: EarlierFindings): Set<number> {
-  const [elections, others] = [ofKind("no-quorum", all), all.filter(({ kind }) => kind !== "no-quorum")];
+  const elections = ofKind("no-quorum", all);
+  const others = all.filter(({ kind }) => kind !== "no-quorum");
   return new Set([...elections, ...others.filter((finding) => !isFromCommandOrManifest(finding))].flatMap(absent));
 }
 

@@ -81,8 +81,10 @@ export function readPodLists(document: Document): Map<number, ListedPod> {
   let namespace = "";
   let isWhole = true;
   for (const [at, line] of document.lines.entries()) {
-    if (/\b(?:kubectl|oc)\b/.test(line))
-      [namespace, isWhole] = [namespaceOption.exec(line)?.[1] ?? "", !filteredCommand.test(line)];
+    if (/\b(?:kubectl|oc)\b/.test(line)) {
+      namespace = namespaceOption.exec(line)?.[1] ?? "";
+      isWhole = !filteredCommand.test(line);
+    }
     const row = parsePodRow(line);
     if (!row?.isServer) continue;
     rows.push({ at, namespace: row.namespace ?? namespace, name: row.name, isReady: row.isReady, isWhole });

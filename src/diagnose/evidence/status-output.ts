@@ -83,7 +83,11 @@ export function readStatusResponses(document: Document): StatusResponse[] {
         : undefined;
     previousLine = line;
     const next = findNewTarget(host, targetInLine, target);
-    if (next) [target, port, config] = [next, undefined, ""];
+    if (next) {
+      target = next;
+      port = undefined;
+      config = "";
+    }
     port = commandPort(line) ?? port;
     config = /^Using config: (\S+)/.exec(line)?.[1] ?? config;
     section.note(target.host, config, at + 1);
@@ -138,7 +142,10 @@ class ServerSection {
 
   note(host: string, config: string, line: number): void {
     const isOther = host !== this.#host || (config !== "" && this.#config !== "" && config !== this.#config);
-    if (isOther) [this.since, this.#config] = [line, ""];
+    if (isOther) {
+      this.since = line;
+      this.#config = "";
+    }
     this.#host = host;
     this.#config = config || this.#config;
   }
@@ -159,7 +166,12 @@ class ResponseBuilder {
   }
 
   add(line: string, mode: StatusMode | undefined, port: number | undefined, since: number, evidence: Evidence): void {
-    if (mode) [this.mode, this.#port, this.#since, this.#evidence] = [mode, port, since, evidence];
+    if (mode) {
+      this.mode = mode;
+      this.#port = port;
+      this.#since = since;
+      this.#evidence = evidence;
+    }
     const fields = parseStatusFields(line);
     if (fields.nodes !== undefined) this.#nodes = { count: fields.nodes, evidence };
     Object.assign(this.#fields, fields);

@@ -130,7 +130,8 @@ export function mergeHostAliases(
     lines.find(({ endpoints }) => endpoints.some((one) => one.host === host))?.id;
   /** Undefined if unknown. */
   const isSame = (one: StatusResponse, other: StatusResponse): boolean | undefined => {
-    const [id, otherId] = [listedSidOf(one), listedSidOf(other)];
+    const id = listedSidOf(one);
+    const otherId = listedSidOf(other);
     if (id !== undefined && otherId !== undefined) return id === otherId;
     const known = addresses.filter(({ name }) => normalizeHost(name) === normalizeHost(one.host));
     return known.length === 0 || other.host === ""

@@ -124,7 +124,10 @@ function containerConfig(server: ComposeServer, source: SourceText, origin: stri
   const label = name === "" ? `${origin}:${line}` : `${origin} (${name})`;
   return {
     ...parseConfig(label, source, selectCertainSettings(server)),
-    ...{ origin, neighbours, published, forwarded },
+    origin,
+    neighbours,
+    published,
+    forwarded,
     isOpen: server.isOpen === true,
     isPartial: server.unevaluated.length > 0,
     container: { name, image, evidence: source.quote(line), profiles, onOtherNetworks },
@@ -152,7 +155,8 @@ export interface EnsembleRecords {
 /** Selects the configurations whose ids and addresses may belong to the logs in `own`. */
 function selectEnsembleConfigs(configs: readonly ConfigFile[], { own, others }: EnsembleRecords): ConfigFile[] {
   const sids = new Set(own.map(({ sid }) => sid));
-  const [ownAddresses, otherAddresses] = [findElectionAddresses(own), findElectionAddresses(others)];
+  const ownAddresses = findElectionAddresses(own);
+  const otherAddresses = findElectionAddresses(others);
   return configs.filter((config) => {
     const { servers } = config;
     if (servers.size > 0 && ![...servers.keys()].some((id) => sids.has(id))) return false;

@@ -34,7 +34,9 @@ export function formatDiagnosis(diagnosis: Diagnosis, format: DiagnosisFormat, s
   if (format === "json") {
     const { ensembles, ...all } = diagnosis;
     const document: DiagnosisDocument = {
-      ...{ type: "diagnosis", version: 1, ...documentOf(all) },
+      type: "diagnosis",
+      version: 1,
+      ...documentOf(all),
       ...(ensembles && { ensembles: ensembles.map(documentOf) }),
     };
     return `${escapeJsonForTerminal(JSON.stringify(document, undefined, 2))}\n`;

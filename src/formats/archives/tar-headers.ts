@@ -180,7 +180,8 @@ function untilZero(bytes: Uint8Array): Uint8Array {
 
 /** The checksum counts its own field as spaces. Some old tar programs treat the bytes as signed. */
 function isHeader(header: Uint8Array): boolean {
-  let [sum, signed] = [0, 0];
+  let sum = 0;
+  let signed = 0;
   for (const [at, byte] of header.entries()) {
     const counted = at >= 148 && at < 156 ? 32 : byte;
     sum += counted;

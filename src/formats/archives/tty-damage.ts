@@ -5,7 +5,8 @@
 import { isCompressed } from "./detect-binary-format.ts";
 import { looksLikeTar } from "./tar-headers.ts";
 
-const [lineFeed, carriageReturn] = [10, 13];
+const lineFeed = 10;
+const carriageReturn = 13;
 const messages = /^(?:tar: [^\n]{1,300}\n)+/;
 const minDamagedLines = 4;
 const blockBytes = 512;

@@ -18,7 +18,9 @@ export interface ZipMember {
 
 const signature = { member: 0x04034b50, listed: 0x02014b50, end: 0x06054b50, end64: 0x06064b50, locator: 0x07064b50 };
 /** Even small archives may use Zip64. */
-const [endBytes, end64Bytes, locatorBytes] = [22, 56, 20];
+const endBytes = 22;
+const end64Bytes = 56;
+const locatorBytes = 20;
 const longestComment = 0xffff;
 const zip64Marker = 0xffffffff;
 
@@ -39,14 +41,18 @@ export async function readZipDirectory(
 
 /** `at` is the position of the end record in `tail`. `shift` is the number of unrelated bytes before the archive. */
 async function readCentralDirectory(raw: ByteSource, tail: Buffer, from: number, at: number) {
-  let [size, start, end] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16), from + at];
+  let size = tail.readUInt32LE(at + 12);
+  let start = tail.readUInt32LE(at + 16);
+  let end = from + at;
   const locator = at - locatorBytes;
   if (locator >= 0 && tail.readUInt32LE(locator) === signature.locator) {
     // The locator's offset is wrong if other data was put before the archive, so also look directly before the locator.
     for (const place of [readUint64(tail, locator + 8), from + locator - end64Bytes]) {
       const zip64Record = await readByteRange(raw, place, place + end64Bytes);
       if (zip64Record.length < end64Bytes || zip64Record.readUInt32LE(0) !== signature.end64) continue;
-      [size, start, end] = [readUint64(zip64Record, 40), readUint64(zip64Record, 48), place];
+      size = readUint64(zip64Record, 40);
+      start = readUint64(zip64Record, 48);
+      end = place;
       break;
     }
   }
@@ -61,7 +67,8 @@ function parseCentralDirectory(list: Buffer, shift: number): ZipMember[] {
   for (let at = 0; at + 46 <= list.length && list.readUInt32LE(at) === signature.listed; ) {
     const nameEnd = at + 46 + list.readUInt16LE(at + 28);
     const extraEnd = nameEnd + list.readUInt16LE(at + 30);
-    const [madeBy, mode] = [list.readUInt8(at + 5), list.readUInt16LE(at + 40)];
+    const madeBy = list.readUInt8(at + 5);
+    const mode = list.readUInt16LE(at + 40);
     const isLink = madeBy === 3 && (mode & 0xf000) === 0xa000;
     const extraFields = list.subarray(nameEnd, extraEnd);
     const headerSizes = {
@@ -103,7 +110,8 @@ async function scanLocalHeaders(reader: BufferedReader, end: number): Promise<Zi
   const first = (await signatureAt(reader, 0)) === signature.member ? 0 : 4;
   for (let at = first; (await signatureAt(reader, at)) === signature.member && at + 30 <= end; ) {
     const header = await reader.part(at, at + 30);
-    const [flags, method] = [header.readUInt16LE(6), header.readUInt16LE(8)];
+    const flags = header.readUInt16LE(6);
+    const method = header.readUInt16LE(8);
     const nameEnd = at + 30 + header.readUInt16LE(26);
     const start = nameEnd + header.readUInt16LE(28);
     const name = new Uint8Array(await reader.part(at + 30, nameEnd));

@@ -111,7 +111,10 @@ function serversOf(object: KubernetesObject, isWanted: (one: Container) => boole
       const version = parseImageVersion(image, () => variables.definitionLine);
       return {
         ...buildContainerServer(name, image, variables, findOutsideSources(name, one)),
-        ...{ neighbours: undefined, published: undefined, copies, version },
+        neighbours: undefined,
+        published: undefined,
+        copies,
+        version,
         ...(as && copies > 1 && { scaled: { as, name } }),
         ...(as && copies > 1 && cannotGetServerList(one) && { unlisted: object.lineOf(["spec"], "replicas") }),
       };

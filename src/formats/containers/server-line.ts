@@ -43,7 +43,8 @@ export function parseServerRole(value: string): "participant" | "observer" | und
 
 function readPart(value: string): { role: ServerAddress["role"] | undefined; endpoint: Endpoint } | undefined {
   const [, host = "", quorum, election, type] = address.exec(value) ?? [];
-  const [quorumPort, electionPort] = [Number(quorum ?? Number.NaN), Number(election ?? Number.NaN)];
+  const quorumPort = Number(quorum ?? Number.NaN);
+  const electionPort = Number(election ?? Number.NaN);
   const role = type?.toLowerCase();
   if (!isPort(quorumPort) || !isPort(electionPort)) return undefined;
   return role === undefined || role === "participant" || role === "observer"

@@ -219,7 +219,8 @@ export class Ensemble {
     const zxidMatch = await this.waitWhileAllRun("the leader's zxid", async () =>
       /^Zxid: (\w+)/m.exec(await leader.sendCommand("srvr")),
     );
-    const [committed, logged] = [BigInt(zxidMatch[1] ?? 0), leader.readLastLoggedZxid()];
+    const committed = BigInt(zxidMatch[1] ?? 0);
+    const logged = leader.readLastLoggedZxid();
     const last = (logged > committed ? logged : committed) + BigInt(count);
     const receivers = [leader.sid, ...leader.readStatus().learners.filter((sid) => reach?.includes(sid) ?? true)];
     const isLogged = () => receivers.every((sid) => this.server(sid).readLastLoggedZxid() >= last);

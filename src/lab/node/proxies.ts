@@ -86,8 +86,15 @@ export class Proxies {
   #accept(caller: Socket, channel: Channel, to: number, port: number): void {
     const pending = (): Pending => ({ bytes: new Uint8Array(), isClosed: false });
     const connection: Connection = {
-      ...{ channel, from: undefined, to, port, caller, callee: undefined },
-      ...{ forward: pending(), backward: pending(), hasCrashedPeer: false },
+      channel,
+      from: undefined,
+      to,
+      port,
+      caller,
+      callee: undefined,
+      forward: pending(),
+      backward: pending(),
+      hasCrashedPeer: false,
     };
     this.#connections.add(connection);
     this.#read(connection, caller, connection.forward);

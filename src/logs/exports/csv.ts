@@ -52,7 +52,9 @@ function parseJsonCell(cell: string): unknown {
 
 function rowsIn(text: string, separator: string): Row[] {
   const rows: Row[] = [];
-  let [cells, line, number]: [string[], number, number] = [[], 1, 1];
+  let cells: string[] = [];
+  let line = 1;
+  let number = 1;
   for (let at = 0; at <= text.length; ) {
     let cell = "";
     if (text[at] === '"') {
@@ -69,7 +71,8 @@ function rowsIn(text: string, separator: string): Row[] {
     if (text[end] === separator) continue;
     if (cells.length > 1 || cells[0] !== "") rows.push({ cells, line });
     number++;
-    [cells, line] = [[], number];
+    cells = [];
+    line = number;
   }
   return rows;
 }

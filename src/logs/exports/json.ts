@@ -38,7 +38,9 @@ export function parseJsonDocument(text: string): ExportedRecords | undefined {
   const found = documentsIn(text.replace(/^\ufeff/, "")).flatMap((document) => [...findRecords(document, {}, 0)]);
   if (found.length === 0) return undefined;
   const numbers: number[] = [];
-  let [at, counted, number] = [0, 0, 1];
+  let at = 0;
+  let counted = 0;
+  let number = 1;
   for (const { text: message } of found) {
     const next = text.indexOf(JSON.stringify(message).slice(1, 80).replace(/\\?$/, ""), at);
     if (next >= 0) at = next + 1;

@@ -117,7 +117,9 @@ export function parseSid(digits: string): number | undefined {
 
 /** If both ZooKeeper and a forwarder such as syslog wrote a timestamp, ZooKeeper's is used. */
 function parsePrefixes(text: string): { at: number; prefix: string; isPod: boolean; stamp: Timestamp | undefined } {
-  let [at, prefix, isPod] = [0, "", false];
+  let at = 0;
+  let prefix = "";
+  let isPod = false;
   let stamp: Timestamp | undefined;
   for (;;) {
     const own = matchAt(date, text, at);
@@ -126,7 +128,10 @@ function parsePrefixes(text: string): { at: number; prefix: string; isPod: boole
       stamp = completeTimestamp(stampOf(own), stamp);
       at += matchAt(cri, text, at)?.[0].length ?? 0;
       const tag = prefix === "" && stamp.offset !== undefined ? matchAt(syslogTag, text, at - 1) : undefined;
-      if (tag) [at, prefix] = [at - 1 + tag[0].length, tag[1] as string];
+      if (tag) {
+        at = at - 1 + tag[0].length;
+        prefix = tag[1] as string;
+      }
       continue;
     }
     const short = stamp ? undefined : matchAt(monthDay, text, at);

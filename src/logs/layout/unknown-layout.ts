@@ -229,7 +229,8 @@ function isLabel(group: string): boolean {
 }
 
 function* bracketContentsIn(text: string): Generator<string> {
-  let [depth, start] = [0, 0];
+  let depth = 0;
+  let start = 0;
   for (let at = 0; at < text.length; at++) {
     if (text[at] === "[" && depth++ === 0) start = at + 1;
     else if (text[at] === "]" && depth > 0 && --depth === 0) yield text.slice(start, at);

@@ -155,7 +155,8 @@ function voteOf(
   const electionEpoch = epochOf(round);
   if (electionEpoch === undefined) return undefined;
   if (elected === observerLeader) return { leader: null, zxid: parseJavaLong(zxid), peerEpoch: 0, electionEpoch };
-  const [voted, epoch] = [parseSid(elected as string), epochOf(peerEpoch)];
+  const voted = parseSid(elected as string);
+  const epoch = epochOf(peerEpoch);
   if (voted === undefined || voted < 0 || epoch === undefined) return undefined;
   return { leader: voted, zxid: parseJavaLong(zxid), peerEpoch: epoch, electionEpoch };
 }

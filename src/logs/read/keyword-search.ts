@@ -137,7 +137,8 @@ function buildFragmentTable(
       let offset = first;
       for (let at = first + step; at <= last; at += step) if (countAt(at) < countAt(offset)) offset = at;
       const checkOffset = offset === last ? 0 : last;
-      const [four, checkBytes] = [bytes.getInt32(offset, true), bytes.getInt32(checkOffset, true)];
+      const four = bytes.getInt32(offset, true);
+      const checkBytes = bytes.getInt32(checkOffset, true);
       const hash = hashAt(bytes, offset);
       const part = { four, offset, checkBytes, checkOffset, word, keywordIndex, next: parts[places[hash] as number] };
       places[hash] = parts.push(part) - 1;

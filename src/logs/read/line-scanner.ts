@@ -200,7 +200,8 @@ export class LineScanner {
       last = this.endOf(last + 1);
       ends.push(last);
     }
-    const [before, to] = [ends[count - 1] ?? filled, ends[count]];
+    const before = ends[count - 1] ?? filled;
+    const to = ends[count];
     return to === undefined || before + 1 >= filled ? undefined : this.text(before + 1, to);
   }
 

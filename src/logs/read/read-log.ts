@@ -166,7 +166,8 @@ class LogReader {
     // Discard input that is not a server log: a plain list of servers or states, or only a client's stack trace.
     const isTable = ({ entry, time }: PendingRecord) => (entry.kind === "member" || entry.kind === "state") && !time;
     if (this.held.length === this.found && (this.held.every(isTable) || this.held.every(isGenericCausedBy))) {
-      [this.held, this.found] = [[], 0];
+      this.held = [];
+      this.found = 0;
     }
     this.resolve();
     if (this.dropped > 0) this.warnings.add("no-server", undefined, this.dropped);

@@ -158,7 +158,9 @@ function detectTerminalWidth(lines: readonly string[], isWhole: (line: string) =
 
 async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number): AsyncGenerator<Uint8Array> {
   let rest = "";
-  let [line, breaks, fillsWidth] = ["", 0, false];
+  let line = "";
+  let breaks = 0;
+  let fillsWidth = false;
   const take = (next: string): string => {
     const bare = stripCarriageReturn(next);
     const isContinuation = fillsWidth && !startsOwnLine(bare);
@@ -181,7 +183,9 @@ async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number):
 const minBackwardSteps = 4;
 
 function isNewestFirst(lines: readonly string[]): boolean {
-  let [backwardSteps, forwardSteps, last] = [0, 0, Number.NaN];
+  let backwardSteps = 0;
+  let forwardSteps = 0;
+  let last = Number.NaN;
   let passesMidnight = false;
   for (const [at, line] of lines.entries()) {
     // Stop early if too few lines are left to reach ten backward steps for each forward step.
@@ -315,7 +319,8 @@ function detectDuplication(lines: readonly string[], startsEntry: StartsEntry): 
 }
 
 function arePairs(texts: readonly string[]): boolean {
-  let [pairs, others] = [0, 0];
+  let pairs = 0;
+  let others = 0;
   for (let at = 0; at < texts.length; at++) {
     // Three or more copies probably come from the server itself.
     if (texts[at] === texts[at + 1] && texts[at] !== texts[at + 2]) {
@@ -339,7 +344,10 @@ function removeDuplicatedLines(
     const isNew = which === "lines" || startsEntry(line);
     if (line === entry[repeatedCount] && (repeatedCount > 0 || isNew)) {
       repeatedCount++;
-      if (repeatedCount === entry.length) [entry, repeatedCount] = [[], 0];
+      if (repeatedCount === entry.length) {
+        entry = [];
+        repeatedCount = 0;
+      }
       return "\n";
     }
     entry = isNew ? [line] : [...entry, line];

@@ -37,7 +37,8 @@ export function unwrapLines(
   startsOwnLine: StartsOwnLine,
 ): AsyncGenerator<Uint8Array> {
   let line: string | undefined;
-  let [last, breaks] = ["", 0];
+  let last = "";
+  let breaks = 0;
   const take = (written: string): string => {
     const next = stripCarriageReturn(written);
     const isContinuation =
@@ -149,7 +150,8 @@ const lastNumber = /\b(?:0x[\da-f]+|\d+)$/;
 function endsInCutNumber(line: string, next: string | undefined, { meaningOf, isNumbered }: LineClassifier): boolean {
   if (next === undefined || !/^x?[\da-f]+(?: ms)?$/.test(next) || !lastNumber.test(line)) return false;
   if (isNumbered && lineNumber.test(next)) return false;
-  const [alone, joined] = [meaningOf(line), meaningOf(line + next)];
+  const alone = meaningOf(line);
+  const joined = meaningOf(line + next);
   return alone !== undefined && joined !== undefined && alone !== joined;
 }
 

@@ -60,7 +60,8 @@ export interface LocatedTimestamp {
 export function findTimestamps(text: string): LocatedTimestamp[] {
   const found: LocatedTimestamp[] = [];
   const add = (match: RegExpExecArray, stamp: Timestamp | undefined) => {
-    const [from, to] = [match.index, match.index + match[0].length];
+    const from = match.index;
+    const to = match.index + match[0].length;
     if (stamp && !found.some((other) => from < other.to && other.from < to)) found.push({ from, to, stamp });
   };
   const timeCount = text.match(/\d:\d\d:\d\d/g)?.length ?? 0;

@@ -89,10 +89,8 @@ function combinePairSkews(
 function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
   // The real delay of a vote is tiny. So if `a` is 1 s ahead, votes to `a` seem to take +1 s, and votes to `b` -1 s.
-  const [toA, toB] = [
-    measureVoteDelays(sightings.get(`${b} ${a}`), own(b)),
-    measureVoteDelays(sightings.get(`${a} ${b}`), own(a)),
-  ];
+  const toA = measureVoteDelays(sightings.get(`${b} ${a}`), own(b));
+  const toB = measureVoteDelays(sightings.get(`${a} ${b}`), own(a));
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
   const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;

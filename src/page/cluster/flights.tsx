@@ -152,6 +152,7 @@ export function arrowheadPath(start: Point, tip: Point, size = 13): string {
 /** Returns "x y" for the point `back` px before a line's end and `aside` px to the side. */
 function pointNearEnd(start: Point, end: Point, back: number, aside: number): string {
   const length = distance(start, end) || 1;
-  const [dx, dy] = [(end.x - start.x) / length, (end.y - start.y) / length];
+  const dx = (end.x - start.x) / length;
+  const dy = (end.y - start.y) / length;
   return `${(end.x - dx * back - dy * aside).toFixed(1)} ${(end.y - dy * back + dx * aside).toFixed(1)}`;
 }

@@ -101,7 +101,8 @@ function placeServers(count: number, area: Box, radius: number, isGrid: boolean)
 }
 
 function spread(values: readonly number[], middle: number, length: number): number[] {
-  const [min, max] = [Math.min(...values), Math.max(...values)];
+  const min = Math.min(...values);
+  const max = Math.max(...values);
   return values.map((value) => Math.round(middle + (max === min ? 0 : ((value - min) / (max - min) - 0.5) * length)));
 }
 
@@ -115,7 +116,8 @@ export function along(a: Point, b: Point, fraction: number): Point {
 
 /** `offset` moves the line to the right, as seen from server `from`. */
 export function lineBetween({ centres, radius }: ClusterLayout, from: number, to: number, offset = 0): [Point, Point] {
-  const [a = { x: 0, y: 0 }, b = a] = [centres[from], centres[to]];
+  const a = centres[from] ?? { x: 0, y: 0 };
+  const b = centres[to] ?? a;
   const length = distance(a, b) || 1;
   const shift = ({ x, y }: Point) => ({
     x: x - ((b.y - a.y) / length) * offset,

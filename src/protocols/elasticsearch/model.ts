@@ -228,7 +228,8 @@ export function stateOf(node: Node): ActorState {
 
 export function changeRole(node: Node, role: Role, reason: Reason, master?: number): ZenStep {
   const next = { ...node, role };
-  const [from, to] = [stateOf(node), stateOf(next)];
+  const from = stateOf(node);
+  const to = stateOf(next);
   if (from === to) return { state: next, effects: [] };
   const masterField = master !== undefined && { master };
   const event = { type: "state", sid: node.sid, from, to, reason, ...masterField } as const;

@@ -18,7 +18,9 @@ export function startPingRound(node: Node): ZenStep {
     ...node,
     role: { kind: "pinging", answers: null },
     round: node.round + 1,
-    ...{ nodes: [], publication: null, pending: null },
+    nodes: [],
+    publication: null,
+    pending: null,
   };
   const { pingTimeout } = node.options;
   const effects: ZenEffect[] = [

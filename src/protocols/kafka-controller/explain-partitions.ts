@@ -123,10 +123,20 @@ function changedFact(
   };
   const { sid: by, was, leader, selector, reason } = first;
   const fact: KafkaFact = {
-    ...{ kind: "changed", partitions: toPartitionGroup(group.map(({ event }) => event.partition)), by, was, leader },
-    ...{ fromBefore, replicas: same(({ event }) => event.replicas), isr: same(({ event }) => event.isr) ?? [] },
-    ...{ isrWas: same(({ event }) => event.isrWas) ?? [], epoch: same(({ event }) => event.epoch), selector, reason },
-    ...{ leaderStill, missing },
+    kind: "changed",
+    partitions: toPartitionGroup(group.map(({ event }) => event.partition)),
+    by,
+    was,
+    leader,
+    fromBefore,
+    replicas: same(({ event }) => event.replicas),
+    isr: same(({ event }) => event.isr) ?? [],
+    isrWas: same(({ event }) => event.isrWas) ?? [],
+    epoch: same(({ event }) => event.epoch),
+    selector,
+    reason,
+    leaderStill,
+    missing,
   };
   const lines = group.map(({ line }) => line);
   return group.length === 1 ? { fact, lines, label: first.partition } : { fact, lines };
@@ -172,7 +182,8 @@ export function inSyncFacts(trace: KafkaTrace, { from, to }: Range): KafkaStatem
     const [{ event: first }] = group;
     const { sid: by, isr, isrWas } = first;
     const partitions = toPartitionGroup(group.map(({ event }) => event.partition));
-    const [joined, fell] = [difference(isr, isrWas), difference(isrWas, isr)];
+    const joined = difference(isr, isrWas);
+    const fell = difference(isrWas, isr);
     return { fact: { kind: "inSync", partitions, by, isr, joined, fell }, lines: group.map(({ line }) => line) };
   });
 }
@@ -237,8 +248,13 @@ function sentRpcFacts(part: readonly AnyEvent[], from: number): KafkaStatement[]
     const [{ from: by, epoch }] = group;
     const of = (rpc: SentRpc["rpc"]) => sortUnique(group.filter((one) => one.rpc === rpc).map(({ to }) => to));
     const fact: RpcFact = {
-      ...{ kind: "told", by, epoch, underway: group.every(({ arrived }) => !arrived) },
-      ...{ leaderAndIsr: of("LeaderAndIsr"), updateMetadata: of("UpdateMetadata"), stopReplica: of("StopReplica") },
+      kind: "told",
+      by,
+      epoch,
+      underway: group.every(({ arrived }) => !arrived),
+      leaderAndIsr: of("LeaderAndIsr"),
+      updateMetadata: of("UpdateMetadata"),
+      stopReplica: of("StopReplica"),
     };
     return { fact, lines: group.map(({ line }) => line) };
   });
@@ -261,6 +277,8 @@ function mergeRpcFacts(one: KafkaFact, other: KafkaFact): RpcFact | null {
   const of = (rpc: "leaderAndIsr" | "updateMetadata" | "stopReplica") => sortUnique([...one[rpc], ...other[rpc]]);
   return {
     ...one,
-    ...{ leaderAndIsr: of("leaderAndIsr"), updateMetadata: of("updateMetadata"), stopReplica: of("stopReplica") },
+    leaderAndIsr: of("leaderAndIsr"),
+    updateMetadata: of("updateMetadata"),
+    stopReplica: of("stopReplica"),
   };
 }

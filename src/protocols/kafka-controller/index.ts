@@ -40,7 +40,14 @@ const schemas = [
   v.looseObject({
     type: v.literal("partition"),
     t,
-    ...{ sid, controllerEpoch: count, partition, replicas: sids, leader, was: leader, isr: sids, isrWas: sids },
+    sid,
+    controllerEpoch: count,
+    partition,
+    replicas: sids,
+    leader,
+    was: leader,
+    isr: sids,
+    isrWas: sids,
     epoch: count,
     selector: v.nullable(selector),
     reason: v.picklist([
@@ -51,7 +58,10 @@ const schemas = [
   v.looseObject({
     type: v.literal("kept"),
     t,
-    ...{ sid, controllerEpoch: count, partitions: v.array(partition), selector },
+    sid,
+    controllerEpoch: count,
+    partitions: v.array(partition),
+    selector,
     reason: v.picklist([
       ...(["leader-live", "no-isr-live", "no-replica-live", "leads-already", "not-live"] as const),
       ...(["not-in-sync", "no-target-in-sync", "no-other-in-sync"] as const),
@@ -64,8 +74,12 @@ const schemas = [
   v.looseObject({
     type: v.literal("records"),
     t,
-    ...{ sid, change: v.picklist(["appended", "committed", "truncated"]), partition },
-    ...{ from: count, to: count, epoch: count },
+    sid,
+    change: v.picklist(["appended", "committed", "truncated"]),
+    partition,
+    from: count,
+    to: count,
+    epoch: count,
   }),
   v.looseObject({ type: v.literal("left"), t, sid, remaining: v.array(partition) }),
 ] as const;

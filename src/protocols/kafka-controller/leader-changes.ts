@@ -86,7 +86,10 @@ function changeOf(
   if (!before || (before.leader === sid && before.end === end)) return null;
   const { committed } = before;
   return {
-    ...{ partition, sid, was: before.leader, line },
+    partition,
+    sid,
+    was: before.leader,
+    line,
     committedLost: Math.max(0, committed - end),
     kept: Math.max(0, Math.min(end, before.end) - committed),
     lost: Math.max(0, before.end - Math.max(end, committed)),

@@ -149,7 +149,10 @@ function options(data: unknown, cluster: Cluster): Options {
   faults.push(...validateCommands(cluster, known));
   if (faults.length > 0) throw new InputError(faults);
   return {
-    ...{ uncleanElection: false, sessionTimeout: 18_000, replicaLagMs: 30_000, ...rest },
+    uncleanElection: false,
+    sessionTimeout: 18_000,
+    replicaLagMs: 30_000,
+    ...rest,
     partitions: list.map((each) => asPartition(each, cluster)),
   };
 }

@@ -70,7 +70,8 @@ export function serviceStep(service: Service, input: Input<KafkaMessage>): Servi
 function changeOf(before: Store, after: Store, from: Address, message: KafkaMessage): KafkaEvent | null {
   if (message.kind !== "set" || typeof from !== "number") return null;
   const partition = partitionOf(message.path);
-  const [oldZnode, newZnode] = [before.znodes.get(message.path), after.znodes.get(message.path)];
+  const oldZnode = before.znodes.get(message.path);
+  const newZnode = after.znodes.get(message.path);
   if (partition === null || !oldZnode || !newZnode || oldZnode === newZnode) return null;
   const { isr: isrWas, leader: leaderWas } = decodePartitionState(oldZnode.data);
   const { replicas, isr, leader, leaderEpoch: epoch, controllerEpoch } = decodePartitionState(newZnode.data);

@@ -100,7 +100,8 @@ function isWon({ candidacies }: Round): boolean {
 
 function labelOf(rounds: readonly Round[], words: Texts): string {
   const terms = rounds.map(({ term }) => term);
-  const [first, last] = [minOf(terms), maxOf(terms)];
+  const first = minOf(terms);
+  const last = maxOf(terms);
   return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
 }
 

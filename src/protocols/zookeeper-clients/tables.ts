@@ -86,7 +86,8 @@ function findSimultaneousEvents<E extends AnyEvent>(
 ): { readonly first: number; readonly last: number } {
   const events = view.trace.events as readonly AnyEvent[];
   const t = events[index]?.t;
-  let [first, last] = [index, index];
+  let first = index;
+  let last = index;
   while (events[first - 1]?.t === t && events[first - 1]?.type !== "step") first--;
   while (events[last + 1]?.t === t && events[last + 1]?.type !== "step") last++;
   return { first, last };

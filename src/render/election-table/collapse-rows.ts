@@ -45,7 +45,9 @@ function keepSteps<C>(kept: ReadonlySet<number>, chapters: readonly C[], toPlace
   const found: C[] = [];
   let before = -1;
   for (const at of [...kept].sort((a, b) => a - b)) {
-    const [from, to, chapter] = [chapters[before + 1], chapters[at - 1], chapters[at]];
+    const from = chapters[before + 1];
+    const to = chapters[at - 1];
+    const chapter = chapters[at];
     if (at - before === 2 && from) found.push(from);
     else if (at - before > 2 && from && to) found.push(toPlaceholder(from, to));
     if (chapter) found.push(chapter);

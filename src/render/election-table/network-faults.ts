@@ -78,7 +78,8 @@ function describeNetwork(
   const cuts = sides.flatMap((side) =>
     side.flatMap((a, at) =>
       side.slice(at + 1).flatMap((b): CutLink[] => {
-        const [carriesForward, carriesBackward] = [carries(a, b), carries(b, a)];
+        const carriesForward = carries(a, b);
+        const carriesBackward = carries(b, a);
         if (carriesForward && carriesBackward) return [];
         return [carriesForward ? { from: b, to: a, isOneWay: true } : { from: a, to: b, isOneWay: carriesBackward }];
       }),

@@ -21,8 +21,12 @@ export function drawVoteArrows(
         path(`M${lane(to)} ${rail}V${top - 10}`, "changed"),
         arrowhead(lane(to), top, "changed"),
         badge(why, {
-          ...{ x: lane(to), y: above + gap * 0.56, colour: "changed", isFilled: closest },
-          ...{ maxWidth: cellWidth + 8, maxHeight: gap * 0.5 },
+          x: lane(to),
+          y: above + gap * 0.56,
+          colour: "changed",
+          isFilled: closest,
+          maxWidth: cellWidth + 8,
+          maxHeight: gap * 0.5,
         }),
       ]),
     ];
@@ -50,8 +54,12 @@ export function drawElectionArrows(
     ...(wait.length > 0 ? voters.map((voter) => drawWaitMark(lane(voter), breakAt)) : []),
     arrowhead(down, top, "leader"),
     badge(count, {
-      ...{ x: down, y: above + gap * 0.38, colour: "leader", isFilled: true },
-      ...{ maxWidth: cellWidth + 8, maxHeight: gap * 0.36 },
+      x: down,
+      y: above + gap * 0.38,
+      colour: "leader",
+      isFilled: true,
+      maxWidth: cellWidth + 8,
+      maxHeight: gap * 0.36,
     }),
     ...notes,
   ];
@@ -84,7 +92,8 @@ interface Badge {
 function badge(words: string, { x, y, maxWidth, maxHeight, colour, isFilled }: Badge): string {
   if (words === "") return "";
   const fit = fitText(words, { width: maxWidth - 14, height: maxHeight - 6, maxFontSize: 17, isBold: true });
-  const [width, height] = [fit.width + 14, fit.height + 9];
+  const width = fit.width + 14;
+  const height = fit.height + 9;
   const own = colour === "leader" ? "onLeader" : "onChanged";
   const box = { x: x - width / 2, y: y - height / 2, width, height, rx: Math.min(height / 2, 13) };
   return (

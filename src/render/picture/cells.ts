@@ -63,7 +63,8 @@ export function drawCell(cell: ElectionTableCell, column: number, { place, layou
   const isLeader = shape === "leads";
   const taller = isLeader && isLastRow ? 4 : 0;
   const cellHeight = place.bottom - place.top + 2 * taller;
-  const [x, y] = [lane(column) - cellWidth / 2, place.top - taller];
+  const x = lane(column) - cellWidth / 2;
+  const y = place.top - taller;
   const box = { x, y, width: cellWidth, height: cellHeight, ...shapeAttributes(cell, shape, isLastRow, cellHeight) };
   const isStrong = isLeader || cell.changed === true;
   const room = { width: cellWidth - Math.min(10, cellWidth / 6), height: place.bottom - place.top - 10 };

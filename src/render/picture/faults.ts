@@ -22,7 +22,9 @@ export function zigzagPath(x: number, { top, bottom }: Span, amplitude: number):
 }
 
 export function crossPath(x: number, y: number, size: number): string {
-  const [left, top, full] = [Math.round(x - size), Math.round(y - size), 2 * size];
+  const left = Math.round(x - size);
+  const top = Math.round(y - size);
+  const full = 2 * size;
   return `M${left} ${top}l${full} ${full}m0 ${-full}l${-full} ${full}`;
 }
 
@@ -54,7 +56,8 @@ export function heightOfCuts(cuts: readonly CutLink[]): number {
 export function drawCuts(cuts: readonly CutLink[], { top, bottom }: Span, { lane }: Lanes): string[] {
   return cuts.flatMap(({ from, to, isOneWay }, at) => {
     const y = Math.round(top + ((bottom - top) * (at + 1)) / (cuts.length + 1));
-    const [start, end] = [lane(from), lane(to)];
+    const start = lane(from);
+    const end = lane(to);
     const direction = Math.sign(end - start);
     const dot = (cx: number) => svgElement("circle", { cx, cy: y, r: 4, ...paintAttributes("fault") });
     // Put the × between two columns, because on a column it would look like a crashed server.

@@ -68,7 +68,10 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
   const attributes = {
     xmlns: "http://www.w3.org/2000/svg",
     viewBox: `0 0 ${width} ${height}`,
-    ...{ width, height, role: "img", "xml:lang": language },
+    width,
+    height,
+    role: "img",
+    "xml:lang": language,
     "font-family":
       "system-ui, 'Segoe UI', 'DejaVu Sans', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif",
   };
@@ -77,7 +80,8 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
 
 /** The links that are still cut at the end. Returns none if the last row already draws them all. */
 function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
-  const [above, last] = [rows.at(-2), rows.at(-1)];
+  const above = rows.at(-2);
+  const last = rows.at(-1);
   const cuts = last?.network?.cuts ?? [];
   return last && above && findNewCuts(last, above).length === cuts.length ? [] : cuts;
 }

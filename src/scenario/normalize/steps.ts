@@ -100,7 +100,11 @@ export type ServerCondition = "absent" | "up" | "paused" | "down";
 type ServerStepKind = Extract<Action, { sids: number[] }>["kind"];
 
 const conditionAfterStep: Record<ServerStepKind, ServerCondition | undefined> = {
-  ...{ start: "up", fail: "down", restart: "up", pause: "paused", resume: "up" },
+  start: "up",
+  fail: "down",
+  restart: "up",
+  pause: "paused",
+  resume: "up",
   wipe: undefined,
 };
 

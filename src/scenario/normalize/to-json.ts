@@ -99,7 +99,10 @@ export function serializeCluster(cluster: Cluster): ClusterJson {
 export function omitServerDefaults(server: Server): CompactServer {
   const { sid, zxid, epoch, electionEpoch, acceptedEpoch, log, history, snapshot, members, ...others } = server;
   return {
-    ...{ sid, zxid, epoch, electionEpoch },
+    sid,
+    zxid,
+    epoch,
+    electionEpoch,
     ...(acceptedEpoch !== epoch && { acceptedEpoch }),
     ...(log && { log: [...log] }),
     ...(history && { history: structuredClone(history) }),

@@ -75,7 +75,8 @@ export function serversToDescription(
   });
   const sids = (isDown: boolean) =>
     parsed.filter(({ status }) => (status.isDown === true) === isDown).map(({ server }) => server["sid"]);
-  const [down, up] = [sids(true), sids(false)];
+  const down = sids(true);
+  const up = sids(false);
   const voters = parsed.filter(({ status }) => status.role !== "observer");
   const looking = voters.filter(({ status }) => status.isLooking && !status.isDown);
   // LOOKING servers start later and join the leader, which needs a majority of the others in the meantime.

@@ -22,7 +22,10 @@ interface Lesson {
 }
 
 const leaderFails: ScenarioFlags = {
-  ...{ servers: "5", zxid: "7,9,9,8,8", epoch: "1", leader: "2" },
+  servers: "5",
+  zxid: "7,9,9,8,8",
+  epoch: "1",
+  leader: "2",
   steps: [{ flag: "fail", text: "2" }],
 };
 

@@ -115,7 +115,9 @@ export class QuizFormatter {
 
   json(questions: readonly QuizQuestion[], open: WhatIfQuestion | undefined, given: GivenAnswers | undefined): string {
     const data: QuizDocument = {
-      ...{ type: "quiz", version: 1, language: this.language },
+      type: "quiz",
+      version: 1,
+      language: this.language,
       questions: toQuestionDocuments(questions, given),
       ...(open && {
         open: { question: this.words.open(open.sid, open.exampleSid), server: open.sid, example: open.smallestChange },
@@ -131,7 +133,9 @@ export class QuizFormatter {
 
 export function toQuestionDocuments(questions: readonly QuizQuestion[], given?: GivenAnswers): QuestionDocument[] {
   return questions.map(({ electionTable, lines, election, text, choices, ...question }, at) => ({
-    ...{ number: at + 1, ...question, question: text },
+    number: at + 1,
+    ...question,
+    question: text,
     choices,
     events: lines,
     ...(election && { command: formatShellCommand(["simulate", ...election]) }),

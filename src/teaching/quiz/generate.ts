@@ -166,7 +166,10 @@ export function generateRandomElection(seed: number): ScenarioFlags {
     const others = shuffled(sids.filter((sid) => sid !== leader));
     const failed = [leader, ...others.slice(0, randomBelow(count > 3 ? 2 : 1))].sort((a, b) => a - b);
     return {
-      ...{ servers, zxid: zxids.join(), epoch: "1", leader: String(leader) },
+      servers,
+      zxid: zxids.join(),
+      epoch: "1",
+      leader: String(leader),
       steps: [{ flag: "fail", text: failed.join() }],
     };
   }

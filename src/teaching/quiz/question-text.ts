@@ -178,7 +178,8 @@ function voteTexts(question: VoteQuestion, notation: ElectionTableNotation, word
   const write = (vote: Vote) => toElectionTableVoteText(vote, notation);
   const isOneElection = heard.every((one) => one.electionEpoch === electionEpoch);
   const rendered = heard.map(({ from, vote, electionEpoch: epoch }) => ({
-    ...{ from, vote: write(vote) },
+    from,
+    vote: write(vote),
     election: epoch === electionEpoch ? undefined : { epoch, isNewer: epoch > electionEpoch },
   }));
   const right = rightValueOf(choices) ?? holds;
@@ -304,7 +305,11 @@ export function buildMythQuestion(id: MythId, language: Language): RenderedQuest
     { key: "b", text: claim, mistake: id, ...(because && { why: because }), command: `zk-elect ${run}` },
   ];
   return {
-    ...{ kind: "myth", electionTable: [], text: which, answer: "a", lines: [] },
+    kind: "myth",
+    electionTable: [],
+    text: which,
+    answer: "a",
+    lines: [],
     ...(because && { because: because.replace(/[.。]$/, "") }),
     choices,
   };

@@ -54,7 +54,8 @@ class VoteQuestionBuilder {
   }
 
   end(lineOf: (index: number) => number): VoteQuestion | undefined {
-    const [since, heard] = [this.#stateAtBegin, this.#heard];
+    const since = this.#stateAtBegin;
+    const heard = this.#heard;
     this.#stateAtBegin = undefined;
     this.#heard = [];
     const last = heard.at(-1);
@@ -65,7 +66,10 @@ class VoteQuestionBuilder {
     const choices = buildChoices(this.#held, mistakenVotes(asked), voteOrder);
     if (!choices) return undefined;
     return {
-      ...{ kind: "vote", sid: this.sid, ...asked, choices },
+      kind: "vote",
+      sid: this.sid,
+      ...asked,
+      choices,
       before: Math.min(this.#changedAt ?? last.index, last.index),
       lines: heard.map(({ index }) => lineOf(index)),
     };
@@ -157,7 +161,8 @@ export function pickBestVote(wins: Wins, first: Vote, others: readonly Vote[]): 
 
 /** A real server goes back to its initial vote when it sees a higher electionEpoch. */
 function voteIfKeptAcrossElections({ holds, electionEpoch, heard }: Voter): Vote {
-  let [vote, clock] = [holds, electionEpoch];
+  let vote = holds;
+  let clock = electionEpoch;
   for (const one of heard) {
     if (one.electionEpoch < clock) continue;
     clock = one.electionEpoch;

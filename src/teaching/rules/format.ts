@@ -77,7 +77,8 @@ function buildRulesOutput(subject: RulesSubject, language: Language): RulesOutpu
 
 /** The few that plain `rules` also prints come first. */
 function allMyths(language: Language): RulesOutput {
-  const [rules, texts] = [rulesMessagesOf(language), mythMessagesOf(language)];
+  const rules = rulesMessagesOf(language);
+  const texts = mythMessagesOf(language);
   const common = buildRulesData(rules).misunderstandings;
   const entries = listMyths(texts);
   const groups = [...new Set(entries.map(({ group }) => group))];

@@ -31,10 +31,14 @@ export function getGlossaryEntry(id: TermId, { terms: texts }: GlossaryMessages,
   const rule = rules.find((one) => one.id === id);
   const { names: others, java = [], run } = termOf(id);
   return {
-    ...{ id, term: label ?? rule?.term ?? id, text: what ?? rule?.text ?? "" },
+    id,
+    term: label ?? rule?.term ?? id,
+    text: what ?? rule?.text ?? "",
     ...(what !== undefined && rule && { rule: { term: rule.term ?? id, text: rule.text } }),
     ...(not !== undefined && { not }),
-    ...{ names: [...others, ...names], java, command: `zk-elect ${run}` },
+    names: [...others, ...names],
+    java,
+    command: `zk-elect ${run}`,
   };
 }
 

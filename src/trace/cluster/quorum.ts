@@ -70,7 +70,8 @@ export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): 
     const { voters, guessed } = majority;
     let have = 0;
     for (const sid of voters) if (supporting.has(sid)) have++;
-    const [need, of] = [majorityOf(voters.length), voters.length];
+    const need = majorityOf(voters.length);
+    const of = voters.length;
     return guessed ? { unit: "votes", have, need, of, guessed } : { unit: "votes", have, need, of };
   }
   const groups = groupSupportOf(cluster, supporting) ?? [];

@@ -95,7 +95,10 @@ function splitObjects(text: string): JsonFragment[] {
   // Only brackets, strings and line breaks are needed to find the end of an object.
   for (const { 0: token, index } of text.matchAll(/"(?:[^"\\]|\\.)*"?|[{}[\]\n]|[^\s"{}[\]]+/gs)) {
     // Skip commas between objects, as in `{…}, {…}` copied from a JSON array.
-    if (begin < 0 && token !== "\n" && token !== ",") [begin, beginLine] = [index, line];
+    if (begin < 0 && token !== "\n" && token !== ",") {
+      begin = index;
+      beginLine = line;
+    }
     if (token === "{" || token === "[") depth++;
     else if (token === "}" || token === "]") depth--;
     else if (token === "\n") line++;

@@ -68,7 +68,8 @@ function validate(schema: LineSchema, value: unknown, line: number): TraceLine {
 /** valibot puts the known fields first. */
 function restoreFieldOrder(validated: unknown, original: unknown): unknown {
   if (validated === original || typeof validated !== "object" || validated === null) return validated;
-  const [validatedFields, originalFields] = [validated as Record<string, unknown>, original as Record<string, unknown>];
+  const validatedFields = validated as Record<string, unknown>;
+  const originalFields = original as Record<string, unknown>;
   if (Array.isArray(validated)) return validated.map((item, at) => restoreFieldOrder(item, originalFields[at]));
   const keys = Object.keys(originalFields).filter((key) => Object.hasOwn(validatedFields, key));
   return Object.fromEntries(keys.map((key) => [key, restoreFieldOrder(validatedFields[key], originalFields[key])]));

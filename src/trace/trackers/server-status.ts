@@ -123,7 +123,8 @@ function createReachLookup(
   // All servers on one side share one array of sids, unless links are cut.
   const isCutOffBySide = new Map<readonly number[], boolean>();
   return (sid) => {
-    const [reaches, reached] = [split.sideOf(sid), split.reachedBy(sid)];
+    const reaches = split.sideOf(sid);
+    const reached = split.reachedBy(sid);
     const isCutOff = (reached && isCutOffBySide.get(reached)) ?? isTooFew(reached, cluster);
     if (reached) isCutOffBySide.set(reached, isCutOff);
     return { ...(reaches && { reaches }), isCutOff };

@@ -80,7 +80,8 @@ function findLastElection(cluster: Cluster, allowsAnyDelay: boolean): ElectionPo
   const starts = wholeRun.flatMap(({ type }, at) => (type === "step" ? [at] : []));
   let continuesInNextStep = false;
   for (let step = lastStep; step >= 0; step--) {
-    const [from = 0, to] = [starts[step], starts[step + 1]];
+    const from = starts[step] ?? 0;
+    const to = starts[step + 1];
     const isCandidate = wholeRun.slice(from, to).some(isElected) || !hasLeaderAtEnd(cluster, wholeRun.slice(0, to));
     if (!isCandidate && !continuesInNextStep) continue;
 

@@ -171,7 +171,8 @@ export class ManualElection {
   /** Ends the current scenario step, and performs a crash or restart as a new one. */
   #addStep(step: Step): void {
     this.#advanceTo(this.parts.clock.now + 1);
-    const [t, index] = [this.parts.clock.now, this.#steps.length];
+    const t = this.parts.clock.now;
+    const index = this.#steps.length;
     const before = this.events.findLast((event) => event.type === "step");
     const forMs = t - (before?.t ?? 0);
     Object.assign(before?.action ?? {}, { for: forMs });

@@ -110,7 +110,8 @@ function renderViolations({ violations, walks }: CheckResult, style: Style, isMa
   const last = violations.at(-1);
   if (!last) return [];
   const { language } = style.messages;
-  const [words, tableWords] = [checkMessagesOf(language), electionTableMessagesOf(language)];
+  const words = checkMessagesOf(language);
+  const tableWords = electionTableMessagesOf(language);
   const view = viewUntilViolation(last);
   const notation = chooseSlideNotation(view, view);
   // The search has no clock, so a time in a row's label would be arbitrary.
@@ -138,7 +139,8 @@ function viewUntilViolation({ trace: { header, events } }: Counterexample) {
 }
 
 function describeCause(violation: Counterexample, { messages: { language } }: Style): string {
-  const [words, tableWords] = [checkMessagesOf(language), electionTableMessagesOf(language)];
+  const words = checkMessagesOf(language);
+  const tableWords = electionTableMessagesOf(language);
   const { header, events } = viewUntilViolation(violation).trace;
   const early = findEarlyDecision(violation, events);
   const describeEarly = ({ sid, better, lateFrom }: EarlyDecision) =>

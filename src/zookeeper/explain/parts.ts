@@ -123,7 +123,13 @@ function decisionFacts(section: Section, context: PartContext): Fact[] {
     const { sid, t, electionEpoch, round, leader, vote, supporters } = event;
     return {
       kind: "decided",
-      ...{ sid, t, electionEpoch, round, leader, vote, supporters },
+      sid,
+      t,
+      electionEpoch,
+      round,
+      leader,
+      vote,
+      supporters,
       support: supportOf(header.cluster, supporters),
       waited: eventIndex.quietBefore(event),
       leaderState: leaderState(event, section, context),
@@ -152,7 +158,13 @@ function joinedFact(event: DecideEvent, { header, eventIndex }: PartContext): Jo
   const isEligible = header.cluster.servers.some((server) => server.sid === sid && canWin(server));
   return {
     kind: "joined",
-    ...{ sid, t, electionEpoch, leader, told: supporters, own, elected: elected ?? null },
+    sid,
+    t,
+    electionEpoch,
+    leader,
+    told: supporters,
+    own,
+    elected: elected ?? null,
     wouldHaveWon: own && elected ? isEligible && isBetterVote(own, elected) : undefined,
     events: [...(initial ? [eventIndex.lineOf(initial)] : []), line],
   };
@@ -214,7 +226,11 @@ function buildVoteSupportFact(
   return [
     {
       kind: "short",
-      ...{ sids, vote, supporters, support: supportOf(cluster, supporters), pending: quorum },
+      sids,
+      vote,
+      supporters,
+      support: supportOf(cluster, supporters),
+      pending: quorum,
       ...(groups && { groups }),
       ms: end - Math.min(end, minOf(began)),
       events: sortUnique(group.flatMap((proposal) => (proposal.tally ? [eventIndex.lineOf(proposal.tally)] : []))),

@@ -36,15 +36,13 @@ export function toLossStatement(loss: Loss): LossStatement {
   const reason = reasonOf(loss);
   const isMissed = criterion === "late" || reason === "uncounted";
   return {
-    ...{
-      sids: [sid],
-      reason,
-      own: own ? [own] : [],
-      winner,
-      events,
-      ...(latency && { latency }),
-      ...(side && { side }),
-    },
+    sids: [sid],
+    reason,
+    own: own ? [own] : [],
+    winner,
+    events,
+    ...(latency && { latency }),
+    ...(side && { side }),
     ahead: comparison && reason === comparison.rule ? findUncomparedField(comparison) : undefined,
     better: isMissed && own && winner ? findBetterField(own, winner) : undefined,
   };

@@ -31,7 +31,10 @@ function buildDiscoveredFact(event: EpochEvent, { epochs, phases }: Section, eve
   return [
     {
       kind: "discovered",
-      ...{ sid, t, epoch, heard },
+      sid,
+      t,
+      epoch,
+      heard,
       highest: heard.filter((one) => one.epoch === highestEpoch).map((one) => one.sid),
       accepted: sidsOf(accepted),
       answered: answered !== undefined,
@@ -62,7 +65,16 @@ function buildSynchronizedFact(
   return [
     {
       kind: "synchronized",
-      ...{ sid, t, leader, mode, why, from, zxid, discarded, received, ...(inTree && { inTree }) },
+      sid,
+      t,
+      leader,
+      mode,
+      why,
+      from,
+      zxid,
+      discarded,
+      received,
+      ...(inTree && { inTree }),
       written: epochWrite !== undefined,
       events: linesOf([event, ...(epochWrite ? [epochWrite] : [])], eventIndex),
     },
@@ -90,7 +102,9 @@ function buildAcknowledgedFact(
   return [
     {
       kind: "acknowledged",
-      ...{ sid, epoch, sids },
+      sid,
+      epoch,
+      sids,
       support: supportOf(header.cluster, sids),
       established: broadcastEvent !== undefined,
       events: linesOf([...written, ...(broadcastEvent ? [broadcastEvent] : [])], eventIndex),
@@ -111,9 +125,7 @@ export function buildLoggedFacts({ batches, written }: Section, header: Header, 
     });
     const { sid, t } = proposed;
     const support = supportOf(header.cluster, servers);
-    return [
-      { kind: "logged", ...{ sid, t, range, sids: servers, support }, events: linesOf(relatedEvents, eventIndex) },
-    ];
+    return [{ kind: "logged", sid, t, range, sids: servers, support, events: linesOf(relatedEvents, eventIndex) }];
   });
 }
 

@@ -178,8 +178,14 @@ class ElectionSummarizer {
     if (!this.#handedOver) return undefined;
     const { leader, point } = this.#handedOver;
     return {
-      ...{ number, start: point, decided: point, end: point, looking: [], electionEpoch: this.#electionEpoch },
-      ...{ outcome: { kind: "handed-over", leader }, established: this.#established },
+      number,
+      start: point,
+      decided: point,
+      end: point,
+      looking: [],
+      electionEpoch: this.#electionEpoch,
+      outcome: { kind: "handed-over", leader },
+      established: this.#established,
     };
   }
 

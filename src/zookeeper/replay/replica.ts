@@ -491,7 +491,8 @@ export class Replica {
 
   /** For the queued notifications of an election that never starts. */
   #ignoreQueued(): void {
-    const [now, early] = [this.#reporter.currentRecord, this.#queuedBeforeElection];
+    const now = this.#reporter.currentRecord;
+    const early = this.#queuedBeforeElection;
     this.#queuedBeforeElection = [];
     for (const timed of early) {
       this.#reporter.currentRecord = timed.record;

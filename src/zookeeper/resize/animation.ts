@@ -26,7 +26,9 @@ export function buildResizeAnimation(view: ZooKeeperView, options: Options): Ani
     rowCount += 1 + extras.length;
     const sids = [...cellStates.keys()];
     const scene = {
-      ...{ cells: row.cells, rowCount, network: networkAt(row.cells) },
+      cells: row.cells,
+      rowCount,
+      network: networkAt(row.cells),
       follows: [...cellStates.values()].flatMap((cell, column) =>
         "leader" in cell && cell.leader !== null ? [[column, sids.indexOf(cell.leader)] as const] : [],
       ),

@@ -32,7 +32,8 @@ export const texts = {
   risk: (step: number, lists: readonly string[]) =>
     `${step === 0 ? "At first" : `After step ${step}`}, the lists ${list(lists)} allow two majorities that share no server. A crash or a partition may then give two leaders.`,
   missing: ({ kind, leader, holders, lacking }: MissingWrites, some: WriteList) => {
-    const [it, is] = [pluralForm(some.count, "it", "them"), pluralForm(some.count, "is", "are")];
+    const it = pluralForm(some.count, "it", "them");
+    const is = pluralForm(some.count, "is", "are");
     const subject = capitalize(`${writes(some)}${leader === undefined ? "" : ` of leader S${leader}`}`);
     if (kind === "differs") return `${subject} ${is} on ${shortServers(holders)}, but not on ${shortServers(lacking)}.`;
     if (holders.length === 0) return `${subject} ${is} on no server.`;

@@ -78,7 +78,10 @@ export function findOutcome(view: ZooKeeperView): ResizeOutcome {
 
   const { leader, leaders = leader === null ? [] : [leader] } = result as ResultEvent;
   return {
-    ...{ lists, leaders, drops, risk },
+    lists,
+    leaders,
+    drops,
+    risk,
     split: findCommittingSplit(commits, splits) ?? splits[0],
     missing: findMissing(ledger, leaders, view),
     hasAcknowledged: ledger.origins.some(({ acknowledged }) => acknowledged.length > 0),

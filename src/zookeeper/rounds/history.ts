@@ -144,7 +144,8 @@ export class RoundLogBuilder {
 
   /** A follower can choose its leader in one step, while the leader wins only in a later one. Its events move there. */
   #follow(sid: number, leader: number): void {
-    const [own, leaderSection] = [this.#homes.get(sid), this.#homes.get(leader)];
+    const own = this.#homes.get(sid);
+    const leaderSection = this.#homes.get(leader);
     if (leaderSection && own && leaderSection.number > own.number) this.#homes.set(sid, leaderSection);
   }
 

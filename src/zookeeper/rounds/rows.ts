@@ -113,8 +113,16 @@ export class ServerProgress {
     const { sid } = this;
     const held = this.#vote;
     const row: Row = {
-      ...{ sid, round, held, holds: held, cast: undefined, castBefore: [] },
-      ...{ heard: [], heardCount: 0, tally: this.#tally, reached: [] },
+      sid,
+      round,
+      held,
+      holds: held,
+      cast: undefined,
+      castBefore: [],
+      heard: [],
+      heardCount: 0,
+      tally: this.#tally,
+      reached: [],
     };
     this.#rows.push(row);
     return row;

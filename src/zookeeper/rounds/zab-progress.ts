@@ -69,8 +69,13 @@ function addAttempt(attempts: LeaderAttempt[], leader: number): LeaderAttempt {
 
 function addMember({ members }: LeaderAttempt, sid: number): AttemptMember {
   const member: AttemptMember = {
-    ...{ sid, discovery: undefined, accepted: undefined, refused: undefined },
-    ...{ synchronization: undefined, acknowledged: undefined, broadcast: undefined },
+    sid,
+    discovery: undefined,
+    accepted: undefined,
+    refused: undefined,
+    synchronization: undefined,
+    acknowledged: undefined,
+    broadcast: undefined,
   };
   members.push(member);
   return member;

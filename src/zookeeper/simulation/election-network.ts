@@ -161,7 +161,8 @@ export class Network {
 
   /** Opens the connections that the change makes possible. */
   #change(groups: ReadonlySet<number>[] | null, links: Links | null): void {
-    const [oldGroups, oldLinks] = [this.#groups, this.#links];
+    const oldGroups = this.#groups;
+    const oldLinks = this.#links;
     this.#groups = groups;
     this.#links = links;
     for (let from = 0; from < this.#size; from++) {

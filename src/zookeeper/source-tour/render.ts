@@ -74,8 +74,10 @@ export function buildSourceTourData(texts: SourceTourMessages): TourStepData[] {
       steps.map((id) => ({ method, step: getTourStep(id).name, text: texts.steps[id], java: getTourStep(id).java })),
     ),
     ...javaBranches.map((branch) => ({
-      ...{ method: texts.loop, line: branchSteps[branch].line },
-      ...{ text: texts.branches[branch], java: branchSteps[branch].java },
+      method: texts.loop,
+      line: branchSteps[branch].line,
+      text: texts.branches[branch],
+      java: branchSteps[branch].java,
     })),
   ];
 }

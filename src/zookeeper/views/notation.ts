@@ -87,7 +87,8 @@ function writesIn(view: ZooKeeperView): bigint[] {
 /** Explains the notation by the highest of `zxids`. Returns nothing if none has an epoch. */
 export function describeZxidKey(zxids: readonly bigint[], { words, notation }: Wording): string[] {
   const highest = zxids.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
-  const [epoch, counter] = [epochOf(highest), counterOf(highest)];
+  const epoch = epochOf(highest);
+  const counter = counterOf(highest);
   if (epoch === 0) return [];
   if (!notation.split) return [words.omittedEpoch(epoch, counter)];
   const hasPlain = zxids.some((zxid) => zxid > 0n && epochOf(zxid) === 0);

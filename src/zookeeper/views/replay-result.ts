@@ -91,7 +91,9 @@ export function renderReplayJson({ divergences, skipped, ...replayed }: ReplayRe
     return { election, sid: record.sid, log: `${record.file}:${record.line}`, reason, sids };
   });
   const document: ReplayDocument = {
-    ...{ type: "replay", version: 1, agrees: places.length === 0 },
+    type: "replay",
+    version: 1,
+    agrees: places.length === 0,
     ...replayed,
     divergences: places,
     ...(skips.length > 0 && { skipped: skips }),

@@ -87,9 +87,11 @@ interface Pair {
 /** Aligns two runs step by step. A step that only one run has is paired with undefined. */
 function pairParts(ones: readonly Part[], others: readonly Part[]): Pair[] {
   const pairs: Pair[] = [];
-  let [a, b] = [0, 0];
+  let a = 0;
+  let b = 0;
   while (a < ones.length || b < others.length) {
-    const [one, other] = [ones[a], others[b]];
+    const one = ones[a];
+    const other = others[b];
     const extraSide =
       one && other && !isSameStep(one, other) ? findExtraPart(ones.slice(a), others.slice(b)) : undefined;
     const parts = [extraSide === "other" ? undefined : one, extraSide === "one" ? undefined : other] as const;
@@ -188,7 +190,8 @@ function divergenceIn(
   aspect: ComparedValue = chosenLeader,
 ): FirstDivergence | undefined {
   const [one, other] = pair.parts;
-  const [ones, others]: [Acts, Acts] = [one ? actsOf[0](one) : new Map(), other ? actsOf[1](other) : new Map()];
+  const ones: Acts = one ? actsOf[0](one) : new Map();
+  const others: Acts = other ? actsOf[1](other) : new Map();
   let first: { act: Act; sid: number; acts: MismatchedActs } | undefined;
   for (const sid of sortUnique([...ones.keys(), ...others.keys()])) {
     const acts = findFirstMismatch(ones.get(sid) ?? [], others.get(sid) ?? [], aspect);
@@ -218,7 +221,8 @@ function findFirstMismatch(
   aspect: ComparedValue,
 ): MismatchedActs | undefined {
   for (let at = 0; at < Math.max(ones.length, others.length); at++) {
-    const [one, other] = [ones[at], others[at]];
+    const one = ones[at];
+    const other = others[at];
     if ((one && aspect(one)) !== (other && aspect(other))) return [one, other];
   }
   return undefined;

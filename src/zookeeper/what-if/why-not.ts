@@ -80,7 +80,8 @@ function makesProgress(trials: Trials, before: Loss) {
     if (loss.criterion !== before.criterion) return true;
     if (loss.criterion === "short")
       return changes.some((change) => change.field === "up" && isUp(change.sid, explanation));
-    const [one, other] = [loss.winner, before.winner];
+    const one = loss.winner;
+    const other = before.winner;
     return one?.leader !== other?.leader || one?.zxid !== other?.zxid || one?.peerEpoch !== other?.peerEpoch;
   };
 }

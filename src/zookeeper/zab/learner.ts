@@ -188,7 +188,9 @@ function beginSync(before: LearnerState, packet: Extract<Packet, { kind: "DIFF" 
   const lastWrite = sent.length > 0 ? lastZxidOf(sent) : state.history.zxid;
   const synchronized: ZabEffect = {
     kind: "synchronized",
-    ...{ epoch, mode, why },
+    epoch,
+    mode,
+    why,
     from: history.zxid,
     zxid: isSnapshot ? zxid : lastWrite,
     ...(snapshot ? snapshotChanges(history, snapshot) : truncationChanges(history, state.history)),

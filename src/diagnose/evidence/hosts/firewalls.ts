@@ -35,7 +35,10 @@ export function readFirewalls(document: Document): Firewall[] {
   let wasStopped = false;
   for (const [at, line] of document.lines.entries()) {
     const target = document.targetAt(at);
-    if (target && target.host !== host) [host, wasStopped] = [target.host, false];
+    if (target && target.host !== host) {
+      host = target.host;
+      wasStopped = false;
+    }
     if (stopCommand.test(line)) {
       wasStopped = true;
       for (const [index, one] of found.entries()) if (one.host === host) found[index] = { ...one, wasStopped };

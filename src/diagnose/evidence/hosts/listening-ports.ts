@@ -48,7 +48,9 @@ export function readPortListings(document: Document): PortListing[] {
     // The user may not have pasted the output. Trust an empty one only if the next prompt follows it.
     if (firstLine && listeners && (isWhole || listeners.length > 0))
       found.push({ host, listeners, coversPort: coveredPorts(commandLine, listeners), evidence: firstLine });
-    [commandLine, listeners, firstLine] = [undefined, undefined, undefined];
+    commandLine = undefined;
+    listeners = undefined;
+    firstLine = undefined;
   };
   for (const [at, line] of document.lines.entries()) {
     const evidence = document.evidenceAt(at);
@@ -63,7 +65,11 @@ export function readPortListings(document: Document): PortListing[] {
     const typed = command.exec(line)?.[1];
     if (target || typed !== undefined) endListing(target !== undefined);
     if (target) host = target.host;
-    if (typed !== undefined) [commandLine, listeners, firstLine] = [typed, [], evidence];
+    if (typed !== undefined) {
+      commandLine = typed;
+      listeners = [];
+      firstLine = evidence;
+    }
   }
   endListing(false);
   return found;

@@ -133,7 +133,8 @@ function findYamlBlocks(lines: readonly string[], key: RegExp, kind: "compose" |
     const isPart = (one: string | undefined) =>
       one !== undefined &&
       (/^\s*$/.test(one) || (/^\s*$/.test(one.slice(0, indent)) && /^(?:[\w.-]+\s*:|\s|#|- )/.test(one.slice(indent))));
-    let [from, to] = [at, at + 1];
+    let from = at;
+    let to = at + 1;
     while (isPart(lines[from - 1])) from--;
     while (isPart(lines[to])) to++;
     return [extractFile(kind, replaceTabs(lines), from, to, indent)];

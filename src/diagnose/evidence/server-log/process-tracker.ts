@@ -275,7 +275,10 @@ export class ProcessTracker {
     this.#isLastExitExplained = errorLine !== null;
     this.#markExited(evidence);
     const seen = countOccurrence(known?.seen, errorLine ?? evidence);
-    if (repeats) [seen.last, seen.count] = [repeats.last, seen.count + repeats.count];
+    if (repeats) {
+      seen.last = repeats.last;
+      seen.count = seen.count + repeats.count;
+    }
     if (known) {
       known.code ??= code;
       known.isResolved = false;

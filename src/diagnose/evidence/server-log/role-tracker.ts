@@ -360,8 +360,10 @@ export class RoleTracker {
     if (period) period.isFailureRecorded = true;
     // A learner disconnects on purpose if a reconfiguration changes its role or its leader.
     if (reason.includes("changes proposed in reconfig")) return;
-    if (period && (evidence.ms ?? 0) - period.fromMs > longSyncMs)
-      [period.isSynchronised, period.isLoadingSnapshot] = [true, false];
+    if (period && (evidence.ms ?? 0) - period.fromMs > longSyncMs) {
+      period.isSynchronised = true;
+      period.isLoadingSnapshot = false;
+    }
     const gap = this.#missingTransactionsLine;
     const cause = gap ? "gap" : classifyFollowError(reason);
     this.#missingTransactionsLine = undefined;
@@ -396,7 +398,9 @@ export class RoleTracker {
   }
 
   #recordBriefFollow(period: RolePeriod, reason: string, evidence: Evidence): void {
-    const [leader, round, before] = [this.#selfDeclaredLeader, this.#selfDeclaredLeaderRound, this.briefFollows];
+    const leader = this.#selfDeclaredLeader;
+    const round = this.#selfDeclaredLeaderRound;
+    const before = this.briefFollows;
     const isNear = (evidence.ms ?? 0) - (before?.seen.last.ms ?? 0) < maxBriefFollowGapMs;
     const isSame = before !== undefined && isNear && before.leader === leader && before.round === round;
     if (leader === null || !isBrief(period, evidence)) this.briefFollows = undefined;

@@ -87,7 +87,10 @@ export class TlsTracker {
   #addCause(cause: string, evidence: Evidence): void {
     const last = this.#last;
     if (!last) return;
-    if (last.awaitsNewCause) [last.exceptionText, last.awaitsNewCause] = ["", false];
+    if (last.awaitsNewCause) {
+      last.exceptionText = "";
+      last.awaitsNewCause = false;
+    }
     if (last.exceptionText.length > maxTextLength) return;
     last.exceptionText += `\n${cause}`;
     last.reason = evidence;

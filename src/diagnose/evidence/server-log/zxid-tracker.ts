@@ -155,7 +155,8 @@ export class ZxidTracker {
   }
 
   #detectOverwrite({ mode, zxid }: Extract<Entry, { kind: "sync" }>, evidence: Evidence): void {
-    const [ownZxid, leaderVote] = [this.lastZxid, this.#leaderVote];
+    const ownZxid = this.lastZxid;
+    const leaderVote = this.#leaderVote;
     if (mode === "DIFF" || !ownZxid || counterOf(ownZxid.zxid) === 0 || !leaderVote || leaderVote.leader === null)
       return;
     const overwritten = {

@@ -27,7 +27,8 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   const originals = new Map(facts.copies.map(({ copy, of }) => [copy.first.file, of.first.file]));
   const fileOf = ({ evidence: { file } }: LoggedZxid) => originals.get(file) ?? file;
   const isSameEnsemble = (sid: number, { beforeRestart, afterRestart }: DataLoss) => {
-    const [before, after] = [fileOf(beforeRestart), fileOf(afterRestart)];
+    const before = fileOf(beforeRestart);
+    const after = fileOf(afterRestart);
     return ensembleKeyOf(before) === ensembleKeyOf(after) && !namesSuggestDifferentEnsembles(before, after, sid);
   };
   const losses = [...data].flatMap(([sid, { loss }]) =>

@@ -33,7 +33,8 @@ const withinMs = 600_000;
 function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-elections">[] {
   const reelections = elections.filter(isReelection).sort((a, b) => a.start.ms - b.start.ms);
   const densest = findDensestWindow(reelections);
-  const [first, last] = [densest[0], densest.at(-1)];
+  const first = densest[0];
+  const last = densest.at(-1);
   if (densest.length <= maxElections || !first || !last) return [];
   const reasons = densest.flatMap(({ looking }) => looking.map(({ reason }) => reason).filter(isLoss)[0] ?? []);
   const triggers = groupBy(reasons, String).map((group) => ({ reason: group[0], times: group.length }));
@@ -79,10 +80,15 @@ function findRepeatedElectionEnds({ logs }: Facts): FindingOf<"repeated-election
 
 /** On a tie, the first window wins. */
 function findDensestWindow(inOrder: readonly ElectionSummary[]): ElectionSummary[] {
-  let [from, to, next] = [0, 0, 0];
+  let from = 0;
+  let to = 0;
+  let next = 0;
   for (const [at, { start }] of inOrder.entries()) {
     while ((inOrder[next]?.start.ms ?? Number.POSITIVE_INFINITY) - start.ms <= withinMs) next++;
-    if (next - at > to - from) [from, to] = [at, next];
+    if (next - at > to - from) {
+      from = at;
+      to = next;
+    }
   }
   return inOrder.slice(from, to);
 }

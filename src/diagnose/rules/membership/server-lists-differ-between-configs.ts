@@ -116,7 +116,8 @@ function findRenumbering(
   const majority = others.at(-1);
   if (!minority || !majority) return undefined;
   const renamed = moved.flatMap((place) => {
-    const [id, other] = [idIn(minority[0], place), idIn(majority[0], place)];
+    const id = idIn(minority[0], place);
+    const other = idIn(majority[0], place);
     const [{ server }] = place;
     return id === undefined || other === undefined ? [] : [{ host: server.endpoints[0]?.host ?? "", id, other }];
   });

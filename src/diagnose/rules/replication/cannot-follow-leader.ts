@@ -118,7 +118,8 @@ function explainRefusal(finding: FindingOf<"cannot-follow">, { logs, tallies }: 
   const errors = [reason, ...attempts.map((attempt) => attempt.cause)].join();
   const isDropped = /timed out|No ?route/i.test(errors) && !/refused/i.test(errors);
   if (cause !== "unreachable" || isDropped || elsewhere || isWildcardAddress(address)) return finding;
-  const [fromMs, toMs] = [first?.ms ?? Number.NaN, last?.ms ?? Number.NaN];
+  const fromMs = first?.ms ?? Number.NaN;
+  const toMs = last?.ms ?? Number.NaN;
   const leaderLogs = logs.filter(({ sid }) => elected.includes(sid));
   const wasLeading = ({ state, leaderFoundMs, until, roles }: ServerLog) =>
     (roles.neverSynchronised?.last.ms ?? Number.NaN) >= fromMs ||

@@ -139,7 +139,8 @@ function checkSessionTimeouts(config: ConfigFile): Refusal[] {
   const tickMs = settings.has("tickTime") || isPartial || shown ? numberOf(config, "tickTime") : defaultTickMs;
   const timeoutOf = (key: string, ticks: number) =>
     settings.has(key) && numberOf(config, key) !== -1 ? numberOf(config, key) : ticks * tickMs;
-  const [min, max] = [timeoutOf("minSessionTimeout", 2), timeoutOf("maxSessionTimeout", 20)];
+  const min = timeoutOf("minSessionTimeout", 2);
+  const max = timeoutOf("maxSessionTimeout", 20);
   if (!(min > max) || tickMs === 0) return [];
   const evidence = ["minSessionTimeout", "maxSessionTimeout", "tickTime"].map((key) => settings.get(key)?.evidence);
   return [{ problem: "session-timeouts", key: "minSessionTimeout", value: String(min), other: String(max), evidence }];

@@ -21,7 +21,8 @@ export const ticksDifferRule: Rule<"ticks-differ"> = {
       const isMember = servers.size > 1 || settings.has("dynamicConfigFile");
       return tick && isMember && timeoutMs > 0 ? [{ sids, tickMs, timeoutMs, evidence: tick.evidence }] : [];
     }).sort((a, b) => a.tickMs - b.tickMs);
-    const [shortest, longest] = [all[0], all.at(-1)];
+    const shortest = all[0];
+    const longest = all.at(-1);
     if (!shortest || !longest || shortest.tickMs === longest.tickMs) return [];
     const { tickMs, timeoutMs } = shortest;
     const sids = sortUnique(all.flatMap((one) => (one.tickMs === tickMs ? one.sids : [])));

@@ -24,7 +24,8 @@ const minSyncMs = 500;
 
 function checkTickTime({ settings, servers }: ConfigFile, sids: readonly number[]): FindingOf<"short-ticks">[] {
   const tick = settings.get("tickTime");
-  const [tickMs, ticks] = [Number(tick?.value), Number(settings.get("syncLimit")?.value)];
+  const tickMs = Number(tick?.value);
+  const ticks = Number(settings.get("syncLimit")?.value);
   // This is how long a leader and a follower wait for each other. 0 is left to the `refused-setting` rule.
   if (!tick || servers.size < 2 || !(tickMs * ticks > 0 && tickMs * ticks < minSyncMs)) return [];
   return [findingFromFiles("error", sids, [tick.evidence], { kind: "short-ticks", tickMs, ms: tickMs * ticks })];

@@ -127,7 +127,8 @@ function leadingEvent({ text, at }: TextFragment): readonly Sentence[] {
 
 function findProseAroundVotes({ text, at }: TextFragment): readonly Sentence[] {
   const votes = [...text.matchAll(votePattern)];
-  const [first, last] = [votes[0], votes.at(-1)];
+  const first = votes[0];
+  const last = votes.at(-1);
   const end = (last?.index ?? 0) + (last?.[0].length ?? 0);
   const before = text.slice(0, first?.index);
   const [title = ""] = text.includes("?") ? [before] : (/^.*:/s.exec(before) ?? []);

@@ -96,7 +96,8 @@ function findPageForEntryId(id: string, language: Language): FaqPage | undefined
 
 /** Returns [word, id] pairs: synonyms in `called`, and related keywords in `found`. */
 function listAllNames(language: Language) {
-  const [rules, terms] = [listRuleNames(rulesMessagesOf(language)), listTermNames(languages.map(glossaryMessagesOf))];
+  const rules = listRuleNames(rulesMessagesOf(language));
+  const terms = listTermNames(languages.map(glossaryMessagesOf));
   const javaNames = sourceTourNames.map((name) => [memberOf(name), name] as const);
   return { called: [...rules.called, ...terms.called], found: [...rules.found, ...terms.found, ...javaNames] };
 }

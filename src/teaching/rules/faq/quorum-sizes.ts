@@ -90,7 +90,8 @@ function* countsOf(
   { all, failed, left }: Readonly<Record<"all" | "failed" | "left", ReadonlySet<number>>>,
   isHowMany: boolean,
 ): Generator<QuorumCounts> {
-  const [lost, remainingCount] = [[...failed][0], [...left][0]];
+  const lost = [...failed][0];
+  const remainingCount = [...left][0];
   if (all.size === 0 && lost !== undefined && isHowMany && lost > 0) {
     yield { ...quorumCountsFor(2 * lost + 1), isSought: true };
   }

@@ -42,7 +42,8 @@ export function tokenize(phrase: string, dictionary: Dictionary): Token[] {
   const words: Token[] = [];
   for (let at = 0; at < parts.length; ) {
     const { length, means: meanings } = findLongestMatch(parts, at, dictionary);
-    const [first, last] = [parts[at], parts[at + length - 1]];
+    const first = parts[at];
+    const last = parts[at + length - 1];
     const text = phrase.slice(first?.at, last && last.at + last.text.length);
     if (first?.text !== "?") words.push({ text, meanings });
     at += length;

@@ -29,11 +29,14 @@ export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProg
     const ids = model.initial.slice();
     return { ids, words: new Uint32Array(ids.buffer), hash: 0 };
   };
-  const [state, next] = [createState(), createState()];
+  const state = createState();
+  const next = createState();
   const successors = Array.from({ length: model.actionCount }, createState);
   const store = new StateStore(state.words.length, maxStates);
   const firstWithLabel = new Map<number, number>();
-  let [labelsSeen, edges, depth] = [0, 0, 0];
+  let labelsSeen = 0;
+  let edges = 0;
+  let depth = 0;
 
   // Returns whether the search should continue.
   const visit = ({ ids, words, hash }: typeof state, parent: number): boolean => {
@@ -47,7 +50,10 @@ export function searchBreadthFirst(model: Model, { maxStates, stopAt = 0, onProg
 
   const expandAll = (): boolean => {
     for (let index = 0, levelEnd = 1; index < store.size; index++) {
-      if (index === levelEnd) [levelEnd, depth] = [store.size, depth + 1];
+      if (index === levelEnd) {
+        levelEnd = store.size;
+        depth = depth + 1;
+      }
       if (index % 0x4000 === 0) onProgress?.({ states: store.size, depth, bytes: store.size * bytesPerState(model) });
       store.read(index, state.words);
       let count = 0;

@@ -12,7 +12,8 @@ export function walkRandomly(
 ): Exploration {
   const paths = new Map<number, readonly number[]>();
   let model = createModel();
-  let [edges, depth] = [0, 0];
+  let edges = 0;
+  let depth = 0;
   for (let done = 0; done < walks; ) {
     try {
       const steps = walkOnce(model, random, paths);
@@ -29,7 +30,8 @@ export function walkRandomly(
 
 /** Returns the number of actions taken. */
 function walkOnce(model: Model, random: () => number, paths: Map<number, readonly number[]>): number {
-  let [state, next] = [model.initial.slice(), model.initial.slice()];
+  let state = model.initial.slice();
+  let next = model.initial.slice();
   const actions = Array.from({ length: model.actionCount }, (_, action) => action);
   const path: number[] = [];
   let labelsSeen = 0;
@@ -40,7 +42,8 @@ function walkOnce(model: Model, random: () => number, paths: Map<number, readonl
     actions[at] = actions[untried] as number;
     actions[untried] = action;
     if (!model.apply(state, action, next)) continue;
-    [state, next, untried] = [next, state, actions.length];
+    [state, next] = [next, state];
+    untried = actions.length;
     path.push(action);
     const labels = model.labelsOf(state) & ~labelsSeen;
     labelsSeen |= labels;

@@ -25,7 +25,8 @@ export function shortenPath(model: Model, path: readonly number[], label: number
 
 /** Skips the actions that are not possible. Returns those that were taken, or undefined if `label` is not reached. */
 function replay(model: Model, actions: readonly number[], label: number): number[] | undefined {
-  let [state, next] = [model.initial.slice(), model.initial.slice()];
+  let state = model.initial.slice();
+  let next = model.initial.slice();
   const taken: number[] = [];
   for (const action of actions) {
     if (!model.apply(state, action, next)) continue;

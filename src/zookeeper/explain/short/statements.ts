@@ -191,9 +191,11 @@ export type StepStatement = (StepClaim & Placed) | WriteStatement;
 
 /** `reported` and `proof` are event indexes. The reported events must be in order, and in one step. */
 export function place(view: ZooKeeperView, reported: readonly number[], proof: readonly number[] = []): Placed {
-  const [first = 0, last = 0] = [reported[0], reported.at(-1)];
+  const first = reported[0] ?? 0;
+  const last = reported.at(-1) ?? 0;
   const events = sortUnique([...proof, ...reported].map((index) => view.lineOf(index)));
-  const [from, until] = [timeOf(view.occurrence(first)), timeOf(view.occurrence(last))];
+  const from = timeOf(view.occurrence(first));
+  const until = timeOf(view.occurrence(last));
   return { step: stepAt(view, first), ...from, until, events };
 }
 

@@ -206,7 +206,8 @@ function findCatchUps(syncs: readonly Sync[], view: ZooKeeperView): WriteStateme
       return [{ kind: "all-caught-up", leader, sids: sidsIn(all), most, ...placeSyncs(all, view) }];
     }
     return groups.map((same) => {
-      const [ranges, isSnapshot] = [receivedIn(same[0]), same[0].event.detail.mode === "SNAP"];
+      const ranges = receivedIn(same[0]);
+      const isSnapshot = same[0].event.detail.mode === "SNAP";
       return { kind: "caught-up", leader, sids: sidsIn(same), ranges, isSnapshot, ...placeSyncs(same, view) };
     });
   });

@@ -59,7 +59,8 @@ function buildOpeningScenes(
   });
   const plain = buildLabelScene(frame, row, context);
   const finder = new FlightFinder(frame, context);
-  const [dropped, sent] = [finder.droppedVotes(plain.network), finder.firstVotes(casts, plain.network)];
+  const dropped = finder.droppedVotes(plain.network);
+  const sent = finder.firstVotes(casts, plain.network);
   if (casts.length === 0 || counts.length === 0) {
     const flights = [dropped, sent, finder.replies(joinersOf(cause))].find(({ length }) => length > 0);
     return [{ ...plain, ...(flights && { flights }) }];

@@ -60,7 +60,8 @@ export class FlightFinder {
     const { moment, election } = this.#frame;
     return this.#toFlights(() =>
       changes.flatMap(({ sid, was, vote }) => {
-        const [from, to] = [election?.from ?? moment, timelineOf(view).voteAt(sid, moment)?.index ?? 0];
+        const from = election?.from ?? moment;
+        const to = timelineOf(view).voteAt(sid, moment)?.index ?? 0;
         const cause = this.#receives({ from, to }).findLast((event) => event.sid === sid);
         if (cause?.outcome !== "adopted" || !sameVote(cause.vote, vote)) return [];
         const loser = this.#receives({ from, to: moment }).findLast(
@@ -138,7 +139,8 @@ export class FlightFinder {
     const { notation, words } = this.#context.rows;
     const flights = new Map<string, Flight>();
     for (const { vote, fate, ...ends } of find()) {
-      const [from, to] = [this.#sids.indexOf(ends.from), this.#sids.indexOf(ends.to)];
+      const from = this.#sids.indexOf(ends.from);
+      const to = this.#sids.indexOf(ends.to);
       if (from < 0 || to < 0 || from === to || vote.leader === null) continue;
       // The zxid in a reply may be outdated, so show only the leader's name.
       const text = fate === "reply" ? words.server(vote.leader) : formatElectionTableVote(vote, notation);

@@ -55,7 +55,11 @@ export function buildScene(
     return leader < 0 || leader === column ? [] : [[column, leader] as const];
   });
   const scene = {
-    ...{ cells, rowCount, follows, network: networkAt(cells), t: findLastChangeTime(view, moment) },
+    cells,
+    rowCount,
+    follows,
+    network: networkAt(cells),
+    t: findLastChangeTime(view, moment),
     index: moment,
     tallies: buildTallies(countVotes(cellStates, moment, view), rows.words),
   };

@@ -35,7 +35,8 @@ function collapseToOneRow(chapter: Chapter): Chapter {
   // Never collapse a reconfiguration: it shows who can vote in all later rows.
   const changes = chapter.frames.filter(({ cause }) => cause.kind === "members");
   const frames = chapter.frames.filter((frame) => !changes.includes(frame));
-  const [first, end] = [frames[0], frames.at(-1)];
+  const first = frames[0];
+  const end = frames.at(-1);
   const before = first?.cause.kind === "first" ? [first] : [];
   const cause = frames[before.length]?.cause;
   if (!end || !cause || !("joins" in cause)) return chapter;

@@ -105,7 +105,8 @@ export function describeSpecialCells(
 
 function memberSentences(view: ZooKeeperView, words: ElectionTableMessages): string[] {
   const end = view.trace.events.length;
-  const [first, last] = [view.clusterAt(0), view.clusterAt(end)];
+  const first = view.clusterAt(0);
+  const last = view.clusterAt(end);
   const voters = last.servers.filter(({ role }) => role === "participant");
   const nonMembers = last.servers.filter(
     ({ sid, member }) => member === false && view.servers.of(sid, end)?.presence === "up",

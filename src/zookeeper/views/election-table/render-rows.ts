@@ -189,8 +189,18 @@ export function buildCell(sid: number, cellState: CellState, context: CellContex
 }
 
 const shapes: Record<CellState["kind"], CellShape> = {
-  ...{ vote: "vote", looking: "vote", leads: "leads", elected: "elected", follows: "follows", observes: "follows" },
-  ...{ off: "off", unknown: "off", down: "down", stopped: "down", paused: "down", silent: "down" },
+  vote: "vote",
+  looking: "vote",
+  leads: "leads",
+  elected: "elected",
+  follows: "follows",
+  observes: "follows",
+  off: "off",
+  unknown: "off",
+  down: "down",
+  stopped: "down",
+  paused: "down",
+  silent: "down",
 };
 
 function buildCellText(sid: number, holding: CellState, context: CellContext): ElectionTableCell {

@@ -51,7 +51,8 @@ export function renderElectionTable(trace: ZooKeeperView, options: ElectionTable
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
   const outcome = describeOutcome(view, all, words);
-  const [needed, special] = [renderLegend(view, frames, context), describeSpecialCells(view, frames, words)];
+  const needed = renderLegend(view, frames, context);
+  const special = describeSpecialCells(view, frames, words);
   // A slide has no notes below the table, so its legend explains the result.
   const paragraphs = isSlide
     ? [words.sentences([needed, special]).trim(), ...describeSlideResult(view, all, words)]
@@ -119,7 +120,8 @@ function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chap
   return chapters.map((chapter) => {
     const { segment, frames } = chapter;
     const last = frames.at(-1);
-    const [before, after] = [at(segment.from), at(segment.to)];
+    const before = at(segment.from);
+    const after = at(segment.to);
     const hasChanged = [...after].some(([sid, zxid]) => before.get(sid) !== zxid);
     const isVoted = frames.some(({ counts }) => counts.length > 0);
     if (!last || !hasChanged || isVoted) return chapter;

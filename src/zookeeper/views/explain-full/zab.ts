@@ -88,7 +88,8 @@ function describeLearnerSync(
   const sids = sidsOf(group);
   const learnerOnlyWrites = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
   const description: SyncDescription = {
-    ...{ sids, leader },
+    sids,
+    leader,
     from: from === undefined ? undefined : formatZxidInContext(from, notation),
     to: zxid === undefined ? undefined : formatZxidInContext(zxid, notation),
     discarded: describeZxidRanges(

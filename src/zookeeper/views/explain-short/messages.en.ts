@@ -137,7 +137,8 @@ export const texts = {
   shortened: "The earlier scenario steps are shortened. Use --step N to see their votes.",
   step: (text: string) => `${capitalize(text)}.`,
   writes: ({ count, reach, via }: WriteStep, leader: number | undefined) => {
-    const [writes, them] = [plural(count, "write"), pluralForm(count, "it", "them")];
+    const writes = plural(count, "write");
+    const them = pluralForm(count, "it", "them");
     if (via !== undefined) return `Clients send ${writes} to S${via}.`;
     if (leader === undefined) return `Clients send ${writes}, but there is no leader, so nothing is written.`;
     if (!reach) return `Clients send ${writes} to the leader, S${leader}.`;

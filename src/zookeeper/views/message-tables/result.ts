@@ -170,7 +170,8 @@ function rejectionText(sid: number, section: Section, messages: TableMessages): 
   const leader = findOutdatedLeader(sid, section);
   if (leader === undefined) return [];
   const { standings } = section;
-  const [accepted, epoch] = [standings.get(sid)?.acceptedEpoch ?? 0, standings.get(leader)?.currentEpoch ?? 0];
+  const accepted = standings.get(sid)?.acceptedEpoch ?? 0;
+  const epoch = standings.get(leader)?.currentEpoch ?? 0;
   return [messages.turnedAway(sid, accepted, leader, epoch)];
 }
 

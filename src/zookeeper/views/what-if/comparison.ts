@@ -44,9 +44,11 @@ export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
 function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNotMessages): string[] {
   if (finalLeaderOf(before.explanation) !== finalLeaderOf(after.explanation)) return [];
   const { differences, rows } = words.whatIf;
-  const [originalColumn, changedColumn] = [columnOf(before, words), columnOf(after, words)];
+  const originalColumn = columnOf(before, words);
+  const changedColumn = columnOf(after, words);
   const changed = (name: string, formatDifference: (is: string, was: string) => string) => {
-    const [was = none, is = none] = [originalColumn.get(name), changedColumn.get(name)];
+    const was = originalColumn.get(name) ?? none;
+    const is = changedColumn.get(name) ?? none;
     return was === is ? [] : [formatDifference(is, was)];
   };
   const [wasBy, isBy] = [before, after].map(({ explanation }) => byText(explanation, words, differences.fields));

@@ -99,7 +99,8 @@ function countedCell(
       return [{ text: zab.refused("epoch", String(refused.currentEpoch), String(epoch)), tone: "lost" }];
     }
     if (zxid === undefined || refused.zxid <= zxid) return [{ text: zab.refusedAhead, tone: "lost" }];
-    const [its, leaders] = [formatRoundZxid(refused.zxid, notation), formatRoundZxid(zxid, notation)];
+    const its = formatRoundZxid(refused.zxid, notation);
+    const leaders = formatRoundZxid(zxid, notation);
     return [{ text: zab.refused("zxid", its, leaders), tone: "lost" }];
   }
   const heard = own?.accepted?.heard;

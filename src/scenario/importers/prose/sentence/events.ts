@@ -65,7 +65,8 @@ function orderOfEvent(
 ): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
   const clause = clauseAround(state.words, state.currentToken);
   const from = state.words.indexOf(clause[0] as Token);
-  const [opener = "", closer = ""] = [state.words[from - 1]?.text, state.words[from + clause.length]?.text];
+  const opener = state.words[from - 1]?.text ?? "";
+  const closer = state.words[from + clause.length]?.text ?? "";
   const has = (pattern: RegExp) => clause.some(({ text }) => pattern.test(text));
   const when = (["first", "last"] as const).find((one) => has(orderWords[one]));
   return {

@@ -96,7 +96,9 @@ function hasUnknownVerb(words: readonly Token[]): boolean {
   for (const word of [...words, undefined]) {
     if (!word || isEnd(word)) {
       if (!isFirst && hasOnlyUnknownWords && hasVerb) return true;
-      [hasOnlyUnknownWords, isFirst, hasVerb] = [true, false, false];
+      hasOnlyUnknownWords = true;
+      isFirst = false;
+      hasVerb = false;
     } else if (word.kind === "word") hasVerb ||= /[a-z](?:s|ed)$/.test(word.text);
     else if (word.text === "了") hasVerb = true;
     else if (word.kind !== "fill" && word.kind !== "sign") hasOnlyUnknownWords = false;
