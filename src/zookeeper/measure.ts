@@ -9,6 +9,8 @@ import { initialServerStates } from "../trace/cluster/servers.ts";
 import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
 import { OutageTracker } from "../trace/trackers/outages.ts";
 import { type Batch, batchOutcomeOf } from "./rounds/batches.ts";
+import { WriteLedger } from "./rounds/write-ledger.ts";
+import { findWriteOutcomes } from "./rounds/write-outcomes.ts";
 import { HistoryTracker } from "./rounds/zxid-tracker.ts";
 import { simulate } from "./simulation/simulate.ts";
 
@@ -31,15 +33,18 @@ export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
 /** The measurements for `compare`: rounds, the outcome of writes, and the time without service. */
 export class ZooKeeperSummary {
   readonly #history: HistoryTracker;
+  readonly #ledger: WriteLedger;
   readonly #rounds = new RoundCounter();
   readonly #outages: OutageTracker;
   readonly #simulatesZab: boolean;
   /** True if the scenario makes clear which writes were already committed before the trace began. */
   readonly #knowsInitialCommits: boolean;
   #lostLeader = false;
+  #eventCount = 0;
 
   constructor(header: Header) {
-    this.#history = new HistoryTracker(header);
+    this.#ledger = new WriteLedger(header.cluster);
+    this.#history = new HistoryTracker(header, this.#ledger);
     this.#outages = new OutageTracker(header.cluster, initialServerStates(header.cluster));
     // With `until: elected`, no server gets to serve clients, so downtime cannot be measured.
     this.#simulatesZab = header.cluster["until"] !== "elected";
@@ -48,6 +53,7 @@ export class ZooKeeperSummary {
   }
 
   add(event: TraceEvent): void {
+    this.#ledger.add(event, this.#eventCount++);
     this.#history.add(event);
     this.#rounds.add(event);
     this.#outages.add(event);
@@ -76,12 +82,12 @@ export class ZooKeeperSummary {
   }
 
   #writeOutcome(leader: number | null): Summary["write"] {
-    // Only a leader failure puts writes at risk.
+    const losses = findWriteOutcomes(this.#ledger).filter(({ isLost }) => isLost);
+    if (losses.some(({ isCommitted }) => isCommitted)) return "committed-lost";
+    // Only a leader failure puts uncommitted writes at risk.
     if (!this.#lostLeader) return "none";
-    if (this.#history.committedLosses.length > 0) return "committed-lost";
     const known = this.#history.batches().filter(({ proposed }) => proposed !== undefined || this.#knowsInitialCommits);
-    if (known.some((batch) => batchOutcomeOf(batch) === "committed-lost")) return "committed-lost";
-    const lost = known.some((batch) => batchOutcomeOf(batch) === "lost");
+    const lost = losses.some(({ proposal }) => proposal !== undefined || this.#knowsInitialCommits);
     const kept = known.some(isCommittedByNewLeader);
     if (kept && lost) return "split";
     if (kept) return "kept";

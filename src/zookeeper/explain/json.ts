@@ -1,3 +1,4 @@
+import type { LostWriteCounts } from "../../messages/election-table.en.ts";
 import { encodeDocument } from "../../trace/format/encode-as-ndjson.ts";
 import type { FirstQuorum } from "../disks/quorums.ts";
 import type { WhatIfData, WhyNotData } from "../what-if/results.ts";
@@ -9,7 +10,13 @@ interface JsonOptions extends FactFilter {
   readonly source?: boolean | undefined;
 }
 
-type Brief = Pick<Explanation, "answer" | "unknown">;
+interface Brief extends Pick<Explanation, "answer" | "unknown"> {
+  /**
+   * With `--brief`, if a simulation loses writes: how many were `acknowledged` to clients, and how many more were
+   * `possibly` acknowledged.
+   */
+  readonly lostWrites?: LostWriteCounts;
+}
 
 interface Answered {
   readonly whyNot?: WhyNotData;

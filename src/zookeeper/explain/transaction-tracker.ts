@@ -58,8 +58,8 @@ export class TransactionTracker {
   #committed: Quorum | undefined = undefined;
 
   constructor(header: Header) {
-    this.#history = new HistoryTracker(header);
     this.#ledger = header.source === "simulation" ? new WriteLedger(header.cluster) : undefined;
+    this.#history = new HistoryTracker(header, this.#ledger);
   }
 
   add(event: TraceEvent, line: number): void {
@@ -69,8 +69,8 @@ export class TransactionTracker {
       if (event.type === "phase") this.#noteSync(event, line);
       return;
     }
-    this.#history.add(event);
     this.#ledger.add(event, line);
+    this.#history.add(event);
     switch (event.type) {
       case "decide":
         this.#decided({ event, line });

@@ -19,8 +19,10 @@ export interface Batch {
   readonly lost: PhaseEvent | undefined;
 }
 
+export type BatchOutcome = "committed" | "committed-lost" | "lost" | "open";
+
 /** "open" means that a later leader could still commit the batch. */
-export function batchOutcomeOf({ committed, lost, servers }: Batch): "committed" | "committed-lost" | "lost" | "open" {
+export function batchOutcomeOf({ committed, lost, servers }: Batch): BatchOutcome {
   if (committed) return lost ? "committed-lost" : "committed";
   return lost || servers.length === 0 ? "lost" : "open";
 }
@@ -36,6 +38,7 @@ interface Entry {
 }
 
 type Holders = (range: ZxidRange) => number[];
+type LeaderHas = (range: ZxidRange, proposed: ProposeEvent | undefined) => boolean;
 export type BatchFilter = (batch: Pick<Batch, "committed" | "lost">) => boolean;
 
 /** Tracks whether each transaction is committed or lost. */
@@ -98,20 +101,20 @@ export class Batches {
   }
 
   /** A new leader starts serving. That commits what it has, and loses what it lacks of the epochs before `epoch`. */
-  settle(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
+  settle(event: PhaseEvent, epoch: number, has: LeaderHas): void {
     for (const entry of this.#open) {
-      if (has([entry.first, entry.last])) this.#settle(entry, event, undefined);
+      if (has([entry.first, entry.last], entry.proposed)) this.#settle(entry, event, undefined);
       else if (epochOf(entry.last) < epoch) this.#settle(entry, undefined, event);
     }
     this.#undo(event, epoch, has);
   }
 
   /** Even committed transactions are lost if the new leader lacks them. */
-  #undo(event: PhaseEvent, epoch: number, has: (range: ZxidRange) => boolean): void {
+  #undo(event: PhaseEvent, epoch: number, has: LeaderHas): void {
     for (let at = this.#entries.length - 1; at >= 0; at--) {
       const entry = this.#entries[at];
       if (!entry?.committed || entry.lost || epochOf(entry.last) >= epoch) continue;
-      if (has([entry.first, entry.last])) return;
+      if (has([entry.first, entry.last], entry.proposed)) return;
       entry.lost = event;
       this.#changed.add(entry);
     }

@@ -9,9 +9,11 @@ import type {
   TraceCluster,
   TraceEvent,
 } from "../../trace/format/events.ts";
-import type { Batch } from "./batches.ts";
+import { type Batch, type BatchOutcome, batchOutcomeOf } from "./batches.ts";
 import { type RoundLog, type Section, simultaneousCrashMs } from "./round-log.ts";
 import { groupIntoRounds, type OnDiscard, ServerProgress } from "./rows.ts";
+import { WriteLedger } from "./write-ledger.ts";
+import { findProposalOutcomes, type ProposalOutcomes } from "./write-outcomes.ts";
 import { HistoryTracker } from "./zxid-tracker.ts";
 
 interface NumberedSection {
@@ -29,12 +31,14 @@ export class RoundLogBuilder {
   readonly #condensed: boolean;
   readonly #onDiscard: OnDiscard | undefined;
   readonly #history: HistoryTracker;
+  readonly #ledger: WriteLedger | undefined;
   readonly #progress = new Map<number, ServerProgress>();
   readonly #sections: Section[] = [];
   /** For each server, the section that shows how it synchronizes with its leader and starts serving. */
   readonly #homes = new Map<number, NumberedSection>();
   readonly #served = new Set<number>();
   #opened = 0;
+  #eventCount = 0;
   #section: Section;
 
   /** If `condenses`, a large ensemble's received votes are counted, but most are not stored. */
@@ -42,7 +46,8 @@ export class RoundLogBuilder {
     this.#onDiscard = onDiscard;
     this.#header = header;
     this.#cluster = header.cluster;
-    this.#history = new HistoryTracker(header);
+    this.#ledger = header.source === "simulation" ? new WriteLedger(header.cluster) : undefined;
+    this.#history = new HistoryTracker(header, this.#ledger);
     this.#condensed = condenses && header.cluster.servers.length > condenseThreshold;
     for (const [sid, state] of initialServerStates(header.cluster))
       this.#progress.set(sid, new ServerProgress(sid, state, onDiscard));
@@ -104,12 +109,16 @@ export class RoundLogBuilder {
         if (line.repeats !== undefined) this.#section.repeats = line.repeats;
         break;
     }
+    this.#ledger?.add(line, this.#eventCount++);
     // This must come last: the zxids that were saved for the previous section must not include this event.
     this.#history.add(line);
   }
 
   finish(result: ResultEvent): RoundLog {
-    return { header: this.#header, sections: this.close(result.t), batches: this.batches, result };
+    const sections = this.close(result.t);
+    const { batches } = this;
+    const proposed = this.#ledger ? findProposalOutcomes(this.#ledger) : groupProposals(batches);
+    return { header: this.#header, sections, batches, proposed, result };
   }
 
   /** Also works for a trace without a result. `end` applies if it is later than the last event. */
@@ -264,4 +273,10 @@ export class RoundLogBuilder {
     waits.least = Math.min(waits.least, ms);
     waits.most = Math.max(waits.most, ms);
   }
+}
+
+function groupProposals(batches: readonly Batch[]): ProposalOutcomes {
+  const of = (outcome: BatchOutcome) =>
+    batches.filter((batch) => batch.proposed && batchOutcomeOf(batch) === outcome).map(({ range }) => range);
+  return { committed: of("committed"), open: of("open"), "committed-lost": of("committed-lost"), lost: of("lost") };
 }

@@ -19,6 +19,7 @@ import type {
 } from "../../trace/format/events.ts";
 import { findServersAhead, findStuckServers, type Stuck } from "../../trace/trackers/stuck-servers.ts";
 import type { Batch } from "./batches.ts";
+import type { ProposalOutcomes } from "./write-outcomes.ts";
 import type { LogPosition } from "./zxid-tracker.ts";
 
 export interface ReceivedVote {
@@ -116,6 +117,7 @@ export interface RoundLog {
   readonly sections: Section[];
   /** The transactions and their final outcomes, except those already committed when the trace began. */
   readonly batches: readonly Batch[];
+  readonly proposed: ProposalOutcomes;
   readonly result: ResultEvent;
 }
 

@@ -72,6 +72,7 @@ export class WriteLedger {
   readonly #usesOfEpoch = new Map<number, bigint>();
   /** Keyed by leader and epoch. */
   readonly #offsets = new Map<string, bigint>();
+  readonly #proposalOffsets = new Map<ProposeEvent, bigint>();
   readonly #allOffsets = new Set([0n]);
 
   constructor(cluster: TraceCluster) {
@@ -98,6 +99,12 @@ export class WriteLedger {
   /** Returns the zxids of these writes that the newest leader has, whether for them or for other writes. */
   findCurrentZxids(ids: ZxidRange): ZxidRange[] {
     return this.current.within(this.#idsOf([toZxidRange(ids)])).ranges.map(toZxidRange);
+  }
+
+  /** Whether the server has these writes of the proposal, and not merely others with the same zxids. */
+  hasProposed(sid: number, proposal: ProposeEvent, [first, last]: ZxidRange): boolean {
+    const offset = this.#proposalOffsets.get(proposal) ?? 0n;
+    return this.#disk(sid).has([first + offset, last + offset]);
   }
 
   /** Whether the leader that has just begun to serve, in `event`, lacks committed writes. */
@@ -231,6 +238,7 @@ export class WriteLedger {
   #propose(event: ProposeEvent, line: number): void {
     const ids = this.#idsFrom(event.sid, event);
     this.proposals.push({ event, line, ids });
+    this.#proposalOffsets.set(event, ids[1] - event.zxid);
     this.#store(event.sid, [ids]);
     if (this.#term && event.sid !== this.leader) this.#omit(this.#term, new ZxidSet([ids]), line);
     else this.current.add(ids);

@@ -2,6 +2,7 @@
 import type { ZxidRange } from "../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import { compareZxids } from "../../zxid.ts";
+import type { BatchOutcome } from "./batches.ts";
 import { findPossibleConfirmation, findServersWithRange, type PossibleConfirmation } from "./initial-zxids.ts";
 import { type Deletion, type Omission, toZxidRange, type WriteLedger } from "./write-ledger.ts";
 import { mergeRanges, ZxidSet } from "./zxid-set.ts";
@@ -47,6 +48,21 @@ export function findWriteOutcomes(ledger: WriteLedger): WriteOutcome[] {
     else outcomes.push(outcome);
   }
   return outcomes;
+}
+
+/** The zxids of the proposed writes, by outcome. A zxid that was used again occurs once for each use. */
+export type ProposalOutcomes = Readonly<Record<BatchOutcome, readonly ZxidRange[]>>;
+
+export function findProposalOutcomes({ proposals, current, disks, committed }: WriteLedger): ProposalOutcomes {
+  const proposed = new ZxidSet(proposals.map(({ ids }) => ids));
+  const kept = proposed.within(current.ranges).within([...disks.values()].flatMap(({ ranges }) => ranges));
+  const lost = proposed.without(kept.ranges);
+  return {
+    committed: kept.within(committed.ranges).ranges.map(toZxidRange),
+    open: kept.without(committed.ranges).ranges.map(toZxidRange),
+    "committed-lost": lost.within(committed.ranges).ranges.map(toZxidRange),
+    lost: lost.without(committed.ranges).ranges.map(toZxidRange),
+  };
 }
 
 /** Returns ranges of ids. Every set of the ledger has either all of a range or none of it. */

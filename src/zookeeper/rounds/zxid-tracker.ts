@@ -12,10 +12,11 @@ import type {
 } from "../../trace/format/events.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
-import { epochOf, firstOfEpoch } from "../../zxid.ts";
+import { epochOf } from "../../zxid.ts";
 import type { Batch } from "./batches.ts";
 import { Batches, type BatchFilter } from "./batches.ts";
-import { buildInitialDisks, findInitialCommitPoint, findInitialUncommitted } from "./initial-zxids.ts";
+import { buildInitialDisks, findInitialUncommitted } from "./initial-zxids.ts";
+import type { WriteLedger } from "./write-ledger.ts";
 import { rangeOf, toValidRanges, ZxidSet } from "./zxid-set.ts";
 
 export interface LogPosition {
@@ -23,17 +24,6 @@ export interface LogPosition {
   readonly lastZxid: bigint;
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
-}
-
-/**
- * Committed transactions that are lost because a new leader starts serving without them. This happens if disks were
- * wiped, or if a server with a higher epoch but fewer transactions wins.
- */
-export interface CommittedLoss {
-  readonly event: PhaseEvent;
-  readonly range: ZxidRange;
-  /** The servers whose wiped disks held them. Empty if the loss has another cause. */
-  readonly wiped: readonly number[];
 }
 
 /**
@@ -46,22 +36,18 @@ export class HistoryTracker {
   readonly #trees = new Map<number, ZxidSet>();
   readonly #standings: Map<number, LogPosition>;
   readonly #batches: Batches;
+  readonly #ledger: WriteLedger | undefined;
   /** For each learner that is still synchronizing, the event that says what the leader sends. */
   readonly #pending = new Map<number, PhaseEvent>();
   /** The event in which the newest leader began to serve. */
   #latest: PhaseEvent | undefined = undefined;
   readonly #electedSince = new Set<number>();
-  /** The zxid up to which all transactions are committed. */
-  #committedUpTo: bigint;
-  readonly #committedAtFirst: bigint;
-  #wiped: number[] = [];
-  readonly #losses: CommittedLoss[] = [];
   #shown: ReadonlyMap<number, LogPosition> | undefined = undefined;
 
-  constructor({ cluster }: Header) {
+  /** @param ledger tells apart writes with the same zxid. It must get each event first. */
+  constructor({ cluster }: Header, ledger?: WriteLedger) {
+    this.#ledger = ledger;
     this.#disks = buildInitialDisks(cluster);
-    this.#committedAtFirst = findInitialCommitPoint(cluster, this.#disks);
-    this.#committedUpTo = this.#committedAtFirst;
     this.#batches = new Batches(findInitialUncommitted(cluster, this.#disks));
     this.#standings = new Map(
       cluster.servers.map(({ sid, zxid, epoch, acceptedEpoch = epoch }) => {
@@ -107,11 +93,6 @@ export class HistoryTracker {
     return this.#shown;
   }
 
-  /** Lists a loss only if a disk was wiped, or if the transactions were committed before the trace began. */
-  get committedLosses(): readonly CommittedLoss[] {
-    return this.#losses;
-  }
-
   /** In zxid order. `isWanted` selects batches before their servers are looked up, which is the slow part. */
   batches(isWanted: BatchFilter = () => true): Batch[] {
     return this.#batches.select(
@@ -147,8 +128,6 @@ export class HistoryTracker {
   }
 
   #wipe(sid: number): void {
-    const last = this.#committedUpTo;
-    if (last > 0n && this.#disk(sid).has([last, last])) this.#wiped.push(sid);
     this.#disks.set(sid, new ZxidSet());
     this.#trees.delete(sid);
     this.#note(sid, { lastZxid: 0n, acceptedEpoch: 0, currentEpoch: 0 });
@@ -257,27 +236,14 @@ export class HistoryTracker {
     });
     if (detail.leader !== sid) return;
     const disk = this.#disk(sid);
-    this.#moveCommitPoint(event, disk);
     // A leader that was elected after the last one began to serve is newer, even if wiped disks gave it a lower epoch.
     const isNewest = this.#electedSince.has(sid) || epoch >= (this.#latest?.detail.epoch ?? 0);
-    this.#batches.settle(event, isNewest ? Number.POSITIVE_INFINITY : epoch, (range) => disk.has(range));
+    this.#batches.settle(event, isNewest ? Number.POSITIVE_INFINITY : epoch, (range, proposed) =>
+      proposed && this.#ledger ? this.#ledger.hasProposed(sid, proposed, range) : disk.has(range),
+    );
     if (!isNewest) return;
     this.#latest = event;
     this.#electedSince.clear();
-  }
-
-  /** The new leader may lack committed transactions. See `committedLosses` for which of them are recorded. */
-  #moveCommitPoint(event: PhaseEvent, disk: ZxidSet): void {
-    const last = this.#committedUpTo;
-    const own = disk.ranges.at(-1)?.[1] ?? 0n;
-    if (last > own) {
-      const first = epochOf(own) === epochOf(last) ? own + 1n : firstOfEpoch(last);
-      const wiped = this.#wiped.filter((sid) => !this.#disk(sid).has([last, last]));
-      if (wiped.length > 0) this.#losses.push({ event, range: [first, last], wiped: sortUnique(wiped) });
-      else if (last <= this.#committedAtFirst) this.#losses.push({ event, range: [first, last], wiped: [] });
-    }
-    this.#committedUpTo = own;
-    this.#wiped = [];
   }
 
   #proposed(event: ProposeEvent): void {
@@ -301,7 +267,6 @@ export class HistoryTracker {
 
   #committed(event: CommitEvent): void {
     const range = rangeOf(event.zxid, event.count);
-    if (event.zxid > this.#committedUpTo) this.#committedUpTo = event.zxid;
     if (range[0] > range[1]) return;
     const shown = this.#batches.commit(range, event);
     if (shown) return;

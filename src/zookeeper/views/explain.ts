@@ -90,7 +90,8 @@ async function explainShort(source: Source, options: ExplainOptions, { style }: 
 async function explainBrief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
   const { answer, unknown, lostWrites, expect } = await buildBriefExplanation(source);
   const met = expect !== "failed";
-  if (options.format === "json") return { text: renderExplanationJson({ answer, unknown }), met };
+  if (options.format === "json")
+    return { text: renderExplanationJson({ answer, unknown, ...(lostWrites && { lostWrites }) }), met };
   const { messages } = style();
   const words = explainMessagesOf(messages.language);
   const table = electionTableMessagesOf(messages.language);

@@ -33,6 +33,7 @@ const commandLinesBySchema: Readonly<Record<keyof Documents, readonly string[]>>
       `explain ${name} --json --why-not 1`,
       `explain ${name} --json --what-if 2.zxid=1:9`,
     ]),
+    "explain empty-disks --json --brief",
     "explain five-server-restart --json --why-not 5",
     "explain no-quorum --json --why-not 2",
     "explain five-server-cold-start --json --what-if start=1+2,3,4,5",

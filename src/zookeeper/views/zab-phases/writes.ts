@@ -1,6 +1,6 @@
 import type { PhaseEvent } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
-import { type Batch, batchOutcomeOf } from "../../rounds/batches.ts";
+import { type Batch, type BatchOutcome, batchOutcomeOf } from "../../rounds/batches.ts";
 import type { RoundLog, Section } from "../../rounds/round-log.ts";
 import { mergeRanges, toValidRanges } from "../../rounds/zxid-set.ts";
 import type { SectionContext } from "../message-tables/vote-table.ts";
@@ -70,16 +70,12 @@ export function describeSynchronization({ phases }: Section, context: SectionCon
   ];
 }
 
-export function describeWriteOutcomes(
-  { batches }: Pick<RoundLog, "batches">,
-  context: SectionContext,
-): string | undefined {
-  const proposed = batches.filter((batch) => batch.proposed);
-  if (proposed.length === 0) return undefined;
-  const of = (fate: ReturnType<typeof batchOutcomeOf>) => {
-    const ranges = mergeRanges(proposed.filter((batch) => batchOutcomeOf(batch) === fate).map(({ range }) => range));
-    return { count: countTransactions(ranges), zxids: formatZxidRanges(ranges, context) };
+export function describeWriteOutcomes({ proposed }: RoundLog, context: SectionContext): string | undefined {
+  const all = countTransactions(Object.values(proposed).flat());
+  if (all === 0) return undefined;
+  const of = (outcome: BatchOutcome) => {
+    const ranges = proposed[outcome];
+    return { count: countTransactions(ranges), zxids: formatZxidRanges(mergeRanges(ranges), context) };
   };
-  const all = countTransactions(proposed.map(({ range }) => range));
   return context.zab.fates(all, of("committed").count, of("lost"), of("open"), of("committed-lost"));
 }
