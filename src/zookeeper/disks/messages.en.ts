@@ -42,10 +42,13 @@ export const texts = {
     const why = only.length > 0 ? `only ${who} ${writes(only)}` : `${who} the newest data`;
     return `${anyServer(sids)} must be in the first quorum: ${why}.`;
   },
-  alwaysLacks: ({ leader, lacks }: FirstQuorum) =>
-    lacks.length > 0
-      ? `No leader has everything: even S${leader} lacks ${writes(lacks)}.`
-      : `Even S${leader} may lack writes that are only in another server's snapshot.`,
+  downWithMore: (sids: readonly number[]) =>
+    `This advice leaves out ${servers(sids)}, which ${pluralForm(sids, "is down but has", "are down but have")} writes that the leader lacks.`,
+  alwaysLacks: ({ leader, lacks }: FirstQuorum, down: readonly number[]) => {
+    if (lacks.length === 0) return `Even S${leader} may lack writes that are only in another server's snapshot.`;
+    const noLeader = down.length > 0 ? `Without ${servers(down)}, no leader` : "No leader";
+    return `${noLeader} has everything: even S${leader} lacks ${writes(lacks)}.`;
+  },
   diskColumns: ["", "epoch", "last zxid", "directory", "read from"],
   cannotStart: "cannot start",
   noData: "no data",

@@ -35,10 +35,12 @@ export const texts: QuorumMessages = {
     const why = only.length > 0 ? `只有${who}有写入 ${ranges(only)}` : `${who}的数据最新`;
     return `最先过半的服务器中必须有 ${servers(sids)}${sids.length > 1 ? " 中的一台" : ""}：${why}。`;
   },
-  alwaysLacks: ({ leader, lacks }) =>
-    lacks.length > 0
-      ? `没有哪个领导者拥有全部写入：即使是 S${leader}，也缺少 ${ranges(lacks)}。`
-      : `即使是 S${leader}，也可能缺少只在其他服务器快照里的写入。`,
+  downWithMore: (sids) => `以下建议不含已宕机的 ${servers(sids)}，但其磁盘上有领导者缺少的写入。`,
+  alwaysLacks: ({ leader, lacks }, down) => {
+    if (lacks.length === 0) return `即使是 S${leader}，也可能缺少只在其他服务器快照里的写入。`;
+    const without = down.length > 0 ? `少了 ${servers(down)}，就` : "";
+    return `${without}没有哪个领导者拥有全部写入：即使是 S${leader}，也缺少 ${ranges(lacks)}。`;
+  },
   diskColumns: ["", "epoch", "最后的 zxid", "目录", "读自"],
   cannotStart: "无法启动",
   noData: "没有数据",

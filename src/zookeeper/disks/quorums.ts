@@ -64,6 +64,8 @@ export interface QuorumAdvice {
   readonly unread: readonly number[];
   /** The servers whose dataLogDir, if it was left out, could change the advice. */
   readonly withoutLogs: readonly number[];
+  /** The voters that are declared down, and have writes that `best.leader` lacks. */
+  readonly downWithMore: readonly number[];
 }
 
 interface DiskServer extends Server {
@@ -102,7 +104,10 @@ export function adviseFirstQuorum(cluster: Cluster, { disks }: DiskSet): QuorumA
   // More writes on the one server that must start first would only confirm that advice.
   const isOnlyChoice = (sid: number) => choice.include.length === 1 && choice.include.includes(sid);
   const withoutLogs = sidsOf(servers.filter((server) => server.lacksLogs && !isOnlyChoice(server.sid)));
-  return { quorums, unreliable, unread, withoutLogs, ...choice };
+  const ahead = [...(choice.best?.deletedBy ?? []), ...(choice.best?.cannotJoin ?? [])];
+  const down = servers.filter(({ sid, role }) => role === "participant" && !started.includes(sid));
+  const downWithMore = sidsOf(down).filter((sid) => ahead.includes(sid));
+  return { quorums, unreliable, unread, withoutLogs, downWithMore, ...choice };
 }
 
 function voteOf({ sid, zxid, epoch }: Server) {
@@ -194,7 +199,7 @@ function chooseServers(
   quorums: readonly FirstQuorum[],
   ranked: readonly DiskServer[],
   servers: readonly DiskServer[],
-): Omit<QuorumAdvice, "quorums" | "unreliable" | "unread" | "withoutLogs"> {
+): Omit<QuorumAdvice, "quorums" | "unreliable" | "unread" | "withoutLogs" | "downWithMore"> {
   const quorumOf = ({ sid }: Server) => quorums.find(({ leader }) => leader === sid);
   const [newest] = ranked
     .filter((server) => quorumOf(server)?.hasHole === false)

@@ -57,12 +57,13 @@ export function summarizeDisks(cluster: Cluster, disks: DiskSet, language: Langu
 }
 
 function describeAdvice(advice: QuorumAdvice, { members, disks }: DiskSet, messages: QuorumMessages): string[] {
-  const { quorums, best, include, exclude, onlyIncluded, unread, withoutLogs } = advice;
+  const { quorums, best, include, exclude, onlyIncluded, unread, withoutLogs, downWithMore } = advice;
   if (quorums.length === 0) return [messages.noQuorum];
   if (!best) return [messages.onlyHoles];
   // A real ensemble has at least three voters, so the others could form another quorum.
   if (members === "assumed" && disks.length < 3) return [messages.tooFewDisks];
   const sentences: string[] = [];
+  const scope = downWithMore.length > 0 ? [messages.downWithMore(downWithMore)] : [];
   if (exclude.length > 0) sentences.push(messages.exclude(exclude));
   if (include.length > 0) {
     const writes = onlyIncluded.map(({ first, last }): ZxidRange => [first, last]);
@@ -72,13 +73,13 @@ function describeAdvice(advice: QuorumAdvice, { members, disks }: DiskSet, messa
   if (unread.length > 0) doubts.push(messages.unread(unread));
   if (withoutLogs.length > 0) doubts.push(messages.withoutLogs(withoutLogs));
   if (doubts.length > 0) {
-    if (best.lacks.length > 0) sentences.push(messages.alwaysLacks(best));
-    return sentences.length > 0 ? [...doubts, messages.onlyReadData, ...sentences] : doubts;
+    if (best.lacks.length > 0) sentences.push(messages.alwaysLacks(best, downWithMore));
+    return sentences.length > 0 ? [...doubts, messages.onlyReadData, ...scope, ...sentences] : doubts;
   }
   const lacksWrites = best.lacks.length > 0 || best.mayLackMore;
   if (sentences.length === 0) sentences.push(lacksWrites ? messages.sameLoss : messages.anyOrder);
-  if (lacksWrites) sentences.push(messages.alwaysLacks(best));
-  return sentences;
+  if (lacksWrites) sentences.push(messages.alwaysLacks(best, downWithMore));
+  return [...scope, ...sentences];
 }
 
 function describeDisk({ sid, directory, startup }: Disk, messages: QuorumMessages): string[] {

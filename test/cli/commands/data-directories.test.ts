@@ -93,6 +93,11 @@ describe("explain", () => {
     ["i", "S3 must not be in the first quorum: it would win with worse data than others have. S3 has a hole"],
     ["i/zk1 i/zk2 b/zk3", "The servers can start in any order"],
     ["a/zk1 a/zk3", "To find a safe start order, pass the data directories of the other servers too."],
+    [
+      "a --down 1",
+      "This advice leaves out S1, which is down but has writes that the leader lacks. The start order makes no difference to the data. Without S1, no leader has everything",
+    ],
+    ["a --down 2", "The servers can start in any order"],
     ["i --down 1", "Do not start the servers yet"],
     ["a/zk1 --servers 3", "Too few servers can start to form a quorum."],
     ["one/after-snap-no-write empty", "S3 must be in the first quorum: S3 has the newest data."],
