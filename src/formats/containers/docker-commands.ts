@@ -53,7 +53,6 @@ interface Word {
   readonly line: number;
 }
 
-/** Undefined if the command does not start ZooKeeper, or uses shell variables for its settings. */
 interface RunOption {
   readonly name: string;
   readonly value: string;
@@ -91,6 +90,7 @@ function findNeighbours(network: string | undefined, isLinked: boolean): Compose
   return hasNoDns ? [] : "untold";
 }
 
+/** Undefined if the command does not start ZooKeeper, or uses shell variables for its settings. */
 function parseCommand(
   lines: readonly string[],
   first: number,
